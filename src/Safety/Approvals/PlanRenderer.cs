@@ -13,6 +13,8 @@ internal sealed class PlanRenderer(OutputPolicy output)
     private const int MaxTextLength = 2000;
     private const string TruncationNotice =
         "The summary is too long and its end is not shown. Approve only if you know the complete content.";
+    private const string RedactionNotice =
+        "A part that looks like a secret is not shown. Approve only if you know what it contains.";
     private const string SnapshotNotice =
         "A safety snapshot (jarvis-…) is taken first, if the guest's storage supports snapshots. "
         + "It stays and uses space until you delete it.";
@@ -45,6 +47,9 @@ internal sealed class PlanRenderer(OutputPolicy output)
             [
                 .. call.Tier is Tier.Orange && IsTooLong(output.RedactWords(GetSummary(call)))
                     ? (string[])[TruncationNotice]
+                    : [],
+                .. call.Tier is Tier.Orange && output.RedactWords(GetSummary(call)) != GetSummary(call)
+                    ? (string[])[RedactionNotice]
                     : [],
                 .. call.Consequences.Select(c => Sanitize(c.Text)!),
                 .. (call.Plan?.Warnings ?? []).Select(w => Sanitize(w)!),

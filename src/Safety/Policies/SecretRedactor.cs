@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -19,6 +20,8 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
 
     // Configuration files store notes with their colons percent-encoded.
     private const string NameEnd = """(?:["'`]|\*{1,2})?\s{0,3}(?:[=:]|%3A)(?>(?:\*{1,2}(?=\s))?)""";
+    private static readonly SearchValues<char> ShellOperators = SearchValues.Create("|&;`(<>");
+
     private readonly string[] _knownSecrets =
     [
         .. known.Where(s => s.Length >= MinSecretLength).OrderByDescending(s => s.Length),
@@ -36,7 +39,7 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
 
         // Known secrets and private keys go first, because the other patterns could cut them in two.
         text = SettingMasks.MaskInText(RedactKnown(text));
-        return RedactWords(SecretPhrase().Replace(text, m => m.Groups["name"].Value + Blank));
+        return RedactWords(SecretPhrase().Replace(text, Hide), Hide);
     }
 
     /// <summary>
@@ -55,17 +58,38 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
     public string RedactStoredSetting(string key, string value) =>
         SettingCatalog.Classify(key, value) switch
         {
-            SettingKind.Structured => RedactWords(value),
+            SettingKind.Structured => RedactWords(value, Hide),
             SettingKind.Secret => Blank,
             SettingKind.Environment when key is "env" => Blank,
             _ => string.Create(CultureInfo.InvariantCulture, $"[redacted, length {value.Length}]"),
         };
 
     /// <summary>
-    /// Redacts single words and private keys, but never the rest of a line. Plans and the audit log use it, so that a
-    /// command cannot hide from its approver behind something that looks like a setting.
+    /// Redacts single words and private keys, but never the rest of a line or what a shell would run. Plans and the audit
+    /// log use it, so that a command cannot hide from its approver behind something that looks like a setting.
     /// </summary>
-    internal string RedactWords(string text)
+    internal string RedactWords(string text) => RedactWords(text, HideExceptCommands);
+
+    private static string Hide(Match match) => match.Groups["name"].Value + Blank;
+
+    private static string HideExceptCommands(Match match)
+    {
+        var name = match.Groups["name"].Value;
+        if (EndOfCommandPrefix().IsMatch(name))
+        {
+            return match.Value;
+        }
+
+        var commandStart = match.ValueSpan[name.Length..].IndexOfAny(ShellOperators);
+        return commandStart switch
+        {
+            < 0 => name + Blank,
+            0 => match.Value,
+            _ => name + Blank + match.Value[(name.Length + commandStart)..],
+        };
+    }
+
+    private string RedactWords(string text, MatchEvaluator hide)
     {
         text = RedactKnown(text);
         if (text.Length < MinSecretLength)
@@ -73,9 +97,9 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
             return text;
         }
 
-        text = NamedSecret().Replace(text, m => m.Groups["name"].Value + Blank);
-        text = Authorization().Replace(text, m => m.Groups["scheme"].Value + Blank);
-        text = UserInfo().Replace(text, m => m.Groups["scheme"].Value + Blank + "@");
+        text = NamedSecret().Replace(text, hide);
+        text = Authorization().Replace(text, hide);
+        text = UserInfo().Replace(text, hide);
         return KnownTokenFormat().Replace(text, Blank);
     }
 
@@ -174,6 +198,9 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
             + SecretWords
             + NameEnd
             + """ {1,3})(?!\[redacted\])[^\s"']*[^\s"',;]"""
+            + "|(?<name>"
+            + SecretWords
+            + """=)[^\s"'&,;]+(?:[&,;](?>[^\s"'&,;=]+)(?!=))+"""
             + @"|(?<name>\| *\**[a-z ]{0,20}"
             + SecretWords
             + @"\** *\| *)[^\s|]+(?= *\|)"
@@ -182,13 +209,20 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
     private static partial Regex SecretPhrase();
 
     [GeneratedRegex(
-        @"(?i)(?<scheme>\b(?:authorization|proxy-authorization)["":=\s]{1,4}(?:(?:bearer|basic|digest)\s+)?"
+        @"(?i)(?<name>\b(?:authorization|proxy-authorization)["":=\s]{1,4}(?:(?:bearer|basic|digest)\s+)?"
             + @"|\bbearer\s+|PVEAPIToken=|PVEAuthCookie=)(?!\[redacted\]|(?:bearer|basic|digest)\s)[^\s""',;]{4,}"
     )]
     private static partial Regex Authorization();
 
-    [GeneratedRegex(@"(?i)(?<scheme>\b[a-z][a-z0-9+.\-]{1,20}(?::|%3A)//)[^\s/@""']{1,200}[:%][^\s/@""']{0,200}@")]
+    /// <summary>Matches a URL's user and password, and a token in place of the user.</summary>
+    [GeneratedRegex(
+        @"(?i)(?<name>\b[a-z][a-z0-9+.\-]{1,20}(?::|%3A)//)(?:[^\s/@""']{0,200}[:%][^\s/@""']{0,200}|[^\s/@""']{16,200})(?=@)"
+    )]
     private static partial Regex UserInfo();
+
+    /// <summary>After a line break or an empty assignment, a shell takes the next word as a command.</summary>
+    [GeneratedRegex(@"[\r\n]|\S=\s")]
+    private static partial Regex EndOfCommandPrefix();
 
     [GeneratedRegex(@"-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]{0,40}PRIVATE KEY-----|\z)")]
     private static partial Regex PrivateKey();

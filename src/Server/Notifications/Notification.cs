@@ -101,6 +101,10 @@ internal sealed record Notification
     /// <summary>The notification comes from an incident, and supersedes those of the incident's alert.</summary>
     public bool Incident { get; init; }
 
+    /// <summary>The incident has ended while its alert continues, so the alert notifies again.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsHandedBack { get; init; }
+
     /// <summary>The alert that this is about. The parts of a thread are combined into its message.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Part { get; init; }

@@ -28,6 +28,17 @@ public sealed class SettingRedactionTests
     [InlineData("description", "run --token hunter2 --fast", "run --token [redacted] --fast")]
     [InlineData("description", "bypass: none, monkey: 1", "bypass: none, monkey: 1")]
     [InlineData("description", "It has no API key: the file is empty.", "It has no API key: the file is empty.")]
+    [InlineData("description", "redis://:hunter2@cache/0", "redis://[redacted]@cache/0")]
+    [InlineData(
+        "description",
+        "https://0123456789abcdef@git/a ssh://git@git/a",
+        "https://[redacted]@git/a ssh://git@git/a"
+    )]
+    [InlineData(
+        "description",
+        "PASSWORD=ab;cd,ef and Password=x;Host=db",
+        "PASSWORD=[redacted] and Password=[redacted];Host=db"
+    )]
     [InlineData("features", "keyctl=1,nesting=1", "keyctl=1,nesting=1")]
     [InlineData("lock", "backup", "backup")]
     public void A_setting_keeps_only_its_harmless_parts(string key, string value, string shown)
@@ -68,4 +79,15 @@ public sealed class SettingRedactionTests
 
         Assert.Equal(Command, SecretRedactor.Default.RedactWords(Command));
     }
+
+    [Theory]
+    [InlineData("echo pw:x|/opt/clean.sh", "echo pw:[redacted]|/opt/clean.sh")]
+    [InlineData("PASSWORD=$(/opt/clean.sh) true", "PASSWORD=[redacted](/opt/clean.sh) true")]
+    [InlineData("CACHE_KEY=\n/opt/clean.sh", "CACHE_KEY=\n/opt/clean.sh")]
+    [InlineData("password= /opt/clean.sh", "password= /opt/clean.sh")]
+    [InlineData("echo bearer\n/opt/clean.sh", "echo bearer\n/opt/clean.sh")]
+    [InlineData("echo http://a:b;clean;@c", "echo http://[redacted];clean;@c")]
+    [InlineData("password = hunter2", "password = [redacted]")]
+    public void A_plan_shows_every_command_next_to_a_secret(string command, string shown) =>
+        Assert.Equal(shown, SecretRedactor.Default.RedactWords(command));
 }

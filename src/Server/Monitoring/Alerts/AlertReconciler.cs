@@ -18,7 +18,7 @@ internal sealed class AlertReconciler(
     TimeProvider time
 ) : IDisposable
 {
-    private const int MaxRecentAlerts = 50;
+    private const int MaxRecentAlerts = 200;
 
     /// <summary>Checks run in parallel, and their alerts must find each other to become one problem.</summary>
     private readonly SemaphoreSlim _raiseLock = new(1, 1);
@@ -49,6 +49,9 @@ internal sealed class AlertReconciler(
 
         var outages = active.Values.Where(a => ProblemKind.Get(a.Kind).IsNodeOutage).ToList();
 
+        var currentKeys = conditions.Select(c => c.Key).ToHashSet();
+        var alertsById = active.Values.ToDictionary(a => a.Id, StringComparer.Ordinal);
+        IReadOnlyList<Alert>? cleared = null;
         var children = conditions.Where(c => c.Parent is not null).ToLookup(c => c.Parent);
 
         // Parent conditions come first, so that dependent alerts can refer to their IDs.
@@ -60,11 +63,13 @@ internal sealed class AlertReconciler(
                 : FindOutage(condition, alert, outages)?.Id;
             if (alert is null)
             {
+                cleared ??= await ListClearedAsync(cluster, cancellationToken);
                 active[condition.Key] = await RaiseAsync(
                     CreateAlert(cluster, condition, cause) with
                     {
                         ProblemId = FindAdoptedProblem(condition, children, active),
                     },
+                    cleared,
                     cancellationToken
                 );
             }
@@ -72,12 +77,22 @@ internal sealed class AlertReconciler(
                 alert.Severity != condition.Severity
                 || alert.Cause != cause
                 || !condition.HasVolatileSummary && alert.Summary != condition.Summary
+                || Evidence.FindTaskId(alert.Evidence) != Evidence.FindTaskId(condition.Evidence)
             )
             {
+                var endingParent =
+                    alertsById.GetValueOrDefault(alert.Cause ?? "") is { } parent
+                    && !currentKeys.Contains((parent.Kind, parent.Target))
+                        ? parent
+                        : null;
                 await alerts.ChangeAsync(
                     alert.Id,
                     a =>
-                        a with
+                        (
+                            a.Cause is not null && cause is null
+                                ? ProblemLinker.Release(a, endingParent, alerts.Active, time.GetUtcNow())
+                                : a
+                        ) with
                         {
                             Severity = condition.Severity,
                             Summary = condition.Summary,
@@ -92,7 +107,6 @@ internal sealed class AlertReconciler(
             }
         }
 
-        var currentKeys = conditions.Select(c => c.Key).ToHashSet();
         foreach (
             var ended in active
                 .Values.Where(a => kinds.Contains(a.Kind) && !currentKeys.Contains((a.Kind, a.Target)))
@@ -124,7 +138,7 @@ internal sealed class AlertReconciler(
             .FirstOrDefault(alert => alert is { Cause: null } && alert.Kind == parent.Kind)
             ?.ProblemKey;
 
-    private async Task<Alert> RaiseAsync(Alert alert, CancellationToken cancellationToken)
+    private async Task<Alert> RaiseAsync(Alert alert, IReadOnlyList<Alert> cleared, CancellationToken cancellationToken)
     {
         var raised = alert with
         {
@@ -140,7 +154,6 @@ internal sealed class AlertReconciler(
         try
         {
             var open = alerts.Active.Where(a => a.Cluster == alert.Cluster).ToList();
-            var cleared = await ListClearedAsync(alert, cancellationToken);
             return await alerts.RaiseAsync(ProblemLinker.Link(raised, open, cleared), cancellationToken);
         }
         finally
@@ -149,16 +162,11 @@ internal sealed class AlertReconciler(
         }
     }
 
-    private async Task<IReadOnlyList<Alert>> ListClearedAsync(Alert alert, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<Alert>> ListClearedAsync(string cluster, CancellationToken cancellationToken)
     {
         try
         {
-            var mentioning = await alerts.Entries.ListMentioningAsync(
-                $"\"{alert.Target}\"",
-                MaxRecentAlerts,
-                cancellationToken
-            );
-            return [.. mentioning.Where(a => a.Cluster == alert.Cluster && !a.IsOpen)];
+            return await alerts.Entries.ListAsync(cluster, false, null, MaxRecentAlerts, cancellationToken);
         }
         catch (DbException)
         {

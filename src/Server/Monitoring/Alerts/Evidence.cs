@@ -21,4 +21,7 @@ public sealed record Evidence(
 
     /// <summary>Whether this is a fact to show, rather than advice or a link.</summary>
     internal bool IsFact => !IsTaskId && Label is not AdviceLabel;
+
+    internal static string? FindTaskId(IEnumerable<Evidence> evidence) =>
+        evidence.FirstOrDefault(item => item.IsTaskId)?.Value;
 }

@@ -28,6 +28,10 @@ public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
     public required IReadOnlyList<string> Alerts { get; init; }
     public required DateTimeOffset OpenedAt { get; init; }
     public DateTimeOffset? ResolvedAt { get; init; }
+
+    /// <summary>The summary of the warning that remained when the incident ended. The problem is then still open.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? RemainingWarning { get; init; }
     public string? AcknowledgedBy { get; init; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -12,10 +12,25 @@ namespace Jarvis.Server.Monitoring.Incidents;
 /// <summary>Incident events carry the whole incident, of which only the needed fields are parsed.</summary>
 internal sealed class IncidentNotifier() : EventNotifier("incident")
 {
-    public override Notification? Create(EventRow row) =>
-        row.Event.Data?.Deserialize(MonitoringJson.Default.IncidentEventData) is { } incident
-            ? Create(row, incident)
-            : null;
+    public override Notification? Create(EventRow row)
+    {
+        if (row.Event.Data?.Deserialize(MonitoringJson.Default.IncidentEventData) is not { } incident)
+        {
+            return null;
+        }
+
+        var notification = Create(row, incident);
+        return incident.RemainingWarning is { } warning
+            ? notification with
+            {
+                Title = warning,
+                Text = row.Event.Summary,
+                Severity = Severity.Warning,
+                IsResolved = false,
+                IsHandedBack = true,
+            }
+            : notification;
+    }
 
     private static Notification Create(EventRow row, IncidentEventData incident) =>
         CreateBasic(
@@ -88,6 +103,8 @@ internal sealed record IncidentEventData
     public string? AcknowledgedBy { get; init; }
     public DateTimeOffset? SilencedUntil { get; init; }
     public IReadOnlyList<Evidence>? Evidence { get; init; }
+    public string? RemainingWarning { get; init; }
+
     public string? LikelyCause { get; init; }
 
     public string? NextStep { get; init; }

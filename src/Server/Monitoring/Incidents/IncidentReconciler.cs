@@ -207,7 +207,7 @@ internal sealed partial class IncidentReconciler(
         {
             return await remediation.IsAwaitingReadinessAsync(incident, cancellationToken)
                 ? null
-                : await ResolveAsync(incident, DescribeEnd(incident), [], cancellationToken);
+                : await ResolveAsync(incident, DescribeEnd(incident), [], null, cancellationToken);
         }
 
         // A guest that crashes again before its fix is verified has a new alert.
@@ -241,7 +241,7 @@ internal sealed partial class IncidentReconciler(
                 && !runbookResolver.NeedsIncident(primary)
             )
             {
-                return await ResolveAsync(incident, "No longer critical", [], cancellationToken);
+                return await ResolveAsync(incident, "No longer critical", [], primary.Summary, cancellationToken);
             }
 
             return await remediation.StepAsync(incident, primary, cancellationToken);
@@ -264,7 +264,13 @@ internal sealed partial class IncidentReconciler(
         // Dependent alerts that outlast the recovery time get their own incidents.
         var cause = await GetPrimaryAlertAsync(incident, cancellationToken);
         return time.GetUtcNow() - cause.ClearedAt > DependentRecoveryTime
-            ? await ResolveAsync(incident, "Recovered", [.. remaining.Take(5).Select(a => a.Name)], cancellationToken)
+            ? await ResolveAsync(
+                incident,
+                "Recovered",
+                [.. remaining.Take(5).Select(a => a.Name)],
+                null,
+                cancellationToken
+            )
             : null;
     }
 
@@ -293,6 +299,7 @@ internal sealed partial class IncidentReconciler(
         Incident incident,
         string resolution,
         IReadOnlyList<string> stillAffected,
+        string? remainingWarning,
         CancellationToken cancellationToken
     )
     {
@@ -307,6 +314,7 @@ internal sealed partial class IncidentReconciler(
                 {
                     State = IncidentState.Resolved,
                     ResolvedAt = time.GetUtcNow(),
+                    RemainingWarning = remainingWarning,
                     Blocked = null,
                     Approval = null,
                 },

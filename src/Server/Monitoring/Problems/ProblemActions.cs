@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Storage;
@@ -12,6 +13,9 @@ namespace Jarvis.Server.Monitoring.Problems;
 internal sealed class ProblemActions(ProblemService problems, AlertStore alerts, IncidentStore incidents)
 {
     public const int MaxReasonLength = 300;
+
+    /// <summary>Each change is an event, and dependent alerts send no reminders anyway.</summary>
+    private const int MaxDependents = 100;
 
     /// <summary>Keeps an earlier acknowledgement unless a reason is given. Returns false if no open problem has the ID.</summary>
     /// <exception cref="EventStoreUnavailableException">The change could not be stored.</exception>
@@ -41,7 +45,7 @@ internal sealed class ProblemActions(ProblemService problems, AlertStore alerts,
             );
         }
 
-        foreach (var alert in records.Alerts.Concat(records.Dependents).Where(NeedsChange))
+        foreach (var alert in records.Alerts.Concat(records.Dependents.Take(MaxDependents)).Where(NeedsChange))
         {
             await alerts.ChangeAsync(
                 alert.Id,
@@ -110,7 +114,7 @@ internal sealed class ProblemActions(ProblemService problems, AlertStore alerts,
     }
 
     private static string? Normalize(string? reason) =>
-        string.IsNullOrWhiteSpace(reason) ? null : reason.ReplaceLineEndings(" ").Trim();
+        string.IsNullOrWhiteSpace(reason) ? null : SecretRedactor.Default.Redact(reason.ReplaceLineEndings(" ").Trim());
 
     private static string Describe(string action, string? reason) =>
         reason is null ? $"{action}." : $"{action}: {reason}";

@@ -43,7 +43,7 @@ internal static class ProblemFactory
             Cause = incident?.LikelyCause,
             ModelCause = incident?.ModelCause,
             Evidence = [.. lead.Evidence.Where(item => item.IsFact)],
-            TaskId = lead.Evidence.FirstOrDefault(item => item.IsTaskId)?.Value,
+            TaskId = Evidence.FindTaskId(lead.Evidence),
             Fix = CreateFix(ProblemKind.GetAdvice(lead.Kind, lead.Evidence, incident?.NextStep), incident),
             Since = alerts.Append(lead).Min(alert => alert.RaisedAt),
             ResolvedAt = alerts.Append(lead).All(alert => !alert.IsOpen) ? alerts.Max(alert => alert.ClearedAt) : null,

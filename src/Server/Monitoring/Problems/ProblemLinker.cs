@@ -29,8 +29,34 @@ internal static class ProblemLinker
             earlier = ProblemGroup.FindRoot(earlier, open.ToDictionary(a => a.Id, StringComparer.Ordinal));
         }
 
+        return Join(alert, earlier, alert.RaisedAt);
+
+        bool IsSameSubject(Alert other) =>
+            other.Target == alert.Target && ProblemGroup.GetSubject(other.Kind, other.Target) == subject;
+    }
+
+    /// <summary>
+    /// Links an alert that no longer has a cause. What remains of a group, such as the last guest of a failing backup job,
+    /// continues the group's problem.
+    /// </summary>
+    public static Alert Release(Alert alert, Alert? endingParent, IReadOnlyList<Alert> open, DateTimeOffset now)
+    {
+        var subject = ProblemGroup.GetSubject(alert.Kind, alert.Target);
+        var earlier =
+            endingParent is not null && ProblemKind.Get(endingParent.Kind).Family == subject.Family
+                ? endingParent
+                : open.FirstOrDefault(other =>
+                    other.Cause is null
+                    && other.Cluster == alert.Cluster
+                    && ProblemGroup.GetSubject(other.Kind, other.Target) == subject
+                );
+        return earlier is null ? alert : Join(alert, earlier, now);
+    }
+
+    private static Alert Join(Alert alert, Alert earlier, DateTimeOffset now)
+    {
         var linked = alert with { ProblemId = earlier.ProblemKey };
-        if (earlier.SilencedBy is not null && earlier.SilencedUntil > alert.RaisedAt)
+        if (earlier.SilencedBy is not null && earlier.SilencedUntil > now)
         {
             linked = linked with
             {
@@ -48,8 +74,5 @@ internal static class ProblemLinker
                 AcknowledgeReason = earlier.AcknowledgeReason,
             }
             : linked;
-
-        bool IsSameSubject(Alert other) =>
-            other.Target == alert.Target && ProblemGroup.GetSubject(other.Kind, other.Target) == subject;
     }
 }

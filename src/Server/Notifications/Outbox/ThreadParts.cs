@@ -13,7 +13,10 @@ internal static class ThreadParts
         var earlier = parts.Find(part => (part.Part ?? part.Thread) == (update.Part ?? update.Thread));
 
         // An incident's notifications replace those of its alert.
-        if ((earlier is { Incident: true } && !update.Incident) || (update.IsDependent && earlier is null))
+        if (
+            (earlier is { Incident: true, IsHandedBack: false } && !update.Incident)
+            || (update.IsDependent && earlier is null)
+        )
         {
             return null;
         }

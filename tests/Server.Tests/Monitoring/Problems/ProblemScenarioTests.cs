@@ -132,6 +132,67 @@ public sealed class ProblemScenarioTests
     }
 
     [Fact]
+    public async Task A_failure_that_spreads_and_shrinks_stays_one_acknowledged_problem()
+    {
+        await using var hook = await FakeWebhookServer.StartAsync();
+        await using var rig = await RemediationRig.StartAsync(level: 1, settings: [("Auth:AccessMinutes", "60")]);
+        await AddWebhookAsync(rig, hook);
+        await rig.FaultAsync("backup-fail", "102");
+        var fault = await rig.FaultAsync("backup-fail", "103");
+        await BackUpAsync("102", failedGuests: 1);
+        var id = Assert.Single(await ListAsync(rig, "")).GetText("id");
+        await BackUpAsync("102,103", failedGuests: 2);
+        await rig.SendAsync(HttpMethod.Post, $"/api/problems/{id}/acknowledge", new { reason = "Known" });
+
+        await rig.RemoveFaultAsync(fault);
+        await BackUpAsync("103", failedGuests: 1);
+
+        var problem = Assert.Single(await ListAsync(rig, ""));
+        Assert.Equal(
+            (id, "guest/102", "Known"),
+            (problem.GetText("id"), problem.GetText("target"), problem.GetText("acknowledgeReason"))
+        );
+        Assert.Equal(
+            [(id, false)],
+            hook.Requests.Select(r => ((string?)r.Body!["thread"], (bool)r.Body!["over"]!)).Distinct()
+        );
+
+        async Task BackUpAsync(string guests, int failedGuests)
+        {
+            await rig.Tools.PostToProxmoxAsync("/nodes/pve2/vzdump", ("vmid", guests), ("storage", "nfs"));
+            await rig.WaitUntilAsync(
+                () => rig.Alerts.Active.Count(alert => alert.Resource.Vmid is not null) == failedGuests,
+                "the alerts",
+                5
+            );
+            await rig.AdvanceAsync(TimeSpan.FromSeconds(30), 3);
+        }
+    }
+
+    [Fact]
+    public async Task A_problem_that_is_no_longer_critical_is_not_reported_as_resolved()
+    {
+        await using var hook = await FakeWebhookServer.StartAsync();
+        await using var rig = await RemediationRig.StartAsync(level: 1, settings: [("Auth:AccessMinutes", "60")]);
+        await AddWebhookAsync(rig, hook);
+        var fault = await rig.FaultAsync("guest-load", "103", ("root", "98"));
+        await rig.WaitForIncidentAsync("guest/103", i => i.Blocked is not null, step: 5);
+
+        await rig.RemoveFaultAsync(fault);
+        fault = await rig.FaultAsync("guest-load", "103", ("root", "91"));
+        await rig.WaitUntilAsync(
+            () => hook.Requests.Any(r => $"{r.Body!["text"]}".Contains("No longer critical", StringComparison.Ordinal)),
+            "the update",
+            5
+        );
+        Assert.DoesNotContain(hook.Requests, r => (bool)r.Body!["over"]!);
+
+        await rig.RemoveFaultAsync(fault);
+        await rig.FaultAsync("guest-load", "103", ("root", "20"));
+        await rig.WaitUntilAsync(() => (bool)hook.Requests[^1].Body!["over"]!, "the end", 5);
+    }
+
+    [Fact]
     public async Task Removing_a_cluster_ends_its_problems_and_recommendations_without_claiming_a_recovery()
     {
         await using var rig = await RemediationRig.StartAsync(level: 1, settings: [("Auth:AccessMinutes", "60")]);
@@ -158,6 +219,18 @@ public sealed class ProblemScenarioTests
         Assert.Contains("db (102): No longer monitored.", history);
         Assert.Equal([rig.Lab], scans.Findings.Open.Select(finding => finding.Cluster).Distinct());
     }
+
+    private static Task<JsonElement> AddWebhookAsync(RemediationRig rig, FakeWebhookServer hook) =>
+        rig.SendAsync(
+            HttpMethod.Post,
+            "/api/notifications/channels",
+            new
+            {
+                kind = "webhook",
+                name = "Hook",
+                values = new { url = hook.Address },
+            }
+        );
 
     private static async Task<List<JsonElement>> ListAsync(RemediationRig rig, string query) =>
         [.. (await rig.SendAsync(HttpMethod.Get, $"/api/problems{query}")).GetProperty("items").EnumerateArray()];

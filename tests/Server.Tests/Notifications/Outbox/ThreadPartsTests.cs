@@ -38,6 +38,12 @@ public sealed class ThreadPartsTests
     }
 
     [Fact]
+    public void An_alert_that_outlasts_its_incident_reports_its_own_end() =>
+        Assert.True(
+            Play(Failed with { Incident = true, IsHandedBack = true }, Failed with { IsResolved = true })!.IsResolved
+        );
+
+    [Fact]
     public void A_silenced_part_does_not_silence_another() =>
         Assert.Null(Play(Failed with { SilencedUntil = Now.AddHours(1) }, Old)!.SilencedUntil);
 
