@@ -137,14 +137,14 @@ internal sealed class BackupAlertBuilder(
         );
 
         // Failures belong together if they are of one task, or of the jobs that write to one storage.
-        var groups = failed
-            .Where(verdict => parents[verdict.Guest.Vmid] is null)
-            .GroupBy(verdict =>
-                (verdict.Failure!.Storage, Task: verdict.IsFailureScheduled ? null : verdict.Failure.Upid)
-            )
-            .Where(group => group.Count() > 1 && group.Key.Storage is not null)
-            .SelectMany(group => group)
+        var withoutParent = failed.FindAll(verdict =>
+            parents[verdict.Guest.Vmid] is null && verdict.Failure!.Storage is not null
+        );
+        var byTask = withoutParent.ToLookup(verdict => verdict.Failure!.Upid);
+        var groups = withoutParent
+            .Where(verdict => verdict.IsFailureScheduled || byTask[verdict.Failure!.Upid].Skip(1).Any())
             .GroupBy(verdict => verdict.Failure!.Storage!)
+            .Where(group => group.Count() > 1)
             .ToList();
         foreach (var group in groups)
         {
