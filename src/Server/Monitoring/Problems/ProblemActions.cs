@@ -123,7 +123,7 @@ internal sealed class ProblemActions(ProblemService problems, AlertStore alerts,
     private ProblemGroup? FindRecords(string id)
     {
         var group = problems.FindOpenGroup(id);
-        if (group?.Dependents.Find(alert => alert.Id == id) is not { } dependent)
+        if (group?.Dependents.Find(alert => alert.Id == id && id != group.Id) is not { } dependent)
         {
             return group;
         }
