@@ -11141,6 +11141,8 @@ export interface components {
             readonly openedAt: string;
             /** Format: date-time */
             readonly resolvedAt: null | string;
+            /** @description The summary of the warning that remained when the incident ended. The problem is then still open. */
+            readonly remainingWarning?: null | string;
             readonly acknowledgedBy: null | string;
             readonly acknowledgeReason?: null | string;
             /** Format: date-time */
