@@ -181,6 +181,11 @@ internal sealed class BackupAlertBuilder(
         var guest = verdict.Guest;
         var failure = verdict.Failure!;
         var storage = FindStorage(failure.Storage, guest.Node);
+
+        // The free space counts as it was when the failure was first seen. Earlier releases did not record it.
+        var known = _previous.GetValueOrDefault((AlertKinds.BackupFailed, guest.Ref))?.GetFacts<FailedBackupFacts>();
+        var freeBytes =
+            known is not null && known.Upid == failure.Upid ? known.FreeBytes : storage?.Total - storage?.Used;
         return new(
             AlertKinds.BackupFailed,
             guest.Ref,
@@ -195,7 +200,7 @@ internal sealed class BackupAlertBuilder(
                 CreateFacts(failure, [verdict]) with
                 {
                     LastSizeBytes = verdict.Coverage.SizeBytes,
-                    FreeBytes = storage?.Total - storage?.Used,
+                    FreeBytes = freeBytes,
                 }
             ),
         };

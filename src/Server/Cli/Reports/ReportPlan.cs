@@ -9,6 +9,9 @@ namespace Jarvis.Server.Cli.Reports;
 internal sealed class ReportPlan(Func<IReadOnlyList<JsonElement>?> getRows)
 {
     private const int MaxNodes = 32;
+    public const string JobVolumesTemplate = "/cluster/backup/{job}/included_volumes";
+
+    private const int MaxBackupJobs = 50;
     private const int MaxStorages = 200;
     private const int MaxGuests = 200;
     private const int MaxTaskLogs = 10;
@@ -61,6 +64,10 @@ internal sealed class ReportPlan(Func<IReadOnlyList<JsonElement>?> getRows)
         foreach (var source in AuditSource.PerCluster)
         {
             yield return ForHealthCheck(source);
+            foreach (var job in source == AuditSource.BackupJobs ? Limit(getRows() ?? [], MaxBackupJobs) : [])
+            {
+                yield return new(JobVolumesTemplate, Field(job, "id"));
+            }
         }
 
         var rows = resources ?? [];

@@ -33,6 +33,7 @@ internal sealed partial class ResponseRedactor
             {
                 "{node}" => _names.Node(value),
                 "{storage}" => _names.Storage(value),
+                "{job}" => _names.Get("job", value),
                 "{upid}" => _names.Upid(value),
                 "{vmid}" => Number(value),
                 _ => _names.Device(value),
@@ -141,6 +142,11 @@ internal sealed partial class ResponseRedactor
             return FindPendingRule(key, parent);
         }
 
+        if (template is ReportPlan.JobVolumesTemplate)
+        {
+            return FindJobVolumeRule(key);
+        }
+
         if (_healthCheckRules.Find(template, key, parent) is { } rule)
         {
             return rule;
@@ -197,6 +203,15 @@ internal sealed partial class ResponseRedactor
             "key" => text => KeepIfMatches(SettingName, text),
             "value" or "pending" => FindRule("/config", Sibling(row, "key") ?? "", row) ?? (_ => Placeholder),
             "delete" => Number,
+            _ => null,
+        };
+
+    private static Func<string, string>? FindJobVolumeRule(string key) =>
+        key switch
+        {
+            "children" or "included" => Number,
+            "id" => text => KeepIfMatches(GuestOrVolumeId, text),
+            "reason" => text => text is "backup=no" or "disabled" or "not a volume" ? text : Placeholder,
             _ => null,
         };
 
@@ -257,6 +272,9 @@ internal sealed partial class ResponseRedactor
 
     private static string OptionValue(string value) =>
         ReportVocabulary.Words.Contains(value) ? value : KeepIfMatches(Size, value);
+
+    [GeneratedRegex(@"\A[0-9]{1,9}(:(rootfs|[a-z]{2,8}[0-9]{1,3}))?\z")]
+    private static partial Regex GuestOrVolumeId { get; }
 
     [GeneratedRegex(@"\{[a-z]+\}")]
     private static partial Regex PathPlaceholder { get; }
