@@ -26,8 +26,13 @@ internal sealed class ProblemGroup(string id)
         foreach (var alert in alerts.OrderBy(alert => FindRoot(alert, alertsById) == alert))
         {
             var root = FindRoot(alert, alertsById);
-            var group = GetOrAdd(root.ProblemKey, root.Kind, root.Target);
-            (root == alert ? group.Alerts : group.Dependents).Add(alert);
+
+            // Until it is checked again, an alert whose cause has just ended stays with the incident of that cause.
+            var recovery = root.Cause is { } cause ? incidents.FirstOrDefault(i => i.Alerts.Contains(cause)) : null;
+            var group = recovery is null
+                ? GetOrAdd(root.ProblemKey, root.Kind, root.Target)
+                : GetOrAdd(recovery.ProblemKey, recovery.Kind, recovery.Target);
+            (root == alert && recovery is null ? group.Alerts : group.Dependents).Add(alert);
             bySubject.TryAdd(GetSubject(alert.Kind, alert.Target), group);
         }
 
