@@ -154,7 +154,7 @@ internal sealed class BackupAlertBuilder(
                 : null;
             Add(condition, null);
 
-            // A storage that is not listed cannot have an alert, so the first guest stands in.
+            // A storage that is not listed cannot have an alert, so the first guest is the parent.
             foreach (var member in members.Skip(condition is null ? 1 : 0))
             {
                 parents[member.Guest.Vmid] = condition?.Key ?? (AlertKinds.BackupFailed, members[0].Guest.Ref);

@@ -52,7 +52,7 @@ internal sealed class BackupAlertGroups(ClusterView view)
             }
             else if (storageName is not null)
             {
-                // A storage that is not listed, such as a disabled one, cannot have an alert. The worst guest stands in.
+                // A storage that is not listed, such as a disabled one, cannot have an alert. The worst guest is the parent.
                 parent = members.MaxBy(member => member.Severity);
             }
 

@@ -120,7 +120,7 @@ internal sealed class BackupStatusReader(
         }
     }
 
-    /// <summary>Returns the result of the last read, whoever requested it, or null before the first. Makes no call.</summary>
+    /// <summary>Returns the result of the last read by any caller, or null before the first. Makes no call.</summary>
     public BackupStatus? GetLatest(LiveCluster cluster)
     {
         if (FindConnection(cluster, out var reason) is not { } connection)

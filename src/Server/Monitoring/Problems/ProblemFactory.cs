@@ -138,7 +138,7 @@ internal static class ProblemFactory
         };
     }
 
-    /// <summary>Stands in for the cleared alert of an incident that is still open.</summary>
+    /// <summary>Creates a substitute for the cleared alert of an incident that is still open.</summary>
     private static Alert ToAlert(Incident incident) =>
         new()
         {
