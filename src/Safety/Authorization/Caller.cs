@@ -24,6 +24,12 @@ public abstract record Caller
     /// <summary>The clusters, nodes and guests that the caller may access, or null for all.</summary>
     public AccessScope? Access { get; init; }
 
+    /// <summary>
+    /// The permanent ID of the account of <see cref="Person"/>, which a later account with that name does not share. Null
+    /// if it is not known.
+    /// </summary>
+    public Guid? AccountId { get; init; }
+
     /// <summary>The name that identifies the caller in budgets, denials and the audit log.</summary>
     public abstract string Actor { get; }
 

@@ -40,6 +40,7 @@ public static class AuthSetup
             )
         );
         services
+            .AddSingleton<AccountDataCleaner>()
             .AddSingleton<AccountStore>()
             .AddSingleton<SessionStore>()
             .AddSingleton<ApiKeyStore>()

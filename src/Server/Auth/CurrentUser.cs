@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.Sessions;
+using Jarvis.Server.Platform.Callers;
 using AccessScope = Jarvis.Safety.AccessScope;
 
 namespace Jarvis.Server.Auth;
@@ -21,6 +22,12 @@ public sealed record CurrentUser(string Name, Role Role, Guid Session, bool Wall
     /// <summary>The part of the infrastructure that the user can access, or null for all of it.</summary>
     public AccessScope? Scope { get; init; }
 
+    /// <inheritdoc cref="ActiveSession.AccountId"/>
+    public Guid? AccountId { get; init; }
+
+    /// <inheritdoc cref="ActiveSession.AccountCreatedAt"/>
+    public DateTimeOffset? AccountCreatedAt { get; init; }
+
     /// <summary>
     /// Reads a principal created by <see cref="SessionAuthenticationHandler"/>. Returns null for any other principal.
     /// </summary>
@@ -31,6 +38,8 @@ public sealed record CurrentUser(string Name, Role Role, Guid Session, bool Wall
             ? new(name, role, session, principal.HasClaim(c => c.Type == WallClaim))
             {
                 Scope = AccessScope.FromJson(principal.FindFirst(ScopeClaim)?.Value),
+                AccountId = AccountClaims.GetId(principal),
+                AccountCreatedAt = AccountClaims.GetCreatedAt(principal),
             }
             : null;
 
@@ -43,6 +52,7 @@ public sealed record CurrentUser(string Name, Role Role, Guid Session, bool Wall
                     new(SessionClaim, Session.ToString("N")),
                     .. Wall ? (Claim[])[new(WallClaim, "true")] : [],
                     .. Scope is null ? [] : (Claim[])[new(ScopeClaim, Scope.ToJson())],
+                    .. AccountClaims.Create(AccountId, AccountCreatedAt),
                 ],
                 SessionAuthenticationHandler.Scheme,
                 NameClaim,

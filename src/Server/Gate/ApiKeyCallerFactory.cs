@@ -21,7 +21,7 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
 {
     /// <summary>Returns the caller for a REST request, or null if the key's owner no longer exists.</summary>
     public async ValueTask<Caller.ApiKey?> CreateRestCallerAsync(ApiKey key, CancellationToken cancellationToken) =>
-        await GetEffectivePermissionsAsync(key, cancellationToken) is var (role, permissions)
+        await GetEffectivePermissionsAsync(key, cancellationToken) is var (role, permissions, accountId)
             ? new()
             {
                 Key = key.Name,
@@ -30,6 +30,7 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
                 Limit = permissions.Ceiling,
                 Grants = permissions.Grants,
                 Access = permissions.Scope,
+                AccountId = accountId,
             }
             : null;
 
@@ -46,7 +47,7 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
 
     /// <summary>Returns the MCP caller of a verified key or OAuth grant, or null if its owner no longer exists.</summary>
     public async ValueTask<Caller.McpClient?> CreateMcpCallerAsync(ApiKey key, CancellationToken cancellationToken) =>
-        await GetEffectivePermissionsAsync(key, cancellationToken) is var (role, permissions)
+        await GetEffectivePermissionsAsync(key, cancellationToken) is var (role, permissions, accountId)
             ? new()
             {
                 Key = key.Name,
@@ -55,6 +56,7 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
                 Limit = permissions.Ceiling,
                 Grants = permissions.Grants,
                 Access = permissions.Scope,
+                AccountId = accountId,
             }
             : null;
 
@@ -67,19 +69,20 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
     public static string Serialize(ApiKeyPermissions permissions) =>
         JsonSerializer.Serialize(permissions, GateJson.Default.ApiKeyPermissions);
 
-    private async ValueTask<(Jarvis.Safety.Role Role, ApiKeyPermissions Rights)?> GetEffectivePermissionsAsync(
-        ApiKey key,
-        CancellationToken cancellationToken
-    )
+    private async ValueTask<(
+        Jarvis.Safety.Role Role,
+        ApiKeyPermissions Rights,
+        Guid? AccountId
+    )?> GetEffectivePermissionsAsync(ApiKey key, CancellationToken cancellationToken)
     {
-        if (await callers.GetCurrentAccessAsync(key.Owner, cancellationToken) is not var (ownerRole, ownerScope))
+        if (await callers.GetCurrentAccessAsync(key.Owner, cancellationToken) is not { } owner)
         {
             return null;
         }
 
         var permissions = GetPermissions(key);
         var role = permissions.Role == Role.Operator ? Jarvis.Safety.Role.Operator : Jarvis.Safety.Role.Viewer;
-        var scope = AccessScope.Intersect(permissions.Scope, ownerScope);
-        return (ownerRole < role ? ownerRole : role, permissions with { Scope = scope });
+        var scope = AccessScope.Intersect(permissions.Scope, owner.Scope);
+        return (owner.Role < role ? owner.Role : role, permissions with { Scope = scope }, owner.AccountId);
     }
 }

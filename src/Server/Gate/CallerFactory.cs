@@ -34,16 +34,13 @@ internal sealed class CallerFactory(AccountStore accounts, SessionService sessio
     public async ValueTask<AccessScope?> GetCurrentScopeAsync(string user, CancellationToken cancellationToken) =>
         await GetCurrentAccessAsync(user, cancellationToken) is { } access ? access.Scope : AccessScope.Nothing;
 
-    /// <summary>Like <see cref="GetCurrentRoleAsync"/>, with the account's current scope.</summary>
-    public async ValueTask<(Jarvis.Safety.Role Role, AccessScope? Scope)?> GetCurrentAccessAsync(
-        string user,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Like <see cref="GetCurrentRoleAsync"/>, with the account's current scope and its ID.</summary>
+    public async ValueTask<AccountAccess?> GetCurrentAccessAsync(string user, CancellationToken cancellationToken)
     {
         try
         {
             return await accounts.FindAccountAsync(user, cancellationToken) is { } account
-                ? (ToSafetyRole(account.Role), account.Scope)
+                ? new(ToSafetyRole(account.Role), account.Scope) { AccountId = account.Id }
                 : null;
         }
         catch (DbException)
@@ -51,7 +48,9 @@ internal sealed class CallerFactory(AccountStore accounts, SessionService sessio
             var session = (await sessionService.ListAsync(cancellationToken))
                 .Where(s => s.User == user && !s.IsWall)
                 .MaxBy(s => ToSafetyRole(s.Role));
-            return session is null ? null : (ToSafetyRole(session.Role), session.Scope);
+            return session is null
+                ? null
+                : new(ToSafetyRole(session.Role), session.Scope) { AccountId = session.AccountId };
         }
     }
 
@@ -62,16 +61,18 @@ internal sealed class CallerFactory(AccountStore accounts, SessionService sessio
             User = user.Name,
             Role = ToSafetyRole(user.Role),
             Access = user.Scope,
+            AccountId = user.AccountId,
         };
 
     /// <summary>Creates the model caller for an account name. Returns null if the account was deleted.</summary>
     public async ValueTask<Caller.Model?> CreateModelCallerAsync(string user, CancellationToken cancellationToken) =>
-        await GetCurrentAccessAsync(user, cancellationToken) is var (role, scope)
+        await GetCurrentAccessAsync(user, cancellationToken) is { } access
             ? new()
             {
                 User = user,
-                Role = role,
-                Access = scope,
+                Role = access.Role,
+                Access = access.Scope,
+                AccountId = access.AccountId,
             }
             : null;
 
@@ -84,8 +85,16 @@ internal sealed class CallerFactory(AccountStore accounts, SessionService sessio
             Session = session,
             Role = ToSafetyRole(user.Role),
             Access = user.Scope,
+            AccountId = user.AccountId,
             Confirmed = confirmed,
             BreakGlass = kernel.BreakGlasses.FirstOrDefault(g => g.User == user.Name && g.Session == session),
         };
     }
+}
+
+/// <summary>The current role and scope of an account.</summary>
+internal readonly record struct AccountAccess(Jarvis.Safety.Role Role, AccessScope? Scope)
+{
+    /// <summary>Null during an emergency sign-in.</summary>
+    public Guid? AccountId { get; init; }
 }

@@ -399,6 +399,12 @@ namespace Jarvis.Server.Migrations
                         .HasColumnType("INTEGER")
                         .HasColumnName("created_at");
 
+                    b.Property<byte[]>("Id")
+                        .IsRequired()
+                        .HasColumnType("BLOB")
+                        .HasDefaultValue(new byte[] { 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 })
+                        .HasColumnName("id");
+
                     b.Property<long?>("LastSeenAt")
                         .HasColumnType("INTEGER")
                         .HasColumnName("seen_at");
@@ -439,6 +445,21 @@ namespace Jarvis.Server.Migrations
                     b.HasKey("UserName", "Hash");
 
                     b.ToTable("password_file", (string)null);
+                });
+
+            modelBuilder.Entity("Jarvis.Server.Auth.Accounts.SignInPolicyEntity", b =>
+                {
+                    b.Property<int>("Id")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("id");
+
+                    b.Property<bool>("RequireRecentSignIn")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("require_recent_sign_in");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("sign_in_policy", (string)null);
                 });
 
             modelBuilder.Entity("Jarvis.Server.Auth.ApiKeys.ApiKeyEntity", b =>

@@ -38,6 +38,9 @@ public sealed record Account
     internal const string NamePattern = "[a-z0-9][a-z0-9._-]{0,63}";
     internal const string NameFormatMessage = "1 to 64 characters from a-z 0-9 . _ -, starting with a letter or digit";
 
+    /// <summary>The permanent ID. A later account with the same name has another one.</summary>
+    public Guid Id { get; init; } = Guid.NewGuid();
+
     /// <summary>The lowercase name, which is the primary key.</summary>
     public required string Name { get; init; }
     public required Role Role { get; set; }

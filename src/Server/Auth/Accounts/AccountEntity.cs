@@ -6,6 +6,7 @@ namespace Jarvis.Server.Auth.Accounts;
 /// <summary>A user account.</summary>
 internal sealed class AccountEntity
 {
+    public required Guid Id { get; set; }
     public required string Name { get; set; }
     public required Role Role { get; set; }
     public required string PasswordHash { get; set; }
@@ -22,6 +23,7 @@ internal sealed class AccountEntity
         {
             builder.ToTable("accounts");
             builder.HasKey(e => e.Name);
+            builder.Property(e => e.Id).HasDefaultValue(Guid.Empty);
             builder.Property(e => e.Role).HasConversion<string>();
             builder.Property(e => e.PasswordChangedAt).HasColumnName("password_at");
             builder.Property(e => e.LastSeenAt).HasColumnName("seen_at");

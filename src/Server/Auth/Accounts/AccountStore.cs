@@ -8,7 +8,7 @@ namespace Jarvis.Server.Auth.Accounts;
 /// <summary>
 /// Stores accounts. Every method throws <see cref="DbException"/> while the database is unavailable.
 /// </summary>
-public sealed class AccountStore(AppDb db, IEnumerable<IPersonalTable> userTables)
+public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
 {
     /// <summary>The reason why the database is unavailable, or null.</summary>
     public string? DatabaseError => db.UnavailableReason;
@@ -48,7 +48,8 @@ public sealed class AccountStore(AppDb db, IEnumerable<IPersonalTable> userTable
                     return false;
                 }
 
-                context.Insert(ToEntity(account, lastSeenAt: null));
+                cleaner.DeleteRows(context, account.Name);
+                context.Insert(ToEntity(account, existing: null));
                 return true;
             },
             cancellationToken
@@ -138,11 +139,7 @@ public sealed class AccountStore(AppDb db, IEnumerable<IPersonalTable> userTable
                 }
 
                 context.Set<AccountEntity>().Where(e => e.Name == name).ExecuteDelete();
-                foreach (var table in userTables)
-                {
-                    table.DeleteRows(context, name);
-                }
-
+                cleaner.DeleteRows(context, name);
                 return true;
             },
             cancellationToken
@@ -167,6 +164,11 @@ public sealed class AccountStore(AppDb db, IEnumerable<IPersonalTable> userTable
         db.WriteAsync(
             context =>
             {
+                if (context.Find<AccountEntity>(account.Name) is null)
+                {
+                    cleaner.DeleteRows(context, account.Name);
+                }
+
                 Upsert(context, account);
                 SetAppliedFileHash(context, account.Name, account.PasswordHash);
             },
@@ -187,11 +189,12 @@ public sealed class AccountStore(AppDb db, IEnumerable<IPersonalTable> userTable
             .Any(e => e.Role == Role.Admin && e.PasswordHash != "" && e.Name != account.Name);
 
     private static void Upsert(AppDbContext context, Account account) =>
-        context.Upsert(ToEntity(account, context.Find<AccountEntity>(account.Name)?.LastSeenAt));
+        context.Upsert(ToEntity(account, context.Find<AccountEntity>(account.Name)));
 
     private static Account ToAccount(AccountEntity row) =>
         new()
         {
+            Id = row.Id,
             Name = row.Name,
             Role = row.Role,
             Scope = AccessScope.FromJson(row.Scope),
@@ -201,15 +204,16 @@ public sealed class AccountStore(AppDb db, IEnumerable<IPersonalTable> userTable
             LastSeenAt = row.LastSeenAt,
         };
 
-    private static AccountEntity ToEntity(Account account, DateTimeOffset? lastSeenAt) =>
+    private static AccountEntity ToEntity(Account account, AccountEntity? existing) =>
         new()
         {
+            Id = existing?.Id ?? account.Id,
             Name = account.Name,
             Role = account.Role,
             Scope = account.Scope?.ToJson(),
             PasswordHash = account.PasswordHash,
             CreatedAt = account.CreatedAt,
             PasswordChangedAt = account.PasswordChangedAt,
-            LastSeenAt = lastSeenAt,
+            LastSeenAt = existing?.LastSeenAt,
         };
 }

@@ -10,6 +10,7 @@ namespace Jarvis.Server.Auth.Accounts;
 /// </summary>
 public sealed class UserService(
     AccountStore store,
+    AccountDataCleaner cleaner,
     SessionService sessionService,
     IPasswordHasher<Account> hasher,
     EventLog events,
@@ -53,6 +54,7 @@ public sealed class UserService(
             return UserChangeResult.NameTaken;
         }
 
+        await cleaner.CompleteAsync(name);
         events.PostUserEvent(
             "user.added",
             Severity.Warning,
@@ -78,6 +80,7 @@ public sealed class UserService(
             return false;
         }
 
+        await cleaner.CompleteAsync(name);
         events.PostUserEvent(
             "user.added",
             Severity.Warning,
@@ -186,6 +189,7 @@ public sealed class UserService(
 
         events.PostUserEvent("user.removed", Severity.Warning, actor, $"{actor} removed the account {name}");
         await sessionService.EndAllForUserAsync(name, "the account was removed");
+        await cleaner.CompleteAsync(name);
         return UserChangeResult.Success;
     }
 

@@ -9,6 +9,7 @@ namespace Jarvis.Server.Auth.Oidc;
 internal sealed class OidcAccountService(
     OidcStore store,
     UserService users,
+    AccountDataCleaner cleaner,
     SessionService sessions,
     AdminPasswordFile adminFile,
     EventLog events,
@@ -153,6 +154,7 @@ internal sealed class OidcAccountService(
                 "OIDC_ACCOUNT",
                 "No account name is free. Change your name at the provider."
             );
+        await cleaner.CompleteAsync(name);
         events.PostUserEvent(
             "user.added",
             Severity.Warning,

@@ -10,7 +10,7 @@ namespace Jarvis.Server.Auth.Oidc;
 /// Stores the provider and the account links. Every method throws <see cref="DbException"/> while the database is
 /// unavailable.
 /// </summary>
-internal sealed class OidcStore(AppDb db)
+internal sealed class OidcStore(AppDb db, AccountDataCleaner cleaner)
 {
     public Task<OidcProvider?> GetProviderAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(
@@ -87,9 +87,11 @@ internal sealed class OidcStore(AppDb db)
                     return null;
                 }
 
+                cleaner.DeleteRows(context, name);
                 context.Insert(
                     new AccountEntity
                     {
+                        Id = Guid.NewGuid(),
                         Name = name,
                         Role = mapping.ParseRole(),
                         Scope = mapping.Scope?.ToJson(),

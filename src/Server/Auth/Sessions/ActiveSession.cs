@@ -25,6 +25,12 @@ public sealed class ActiveSession : IDisposable
     public string User => Row.User;
     public Role Role { get; }
 
+    /// <summary>The account's ID. Null for a wall display and for an emergency sign-in.</summary>
+    public Guid? AccountId { get; init; }
+
+    /// <summary>When the account was created. Earlier records with its name belong to a deleted account.</summary>
+    public DateTimeOffset? AccountCreatedAt { get; init; }
+
     /// <summary>The account's scope, or null for unrestricted access. Changing it ends the session.</summary>
     public AccessScope? Scope { get; init; }
     public DateTimeOffset ExpiresAt => Row.ExpiresAt;
@@ -60,7 +66,13 @@ public sealed class ActiveSession : IDisposable
 
     internal StoredSession Row { get; set; }
 
-    internal CurrentUser ToCurrentUser() => new(User, Role, Id, IsWall) { Scope = Scope };
+    internal CurrentUser ToCurrentUser() =>
+        new(User, Role, Id, IsWall)
+        {
+            Scope = Scope,
+            AccountId = AccountId,
+            AccountCreatedAt = AccountCreatedAt,
+        };
 
     internal void MarkSeen(DateTimeOffset at) => Interlocked.Exchange(ref _lastSeenTicks, at.UtcTicks);
 

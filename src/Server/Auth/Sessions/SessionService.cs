@@ -303,7 +303,8 @@ public sealed partial class SessionService(
                 UserAgent = client.UserAgent.Length > 200 ? client.UserAgent[..200] : client.UserAgent,
             };
             // Read under the lock: a concurrent scope change is either visible here or ends this session afterwards.
-            var scope = persist && wall is null ? await ReadScopeAsync(user, cancellationToken) : null;
+            var hasAccount = persist && wall is null;
+            var account = hasAccount ? await TryFindAccountAsync(user, cancellationToken) : null;
             var session = new ActiveSession(
                 row,
                 role,
@@ -311,7 +312,9 @@ public sealed partial class SessionService(
             )
             {
                 IsEmergency = !persist,
-                Scope = scope,
+                Scope = hasAccount ? GetScope(account) : null,
+                AccountId = account?.Id,
+                AccountCreatedAt = account?.CreatedAt,
             };
             _active[session.Id] = session;
             return session;
@@ -384,48 +387,37 @@ public sealed partial class SessionService(
         }
 
         var rows = (await store.ListSessionsAsync(cancellationToken)).ToDictionary(s => s.Session.Id, s => s.Role);
-        var roles = (await accountStore.ListAccountsAsync(cancellationToken)).ToDictionary(
-            a => a.Name,
-            a => a.Role,
-            StringComparer.Ordinal
-        );
-        var scopes = await ReadScopesAsync(cancellationToken);
-        return
-        [
-            .. _active
-                .Values.Where(s => !s.IsWall && !s.IsEmergency && scopes.GetValueOrDefault(s.User) != s.Scope)
-                .Union(_active.Values.Where(HasLostRole)),
-        ];
+        var accounts = await ReadAccountsAsync(cancellationToken);
+        return [.. _active.Values.Where(s => HasLostRow(s) || HasLostAccount(s))];
 
-        bool HasLostRole(ActiveSession s) =>
-            s.IsPersisted
-                ? !HasRole(rows, s.Id, s.Role)
-                : !s.IsWall && !s.IsEmergency && !HasRole(roles, s.User, s.Role);
+        bool HasLostRow(ActiveSession session) =>
+            session.IsPersisted && !(rows.TryGetValue(session.Id, out var role) && role == session.Role);
+
+        bool HasLostAccount(ActiveSession session) =>
+            !session.IsWall
+            && !session.IsEmergency
+            && !(
+                accounts.TryGetValue(session.User, out var account)
+                && (account.Id, account.Role, account.Scope) == (session.AccountId, session.Role, session.Scope)
+            );
     }
 
-    private async Task<AccessScope?> ReadScopeAsync(string user, CancellationToken cancellationToken)
+    private static AccessScope? GetScope(Account? account) => account is null ? AccessScope.Nothing : account.Scope;
+
+    private async Task<Account?> TryFindAccountAsync(string user, CancellationToken cancellationToken)
     {
         try
         {
-            return await accountStore.FindAccountAsync(user, cancellationToken) is { } account
-                ? account.Scope
-                : AccessScope.Nothing;
+            return await accountStore.FindAccountAsync(user, cancellationToken);
         }
         catch (DbException)
         {
-            return AccessScope.Nothing;
+            return null;
         }
     }
 
-    private async Task<Dictionary<string, AccessScope?>> ReadScopesAsync(CancellationToken cancellationToken) =>
-        (await accountStore.ListAccountsAsync(cancellationToken)).ToDictionary(
-            a => a.Name,
-            a => a.Scope,
-            StringComparer.Ordinal
-        );
-
-    private static bool HasRole<T>(Dictionary<T, Role> roles, T key, Role role)
-        where T : notnull => roles.TryGetValue(key, out var actual) && actual == role;
+    private async Task<Dictionary<string, Account>> ReadAccountsAsync(CancellationToken cancellationToken) =>
+        (await accountStore.ListAccountsAsync(cancellationToken)).ToDictionary(a => a.Name, StringComparer.Ordinal);
 
     // A full disk must not lock users out. A session that cannot be stored stays in memory until the process exits.
     private async Task<bool> TryStoreAsync(Func<Task> write)
@@ -457,11 +449,17 @@ public sealed partial class SessionService(
                 return;
             }
 
-            var scopes = await ReadScopesAsync(cancellationToken);
+            var accounts = await ReadAccountsAsync(cancellationToken);
             foreach (var (row, role) in await store.LoadActiveSessionsAsync(time.GetUtcNow(), cancellationToken))
             {
-                var scope = row.Wall is null ? scopes.GetValueOrDefault(row.User, AccessScope.Nothing) : null;
-                _active.TryAdd(row.Id, new(row, role, isPersisted: true) { Scope = scope });
+                var account = accounts.GetValueOrDefault(row.User);
+                var session = new ActiveSession(row, role, isPersisted: true)
+                {
+                    Scope = row.Wall is null ? GetScope(account) : null,
+                    AccountId = account?.Id,
+                    AccountCreatedAt = account?.CreatedAt,
+                };
+                _active.TryAdd(row.Id, session);
             }
 
             _loaded = true;

@@ -45,12 +45,4 @@ public static class PersistenceSetup
     /// <summary>Returns an error message if the key of the stored secrets is missing or wrong, otherwise null.</summary>
     public static string? GetSecretKeyError(this IHostApplicationBuilder builder) =>
         SecretsSetup.CreateProtector(builder.Configuration).FindKeyProblem();
-
-    /// <summary>Registers a table whose rows are deleted together with the account that owns them.</summary>
-    public static IHostApplicationBuilder AddPersonalTable<TEntity>(this IHostApplicationBuilder builder)
-        where TEntity : class, IUserOwned
-    {
-        builder.Services.AddSingleton<IPersonalTable>(new PersonalTable<TEntity>());
-        return builder;
-    }
 }

@@ -1,0 +1,27 @@
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Auth.Accounts;
+
+/// <summary>Runs every <see cref="IAccountData"/> for the name of an account that is deleted or added.</summary>
+public sealed class AccountDataCleaner(IServiceProvider services)
+{
+    // Resolved late, because features that hold such data depend on the accounts.
+    private IEnumerable<IAccountData> AccountData => services.GetServices<IAccountData>();
+
+    internal void DeleteRows(AppDbContext context, string userName)
+    {
+        foreach (var data in AccountData)
+        {
+            data.DeleteRows(context, userName);
+        }
+    }
+
+    /// <summary>Call it after the transaction of <see cref="DeleteRows"/> is committed.</summary>
+    internal async Task CompleteAsync(string userName)
+    {
+        foreach (var data in AccountData)
+        {
+            await data.OnDeletedAsync(userName);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata.Builders;
+
+namespace Jarvis.Server.Auth.Accounts;
+
+/// <summary>
+/// The rule on recent sign-ins. The table has at most one row. Without it, the rule is on; the migration adds a row that
+/// turns it off if the database already has accounts.
+/// </summary>
+internal sealed class SignInPolicyEntity
+{
+    public const int SingleRowId = 1;
+
+    public int Id { get; set; } = SingleRowId;
+    public required bool RequireRecentSignIn { get; set; }
+
+    internal sealed class Configuration : IEntityTypeConfiguration<SignInPolicyEntity>
+    {
+        public void Configure(EntityTypeBuilder<SignInPolicyEntity> builder)
+        {
+            builder.ToTable("sign_in_policy");
+            builder.Property(e => e.Id).ValueGeneratedNever();
+        }
+    }
+}

@@ -1,0 +1,24 @@
+namespace Jarvis.Server.Platform.Persistence;
+
+/// <summary>An entity that belongs to a user account.</summary>
+public interface IUserOwned
+{
+    string UserName { get; }
+}
+
+/// <summary>
+/// Data that is deleted or disowned with its account, so that a later account with the same name does not inherit it.
+/// Register it with <see cref="AccountDataSetup"/>.
+/// </summary>
+/// <remarks>
+/// Both methods also run when an account is added, before it can sign in, because an earlier account with the name can
+/// have left data behind. They must do nothing if the name has no data.
+/// </remarks>
+internal interface IAccountData
+{
+    /// <summary>Deletes or disowns the rows in <c>jarvis.db</c>, in the transaction of the deletion.</summary>
+    void DeleteRows(AppDbContext context, string userName) { }
+
+    /// <summary>Deletes or disowns other state, after the deletion is committed and the sessions have ended.</summary>
+    Task OnDeletedAsync(string userName) => Task.CompletedTask;
+}
