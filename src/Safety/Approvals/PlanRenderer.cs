@@ -17,7 +17,7 @@ internal sealed class PlanRenderer(OutputPolicy output)
         "A part that looks like a secret is not shown. Approve only if you know what it contains.";
     private const string SnapshotNotice =
         "A safety snapshot (jarvis-…) is taken first, if the guest's storage supports snapshots. "
-        + "It stays and uses space until you delete it.";
+        + "It uses space until it is deleted.";
 
     public ShownPlan Render(PreparedToolCall call, Caller caller, Turn turn) =>
         new()

@@ -21,6 +21,7 @@ internal static class OperationsSetup
         builder
             .Services.AddSingleton<SafetySnapshotService>()
             .AddSingleton<ManagedSnapshotStore>()
+            .AddSingleton<ManagedSnapshotService>()
             .AddClusterTable<ManagedSnapshotEntity>(description: null);
         builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>
             s.GetRequiredService<IConfiguration>().GetSection(WakeOptions.Section[..^2]).Get<List<WakeOptions>>() ?? []

@@ -17,7 +17,7 @@ public sealed class SnapshotNoticeTests : IDisposable
             expected,
             approval.Plan.Warnings.Any(warning =>
                 warning.StartsWith("A safety snapshot", StringComparison.Ordinal)
-                && warning.EndsWith("until you delete it.", StringComparison.Ordinal)
+                && warning.EndsWith("until it is deleted.", StringComparison.Ordinal)
             )
         );
     }

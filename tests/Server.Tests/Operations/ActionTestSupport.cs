@@ -1,7 +1,9 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Simulator;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Operations;
 
@@ -77,6 +79,28 @@ internal static class ActionTestSupport
         Assert.True(status is HttpStatusCode.Conflict, $"{status} {response}");
         Assert.Contains(reason, response.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }
+
+    /// <summary>Creates and records a snapshot as an update does.</summary>
+    public static async Task CreateSafetySnapshotAsync(this ToolRig rig, int vmid, string name)
+    {
+        var cluster = rig.Cluster.Clusters.Only!;
+        var snapshots = rig.Cluster.Server.Services.GetRequiredService<SafetySnapshotService>();
+        Assert.True(
+            await rig.WithClockAsync(
+                snapshots.TryCreateAsync(cluster, cluster.Current.Guest(vmid)!, name, ToolRig.Cancellation)
+            )
+        );
+    }
+
+    /// <summary>Reads the sorted snapshot names at a path of the simulator.</summary>
+    public static async Task<List<string>> GetSnapshotNamesAsync(this ToolRig rig, string path) =>
+        [
+            .. (await rig.GetFromProxmoxAsync(path))
+                .EnumerateArray()
+                .Select(s => s.GetProperty("name").GetString()!)
+                .Where(name => name != "current")
+                .Order(StringComparer.Ordinal),
+        ];
 
     public static Task SetKeywordAsync(this ToolRig rig) =>
         rig.SendAsync(

@@ -23,6 +23,8 @@ public sealed record GuestUpdate
 
     /// <summary>The last step that started. Null if none has.</summary>
     public GuestUpdateStep? Step { get; init; }
+
+    /// <summary>The safety snapshot. Null if none was created, or if it was deleted after a verified update.</summary>
     public string? Snapshot { get; init; }
 
     /// <summary>The number of packages that apt listed for the upgrade.</summary>
@@ -68,6 +70,8 @@ public sealed record GuestUpdate
                 GuestUpdateStep.Verify => $"Interrupted after the upgrade, so the update is not verified. {advice}",
                 GuestUpdateStep.Rollback =>
                     $"Interrupted during the rollback to snapshot {Snapshot}. Check the guest's task history and lock.",
+                GuestUpdateStep.DeleteSnapshot =>
+                    $"Updated, and the service checks pass. Interrupted while deleting snapshot {Snapshot}, which may still exist.",
                 _ => "Interrupted before the upgrade. No package was changed.",
             }
         );
@@ -111,6 +115,7 @@ public enum GuestUpdateStep
     Reboot,
     Verify,
     Rollback,
+    DeleteSnapshot,
 }
 
 public sealed record GuestUpdateList(IReadOnlyList<GuestUpdate> Items);

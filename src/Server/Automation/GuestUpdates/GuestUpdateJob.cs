@@ -17,6 +17,9 @@ internal sealed class GuestUpdateJob
     public required TimeSpan CheckTimeout { get; init; }
     public required GuestUpdate Update { get; set; }
 
+    /// <summary>Whether to delete the snapshot after a verified update.</summary>
+    public required bool DeleteSnapshot { get; init; }
+
     /// <summary>Whether the guest may be off because of the update's own reboot.</summary>
     public bool RebootFailed { get; set; }
 }

@@ -16,6 +16,7 @@ namespace Jarvis.Server.Automation.GuestUpdates;
 internal sealed class GuestUpdatePlanner(
     NodeShellService shellService,
     GuestAptRunner apt,
+    ManagedSnapshotService snapshots,
     Lazy<IGuestServiceChecks> checks
 )
 {
@@ -32,6 +33,7 @@ internal sealed class GuestUpdatePlanner(
         IReadOnlyList<GuestHandle> guests,
         bool rollback,
         IReadOnlyList<VmId> scheduledRollback,
+        bool deleteSnapshot,
         CancellationToken cancellationToken
     )
     {
@@ -65,6 +67,7 @@ internal sealed class GuestUpdatePlanner(
             );
         }
 
+        var retention = await snapshots.DescribeRetentionAsync(guests[0].Cluster.Key, cancellationToken);
         var reversible = planned.FindAll(c => rollback && c.Checks > 0);
         var subject = planned is [var only] ? only.Handle.DisplayName : $"{planned.Count} guests, one at a time";
         return new()
@@ -84,12 +87,18 @@ internal sealed class GuestUpdatePlanner(
             [
                 .. DescribeRollback(rollback, scheduledRollback),
                 .. planned.SelectMany(DescribeGuest),
+                deleteSnapshot
+                    ? "The snapshot is deleted once the service checks have verified the update. After any other "
+                        + $"result, or without a service check, it is kept {retention}."
+                    : $"The snapshot is kept {retention}.",
                 .. planned.SelectMany(c => c.SnapshotWarnings),
                 .. skipped.Select(c => BulkPreflight.SkipPrefix(c.Handle.Guest) + c.SkipReason),
                 "apt installs the updates that are available at run time and removes no package. Services may restart.",
             ],
             Duration = "a few minutes per guest",
-            Undo = "roll back to the snapshot (jarvis-…), which is kept",
+            Undo = deleteSnapshot
+                ? "none after a verified update; otherwise, roll back to the snapshot (jarvis-…)"
+                : "roll back to the snapshot (jarvis-…)",
             Binds =
             [
                 .. reversible.Select(c => GetRollbackBinding(c.Handle.Vmid)),

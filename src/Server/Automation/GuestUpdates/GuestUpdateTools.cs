@@ -51,6 +51,7 @@ internal sealed class GuestUpdateTools(
         [Description("roll back if the checks fail")] bool rollback = true,
         [Description("on a schedule, only these VMIDs are rolled back"), MaxLength(MaxGuests)]
             IReadOnlyList<VmId>? scheduledRollback = null,
+        [Description("delete the snapshot after a verified update")] bool deleteSnapshot = false,
         [Description("seconds for the checks to pass"), Range(30, 1800)] int checkTimeoutS = 180,
         [Description("skip the remaining guests after a failed upgrade")] bool stopAtFailure = true,
         ClusterKey? cluster = null,
@@ -66,6 +67,7 @@ internal sealed class GuestUpdateTools(
             Run = run,
             Cluster = liveCluster,
             Identity = target.Identity,
+            DeleteSnapshot = deleteSnapshot,
             NoRollbackReason = FindNoRollbackReason(run, target, rollback, scheduledRollback ?? []),
             CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
             Update = CreateUpdate(GetVmid(target), target.Name),
@@ -150,6 +152,7 @@ internal sealed class GuestUpdateTools(
         GuestSelector? selector,
         bool rollback,
         IReadOnlyList<VmId>? scheduledRollback,
+        bool deleteSnapshot,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -178,7 +181,7 @@ internal sealed class GuestUpdateTools(
         }
 
         var handles = selected.Select(g => resolver.CreateHandle(liveCluster, g)).ToList();
-        return planner.CreateAsync(handles, rollback, scheduledRollback ?? [], cancellationToken);
+        return planner.CreateAsync(handles, rollback, scheduledRollback ?? [], deleteSnapshot, cancellationToken);
     }
 
     private static string? FindNoRollbackReason(

@@ -11,12 +11,17 @@ internal sealed class GuestUpdateVerifier(Lazy<IGuestServiceChecks> checks, Time
 {
     /// <summary>A single result proves little: a crashing service can pass once, and a healthy one can fail once.</summary>
     private const int RequiredRounds = 3;
+    private const int MaxExtraRounds = 2 * RequiredRounds;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
+    /// <summary>Checks cannot run while a guest boots, so a short timeout alone must not make the result unknown.</summary>
+    private static readonly TimeSpan MinUnknownTimeout = TimeSpan.FromMinutes(3);
+
     /// <summary>
     /// Returns Passing as soon as all checks have passed three times in a row. Returns Failing only after the timeout,
-    /// and only if one check failed in each of the last three rounds. Everything else is Unknown.
+    /// and only if one check failed in each of the last three rounds. Returns Unknown if neither has happened after the
+    /// timeout, or three minutes if that is longer.
     /// </summary>
     /// <param name="update">The guest.</param>
     /// <param name="baseline">The checks that passed before the update. Checks added since are ignored.</param>
@@ -36,26 +41,33 @@ internal sealed class GuestUpdateVerifier(Lazy<IGuestServiceChecks> checks, Time
 
         var startedAt = time.GetTimestamp();
         List<List<ServiceCheckRun>> rounds = [];
+        var extraRounds = 0;
         while (true)
         {
             var latest = await RunRoundAsync(update, baseline, cancellationToken);
             rounds = [.. rounds.TakeLast(RequiredRounds - 1), latest];
-            if (rounds.Count == RequiredRounds)
+            var isComplete = rounds.Count == RequiredRounds;
+            if (isComplete && rounds.TrueForAll(AllPass))
             {
-                if (rounds.TrueForAll(AllPass))
+                return new(ServiceCheckStatus.Passing, "");
+            }
+
+            var elapsed = time.GetElapsedTime(startedAt);
+            if (isComplete && elapsed >= timeout)
+            {
+                var failing = latest
+                    .Where((_, i) => rounds.TrueForAll(round => round[i].Status is ServiceCheckStatus.Failing))
+                    .ToList();
+                if (failing.Count > 0)
                 {
-                    return new(ServiceCheckStatus.Passing, "");
+                    return new(ServiceCheckStatus.Failing, Describe(failing));
                 }
 
-                // A service that came up just before the timeout gets its remaining rounds.
-                if (time.GetElapsedTime(startedAt) >= timeout && !AllPass(latest))
+                // A check that has just begun to pass or to fail gets its remaining rounds, unless it keeps changing.
+                var mayBeSettling = AllPass(latest) || latest.Exists(r => r.Status is ServiceCheckStatus.Failing);
+                if (elapsed >= MinUnknownTimeout && (!mayBeSettling || ++extraRounds > MaxExtraRounds))
                 {
-                    var failing = latest
-                        .Where((_, i) => rounds.TrueForAll(round => round[i].Status is ServiceCheckStatus.Failing))
-                        .ToList();
-                    return failing.Count > 0
-                        ? new(ServiceCheckStatus.Failing, Describe(failing))
-                        : new(ServiceCheckStatus.Unknown, Describe(latest));
+                    return new(ServiceCheckStatus.Unknown, Describe(rounds.FindLast(round => !AllPass(round))!));
                 }
             }
 

@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
@@ -20,6 +21,8 @@ internal sealed class GuestUpdater(
     GuestAptRunner apt,
     Lazy<IGuestServiceChecks> checks,
     GuestUpdateVerifier verifier,
+    GuestUpdateSnapshotCleaner cleaner,
+    ManagedSnapshotService snapshots,
     GuestSnapshotLock snapshotLock,
     GuestUpdateStore store
 )
@@ -30,6 +33,12 @@ internal sealed class GuestUpdater(
     public async Task<GuestUpdate> RunAsync(GuestUpdateJob job, CancellationToken cancellationToken)
     {
         using var hold = await snapshotLock.AcquireAsync(job.Cluster.Key, job.Update.Vmid, cancellationToken);
+        using var reservation = snapshots.Reserve(job.Cluster.Key, job.Update.Vmid);
+        return await cleaner.FinishAsync(job, await TryUpdateAsync(job, cancellationToken), cancellationToken);
+    }
+
+    private async Task<GuestUpdate> TryUpdateAsync(GuestUpdateJob job, CancellationToken cancellationToken)
+    {
         try
         {
             return await UpdateAsync(job, cancellationToken);

@@ -17,6 +17,7 @@ internal static class GuestUpdatesSetup
             .AddSingleton<GuestUpdateSteps>()
             .AddSingleton<GuestUpdater>()
             .AddSingleton<GuestUpdateVerifier>()
+            .AddSingleton<GuestUpdateSnapshotCleaner>()
             .AddSingleton<IRunReconciler, GuestUpdateReconciler>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, GuestUpdatesJson.Default)

@@ -33,7 +33,10 @@ public sealed record RollingUpdate
 }
 
 /// <summary>The arguments of <c>rolling_update</c> that also apply when it is resumed.</summary>
-public sealed record RollingUpdateChoices(bool Upgrade, bool OnlyIfNeeded, bool AllowShutdown);
+public sealed record RollingUpdateChoices(bool Upgrade, bool OnlyIfNeeded, bool AllowShutdown)
+{
+    public bool DeleteSnapshots { get; init; }
+}
 
 /// <summary>One node of a rolling update.</summary>
 public sealed record RollingUpdateNode

@@ -59,6 +59,7 @@ internal sealed class RollingUpdateChecks(
         List<GuestView> guests,
         IEnumerable<string> candidates,
         string? nextNode,
+        SnapshotDeletionPolicy policy,
         CancellationToken cancellationToken
     )
     {
@@ -70,13 +71,60 @@ internal sealed class RollingUpdateChecks(
             .ToList();
         if (receivers.Count > 0 && guests.Count > 0)
         {
-            return await evacuations.AssignTargetsAsync(cluster, guests, receivers, cancellationToken);
+            return await evacuations.AssignTargetsAsync(cluster, guests, receivers, policy, cancellationToken);
         }
 
         var reason = nextNode is null
             ? "No other node is online."
             : $"The only other online node, {nextNode}, is updated next.";
         return ([], [.. guests.Select(g => (g, reason))]);
+    }
+
+    /// <summary>
+    /// Checks the return of the guests that an unfinished update left on other nodes, where they may have received a
+    /// snapshot. An obstacle is only a warning, because the run retries.
+    /// </summary>
+    public async Task<(IReadOnlyList<PreparedMigration> Migrations, IReadOnlyList<string> Warnings)> PlanReturnAsync(
+        LiveCluster cluster,
+        RollingUpdateNode? node,
+        SnapshotDeletionPolicy policy,
+        CancellationToken cancellationToken
+    )
+    {
+        if (node is null)
+        {
+            return ([], []);
+        }
+
+        var guests = node
+            .MigratedGuests.Select(cluster.Current.Guest)
+            .OfType<GuestView>()
+            .Where(g => g.Node != node.Name && !g.Missing)
+            .ToList();
+        var results = new (PreparedMigration? Migration, string? Reason)[guests.Count];
+        await Parallel.ForAsync(
+            0,
+            guests.Count,
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
+            async (i, token) => results[i] = await TryPrepareAsync(guests[i], token)
+        );
+        var warnings = guests
+            .Zip(results, (guest, result) => (Guest: guest, result.Reason))
+            .Where(r => r.Reason is not null)
+            .Select(r => $"{r.Guest.DisplayName} cannot return to {node.Name} right now. {r.Reason}");
+        return ([.. results.Select(r => r.Migration).OfType<PreparedMigration>()], [.. warnings]);
+
+        async Task<(PreparedMigration?, string?)> TryPrepareAsync(GuestView guest, CancellationToken token)
+        {
+            try
+            {
+                return await evacuations.TryPrepareAsync(cluster, guest, node.Name, policy, token);
+            }
+            catch (Proxmox.ProxmoxException e)
+            {
+                return (null, e.Message);
+            }
+        }
     }
 
     /// <summary>Warns of stopped guests with "Start at boot", which Proxmox starts when their node reboots.</summary>

@@ -2,8 +2,10 @@ using System.Runtime.CompilerServices;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Operations.Snapshots;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
 
@@ -12,6 +14,7 @@ internal sealed class RollingUpdatePlanner(
     RollingUpdateChecks checks,
     RollingUpdateGuard guard,
     RollingUpdateReporter reporter,
+    ManagedSnapshotService snapshots,
     NodeShellService shellService,
     PackageUpgrader upgrader,
     QDeviceRebootGuard qdevice
@@ -38,7 +41,8 @@ internal sealed class RollingUpdatePlanner(
     {
         var nodes = update.Nodes.Select(n => new NodeUpdatePlan(GetResumePoint(cluster, n))).ToArray();
         await ForEachDueAsync(nodes, (i, token) => PlanNodeAsync(cluster, update, nodes[i], token), cancellationToken);
-        await PlanDrainsAsync(cluster, update.Choices, nodes, cancellationToken);
+        var policy = SnapshotDeletionPolicy.ForPlan(snapshots, update.Choices.DeleteSnapshots);
+        await PlanDrainsAsync(cluster, update.Choices, policy, nodes, cancellationToken);
         if (!Array.Exists(nodes, n => n.IsDue || n.Node.State is RollingUpdateNodeState.InProgress))
         {
             var skipped = nodes.Select(n => n.Node).Where(n => n.State is RollingUpdateNodeState.Skipped);
@@ -49,6 +53,8 @@ internal sealed class RollingUpdatePlanner(
 
         var clearsNoout = await reporter.FindNooutAsync(cluster, update, cancellationToken) is not null;
         var plan = RollingUpdatePlanText.Create(cluster, update, nodes, clearsNoout);
+        var returns = await checks.PlanReturnAsync(cluster, update.FindCurrentNode(), policy, cancellationToken);
+        plan = policy.AddToPlan(plan, returns.Migrations.Concat(nodes.SelectMany(n => n.Migrations)));
         var startAtBoot = await checks.DescribeStartAtBootAsync(
             cluster,
             [.. nodes.Where(n => n.IsDue).Select(n => n.Node.Name)],
@@ -57,7 +63,7 @@ internal sealed class RollingUpdatePlanner(
         plan = await qdevice.AddToPlanAsync(
             plan with
             {
-                Warnings = [.. warnings, .. startAtBoot, .. plan.Warnings],
+                Warnings = [.. warnings, .. returns.Warnings, .. startAtBoot, .. plan.Warnings],
             },
             cluster,
             cancellationToken
@@ -156,6 +162,7 @@ internal sealed class RollingUpdatePlanner(
     private async Task PlanDrainsAsync(
         LiveCluster cluster,
         RollingUpdateChoices choices,
+        SnapshotDeletionPolicy policy,
         NodeUpdatePlan[] nodes,
         CancellationToken cancellationToken
     )
@@ -189,6 +196,7 @@ internal sealed class RollingUpdatePlanner(
                 RollingUpdateChecks.GetRunningGuests(cluster, plan.Node.Name).FindAll(g => !returning.Contains(g.Vmid)),
                 RollingUpdateChecks.GetOnlineNodes(cluster),
                 nodes.Skip(index + 1).FirstOrDefault(n => n.IsDue)?.Node.Name,
+                policy,
                 token
             );
             return plan with

@@ -5,6 +5,7 @@ using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
@@ -14,6 +15,7 @@ internal sealed class RollingUpdateSteps(
     RollingUpdateChecks checks,
     RollingUpdateGuard guard,
     EvacuationTools evacuations,
+    ManagedSnapshotService snapshots,
     NodeShellService shellService,
     PackageUpgrader upgrader,
     RebootTools reboots,
@@ -78,6 +80,7 @@ internal sealed class RollingUpdateSteps(
             guests,
             session.ApprovedNodes,
             session.NextNode,
+            GetSnapshotPolicy(session),
             cancellationToken
         );
         if (unmovable.Count > 0)
@@ -96,10 +99,17 @@ internal sealed class RollingUpdateSteps(
                 MigratedGuests = [.. node.MigratedGuests.Union(guests.Select(g => g.Vmid))],
             }
         );
-        await evacuations.MigrateAllAsync(session.Cluster, Parse(node), migrations, session.Run, cancellationToken);
+        var report = await evacuations.MigrateAllAsync(
+            session.Cluster,
+            Parse(node),
+            migrations,
+            GetSnapshotPolicy(session),
+            session.Run,
+            cancellationToken
+        );
         var targets = migrations.Select(m => m.Target).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
         await session.AddNoteAsync(
-            $"Migrated {Plural.Format(migrations.Count, "guest")} to {string.Join(", ", targets)}."
+            $"Migrated {Plural.Format(migrations.Count, "guest")} to {string.Join(", ", targets)}.{report.DescribeDeletions()}"
         );
     }
 
@@ -181,14 +191,15 @@ internal sealed class RollingUpdateSteps(
             return;
         }
 
-        await evacuations.ReturnAndStartGuestsAsync(
+        var report = await evacuations.ReturnAndStartGuestsAsync(
             session.Cluster,
             Parse(node),
             guests,
+            GetSnapshotPolicy(session),
             session.Run,
             cancellationToken
         );
-        await session.AddNoteAsync($"Brought back {Plural.Format(guests.Count, "guest")}.");
+        await session.AddNoteAsync($"Brought back {Plural.Format(guests.Count, "guest")}.{report.DescribeDeletions()}");
 
         IEnumerable<GuestView> Find(IReadOnlyList<int> vmids) =>
             vmids
@@ -197,6 +208,9 @@ internal sealed class RollingUpdateSteps(
                 .OfType<GuestView>()
                 .Where(g => !g.Missing);
     }
+
+    private SnapshotDeletionPolicy GetSnapshotPolicy(RollingUpdateSession session) =>
+        SnapshotDeletionPolicy.ForRun(snapshots, session.Run, session.Update.Choices.DeleteSnapshots);
 
     private static NodeName Parse(RollingUpdateNode node) =>
         NodeName.TryParse(node.Name, out var name)

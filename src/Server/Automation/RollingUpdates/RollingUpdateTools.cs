@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Migration;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
 
@@ -48,6 +49,7 @@ internal sealed class RollingUpdateTools(
         [Description("skip nodes without updates, and reboot only if required")] bool onlyIfNeeded = false,
         [Description("shut down guests that cannot migrate, instead of skipping their node")]
             bool allowShutdown = false,
+        [Description(SnapshotDeletionPolicy.ArgumentDescription)] bool deleteSnapshots = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) => runner.RunAsync(planner.GetApproved(run), run, cancellationToken);
@@ -71,6 +73,7 @@ internal sealed class RollingUpdateTools(
     )]
     public Task<RollingUpdate> ResumeRollingUpdateAsync(
         ToolRun run,
+        [Description(SnapshotDeletionPolicy.ArgumentDescription + "; default: as before")] bool? deleteSnapshots = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) => runner.RunAsync(planner.GetApproved(run), run, cancellationToken);
@@ -113,6 +116,7 @@ internal sealed class RollingUpdateTools(
         bool upgrade,
         bool onlyIfNeeded,
         bool allowShutdown,
+        bool deleteSnapshots,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -133,7 +137,7 @@ internal sealed class RollingUpdateTools(
             StartedAt = now,
             UpdatedAt = now,
             AuditIds = [],
-            Choices = new(upgrade, onlyIfNeeded, allowShutdown),
+            Choices = new(upgrade, onlyIfNeeded, allowShutdown) { DeleteSnapshots = deleteSnapshots },
             Nodes =
             [
                 .. SelectNodes(liveCluster, nodes)
@@ -151,12 +155,20 @@ internal sealed class RollingUpdateTools(
         return await planner.PlanAsync(liveCluster, update, warnings, cancellationToken);
     }
 
-    private async Task<Plan> PlanResumeAsync(ClusterKey? cluster, CancellationToken cancellationToken)
+    private async Task<Plan> PlanResumeAsync(
+        bool? deleteSnapshots,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
     {
         var liveCluster = GetIdleCluster(cluster);
-        return await store.FindLatestAsync(liveCluster.Key, cancellationToken) is { } update && IsUnfinished(update)
-            ? await planner.PlanAsync(liveCluster, update, [], cancellationToken)
-            : throw new WrongStateException($"{liveCluster.Key} has no unfinished rolling update.");
+        if (await store.FindLatestAsync(liveCluster.Key, cancellationToken) is not { } update || !IsUnfinished(update))
+        {
+            throw new WrongStateException($"{liveCluster.Key} has no unfinished rolling update.");
+        }
+
+        var choices = update.Choices with { DeleteSnapshots = deleteSnapshots ?? update.Choices.DeleteSnapshots };
+        return await planner.PlanAsync(liveCluster, update with { Choices = choices }, [], cancellationToken);
     }
 
     private Plan PlanPause(ClusterKey? cluster)

@@ -1,3 +1,4 @@
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Scheduling;
 using Jarvis.Server.Platform.Workers;
@@ -14,6 +15,7 @@ internal static class SchedulesSetup
             .AddSingleton<ScheduleStore>()
             .AddClusterTable<ScheduleEntity>("Schedules and their runs")
             .AddClusterTable<ScheduleRunEntity>(description: null)
+            .AddSingleton<ISnapshotExpirySource, SnapshotExpirySource>()
             .AddSingleton<ScheduleService>()
             .AddSingleton<IScheduleSource>(services => services.GetRequiredService<ScheduleService>())
             .AddSingleton<ScheduleRunner>()

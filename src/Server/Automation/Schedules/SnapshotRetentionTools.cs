@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
@@ -180,6 +181,7 @@ internal sealed class SnapshotRetentionTools(
                 keep is null
                     ? "No snapshots will be deleted. Set keep to limit the space that they use."
                     : "Older snapshots of this schedule will be deleted. Other snapshots are never deleted.",
+                .. await MigrationRules.WarnOfSnapshotsAsync(handles, cancellationToken),
             ],
         };
     }

@@ -7,6 +7,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
@@ -16,6 +17,7 @@ namespace Jarvis.Server.Operations.Migration;
 internal sealed class EvacuationTools(
     TargetResolver resolver,
     GuestMigrator migrator,
+    ManagedSnapshotService snapshots,
     ProxmoxTaskRunner taskRunner,
     TimeProvider time
 )
@@ -49,6 +51,7 @@ internal sealed class EvacuationTools(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         ToolRun run,
         [Description("default: any online node"), MaxLength(50)] IReadOnlyList<NodeName>? targetNodes = null,
+        [Description(SnapshotDeletionPolicy.ArgumentDescription)] bool deleteSnapshots = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -63,12 +66,14 @@ internal sealed class EvacuationTools(
             .Targets.Where(t => t.State.Target.Kind is Kind.Node)
             .Select(t => t.State.Target.Id)
             .ToHashSet(StringComparer.Ordinal);
+        var policy = SnapshotDeletionPolicy.ForRun(snapshots, run, deleteSnapshots);
         var all = GetGuestsOnNode(liveCluster, node);
         var guests = all.Where(g => approvedGuests.Contains(PlanText.FormatNumber(g.Vmid))).ToList();
         var (migrations, unmovable) = await AssignTargetsAsync(
             liveCluster,
             guests,
             [.. GetTargetNodes(liveCluster, node, targetNodes).Where(n => approvedNodes.Contains(n.Name))],
+            policy,
             cancellationToken
         );
         List<EvacuationStep> steps =
@@ -79,6 +84,7 @@ internal sealed class EvacuationTools(
             liveCluster,
             [.. migrations.Select(p => (p.Handle.Guest, p.Target))],
             steps,
+            policy,
             run,
             cancellationToken
         );
@@ -119,6 +125,7 @@ internal sealed class EvacuationTools(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Description("VMIDs or exact names"), MaxLength(100)] IReadOnlyList<GuestRef> guests,
         ToolRun run,
+        [Description(SnapshotDeletionPolicy.ArgumentDescription)] bool deleteSnapshots = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -137,6 +144,7 @@ internal sealed class EvacuationTools(
                     .Select(g => (g, node.Value)),
             ],
             steps,
+            SnapshotDeletionPolicy.ForRun(snapshots, run, deleteSnapshots),
             run,
             cancellationToken
         );
@@ -152,6 +160,7 @@ internal sealed class EvacuationTools(
         LiveCluster liveCluster,
         NodeName node,
         IReadOnlyList<GuestView> guests,
+        SnapshotDeletionPolicy policy,
         ToolRun run,
         CancellationToken cancellationToken
     )
@@ -173,6 +182,7 @@ internal sealed class EvacuationTools(
                     liveCluster,
                     guest,
                     node.Value,
+                    policy,
                     run,
                     cancellationToken
                 );
@@ -204,6 +214,7 @@ internal sealed class EvacuationTools(
         LiveCluster liveCluster,
         NodeName node,
         IReadOnlyList<PreparedMigration> migrations,
+        SnapshotDeletionPolicy policy,
         ToolRun run,
         CancellationToken cancellationToken
     )
@@ -213,6 +224,7 @@ internal sealed class EvacuationTools(
             liveCluster,
             [.. migrations.Select(p => (p.Handle.Guest, p.Target))],
             steps,
+            policy,
             run,
             cancellationToken
         );
@@ -223,6 +235,7 @@ internal sealed class EvacuationTools(
         LiveCluster liveCluster,
         IReadOnlyList<(GuestView Guest, string Target)> moves,
         List<EvacuationStep> steps,
+        SnapshotDeletionPolicy policy,
         ToolRun run,
         CancellationToken cancellationToken
     )
@@ -236,7 +249,7 @@ internal sealed class EvacuationTools(
             }
 
             run.Progress($"{i + 1} of {moves.Count}: {guest.DisplayName} to {target}", (double)i / moves.Count);
-            steps.Add((await MigrateOrStartAsync(liveCluster, guest, target, run, cancellationToken)).Step);
+            steps.Add((await MigrateOrStartAsync(liveCluster, guest, target, policy, run, cancellationToken)).Step);
         }
     }
 
@@ -248,6 +261,7 @@ internal sealed class EvacuationTools(
         LiveCluster liveCluster,
         GuestView guest,
         string target,
+        SnapshotDeletionPolicy policy,
         ToolRun run,
         CancellationToken cancellationToken
     )
@@ -258,11 +272,13 @@ internal sealed class EvacuationTools(
             // The guest may have changed while others were migrating.
             var handle = resolver.CreateHandle(liveCluster, liveCluster.Current.Guest(guest.Vmid) ?? guest);
             string? upid = null;
+            List<string>? deleted = null;
             if (handle.Guest.Node != target)
             {
-                var migration = await PrepareIndependentAsync(handle, target, cancellationToken);
+                var migration = await PrepareIndependentAsync(handle, target, policy, cancellationToken);
                 wasStarted = true;
                 upid = (await migrator.MigrateAsync(migration, run, cancellationToken)).Upid;
+                deleted = migration.Deletions.Count == 0 ? null : [.. migration.Deletions.Select(d => d.Snapshot.Name)];
             }
             else if (guest.Node == target && handle.Guest.Status is GuestStatus.Stopped)
             {
@@ -279,7 +295,10 @@ internal sealed class EvacuationTools(
                 ).Upid;
             }
 
-            return (new(guest.Vmid, guest.Name, target, BulkStep.Done, upid), wasStarted);
+            return (
+                new(guest.Vmid, guest.Name, target, BulkStep.Done, upid) { DeletedSnapshots = deleted },
+                wasStarted
+            );
         }
         catch (OutcomeUnknownException e)
         {
@@ -299,19 +318,33 @@ internal sealed class EvacuationTools(
         return report;
     }
 
-    private Task<Plan> PlanEvacuateNodeAsync(
+    private async Task<Plan> PlanEvacuateNodeAsync(
         NodeName node,
         IReadOnlyList<NodeName>? targetNodes,
+        bool deleteSnapshots,
         ClusterKey? cluster,
         CancellationToken cancellationToken
-    ) => PlanAsync(node, targetNodes, cluster, static _ => true, cancellationToken);
+    )
+    {
+        var policy = SnapshotDeletionPolicy.ForPlan(snapshots, deleteSnapshots);
+        var (plan, migrations) = await PlanAsync(
+            node,
+            targetNodes,
+            cluster,
+            static _ => true,
+            policy,
+            cancellationToken
+        );
+        return policy.AddToPlan(plan, migrations);
+    }
 
     /// <summary>Plans the migration of the node's guests that match the filter. The run touches no others.</summary>
-    internal async Task<Plan> PlanAsync(
+    internal async Task<(Plan Plan, IReadOnlyList<PreparedMigration> Migrations)> PlanAsync(
         NodeName node,
         IReadOnlyList<NodeName>? targetNodes,
         ClusterKey? cluster,
         Func<GuestView, bool> filter,
+        SnapshotDeletionPolicy policy,
         CancellationToken cancellationToken
     )
     {
@@ -331,6 +364,7 @@ internal sealed class EvacuationTools(
             liveCluster,
             guests,
             GetTargetNodes(liveCluster, node, targetNodes),
+            policy,
             cancellationToken
         );
         if (migrations.Count == 0)
@@ -340,7 +374,7 @@ internal sealed class EvacuationTools(
             );
         }
 
-        return new()
+        var plan = new Plan
         {
             Summary =
                 $"Migrate {migrations.Count} of {Plural.Format(guests.Count, "guest")} from {node} "
@@ -374,11 +408,13 @@ internal sealed class EvacuationTools(
             ],
             Undo = $"migrate the guests back to {node}",
         };
+        return (plan, migrations);
     }
 
     private async Task<Plan> PlanReturnGuestsAsync(
         NodeName node,
         IReadOnlyList<GuestRef> guests,
+        bool deleteSnapshots,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -395,15 +431,21 @@ internal sealed class EvacuationTools(
             throw new WrongStateException("Specify at least one guest.");
         }
 
+        var policy = SnapshotDeletionPolicy.ForPlan(snapshots, deleteSnapshots);
         List<PreparedMigration> migrations = [];
         foreach (var guest in named)
         {
             migrations.Add(
-                await PrepareIndependentAsync(resolver.CreateHandle(liveCluster, guest), node.Value, cancellationToken)
+                await PrepareIndependentAsync(
+                    resolver.CreateHandle(liveCluster, guest),
+                    node.Value,
+                    policy,
+                    cancellationToken
+                )
             );
         }
 
-        return new()
+        var plan = new Plan
         {
             Summary = $"Migrate {Plural.Format(migrations.Count, "guest")} to {node}, one at a time.",
             Changes =
@@ -428,6 +470,7 @@ internal sealed class EvacuationTools(
             ],
             Undo = "migrate each guest back to its previous node",
         };
+        return policy.AddToPlan(plan, migrations);
     }
 
     private static IReadOnlyList<GuestView> ResolveGuests(LiveCluster liveCluster, IReadOnlyList<GuestRef> guests)
@@ -447,6 +490,7 @@ internal sealed class EvacuationTools(
         LiveCluster liveCluster,
         List<GuestView> guests,
         List<NodeView> nodes,
+        SnapshotDeletionPolicy policy,
         CancellationToken cancellationToken
     )
     {
@@ -509,6 +553,7 @@ internal sealed class EvacuationTools(
                         liveCluster,
                         assignment.Guest,
                         assignment.Target,
+                        policy,
                         token
                     )
             );
@@ -560,17 +605,23 @@ internal sealed class EvacuationTools(
         static long RequiredMemory(GuestView guest) => IsActive(guest) ? guest.MaxMemory ?? 0 : 0;
     }
 
-    private async Task<(PreparedMigration? Migration, string? Reason)> TryPrepareAsync(
+    internal async Task<(PreparedMigration? Migration, string? Reason)> TryPrepareAsync(
         LiveCluster liveCluster,
         GuestView guest,
         string target,
+        SnapshotDeletionPolicy policy,
         CancellationToken cancellationToken
     )
     {
         try
         {
             return (
-                await PrepareIndependentAsync(resolver.CreateHandle(liveCluster, guest), target, cancellationToken),
+                await PrepareIndependentAsync(
+                    resolver.CreateHandle(liveCluster, guest),
+                    target,
+                    policy,
+                    cancellationToken
+                ),
                 null
             );
         }
@@ -584,10 +635,11 @@ internal sealed class EvacuationTools(
     private static async Task<PreparedMigration> PrepareIndependentAsync(
         GuestHandle handle,
         string target,
+        SnapshotDeletionPolicy policy,
         CancellationToken cancellationToken
     )
     {
-        var migration = await GuestMigrator.PrepareAsync(handle, target, cancellationToken);
+        var migration = await GuestMigrator.PrepareAsync(handle, target, policy, cancellationToken);
         if (migration.Dependents.Count > 0)
         {
             throw new WrongStateException(
@@ -638,7 +690,22 @@ internal sealed class EvacuationTools(
 public sealed record EvacuationReport(string Node, IReadOnlyList<EvacuationStep> Guests)
 {
     internal string Describe() =>
-        string.Join(' ', Guests.Select(g => $"{ResourceRef.FormatGuest(g.Name, g.Vmid)}: {DescribeOutcome(g)}."));
+        string.Join(' ', Guests.Select(g => $"{ResourceRef.FormatGuest(g.Name, g.Vmid)}: {DescribeOutcome(g)}."))
+        + DescribeDeletions();
+
+    /// <summary>Returns a sentence with a leading space, or nothing if no snapshot was deleted.</summary>
+    internal string DescribeDeletions()
+    {
+        var deleted = Guests
+            .SelectMany(
+                g => g.DeletedSnapshots ?? [],
+                (g, name) => $"{name} of {ResourceRef.FormatGuest(g.Name, g.Vmid)}"
+            )
+            .ToList();
+        return deleted.Count == 0
+            ? ""
+            : $" Deleted {Plural.Format(deleted.Count, "snapshot")}: {string.Join(", ", deleted)}.";
+    }
 
     private static string DescribeOutcome(EvacuationStep step) =>
         step switch
@@ -658,4 +725,9 @@ public sealed record EvacuationStep(
     string? Target,
     string Outcome,
     [property: JsonPropertyName("told")] string? Detail
-);
+)
+{
+    /// <summary>The snapshots of Jarvis that were deleted, because they blocked the migration.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? DeletedSnapshots { get; init; }
+}

@@ -4,6 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
@@ -26,10 +27,13 @@ internal sealed record PreparedMigration(
 
     /// <summary>The guests that HA migrates along with this one.</summary>
     public IReadOnlyList<HaDependent> Dependents { get; init; } = [];
+
+    /// <summary>The snapshots that block the migration, and are deleted first.</summary>
+    public IReadOnlyList<SnapshotDeletion> Deletions { get; init; } = [];
 }
 
 /// <summary>Checks and runs guest migrations.</summary>
-internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider time)
+internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapshotService snapshots, TimeProvider time)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan HaStartTimeout = TimeSpan.FromMinutes(5);
@@ -39,6 +43,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
     public static async Task<PreparedMigration> PrepareAsync(
         GuestHandle handle,
         string target,
+        SnapshotDeletionPolicy policy,
         CancellationToken cancellationToken
     )
     {
@@ -61,10 +66,11 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
         }
 
         var isRunning = status.Status == "running";
-        var (local, dependents, ruleWarnings) = await MigrationRules.CheckAsync(
+        var (local, dependents, ownDeletions, ruleWarnings) = await MigrationRules.CheckAsync(
             handle,
             target,
             status,
+            policy,
             cancellationToken
         );
         List<string> warnings = [.. ruleWarnings];
@@ -73,9 +79,10 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
             warnings.Add(haWarning);
         }
 
+        List<SnapshotDeletion> deletions = [.. ownDeletions];
         foreach (var dependent in dependents)
         {
-            await CheckDependentAsync(handle, dependent, target, cancellationToken);
+            deletions.AddRange(await CheckDependentAsync(handle, dependent, target, policy, cancellationToken));
         }
 
         if (isRunning)
@@ -155,20 +162,25 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
         }
 
         warnings.AddRange(dependents.Select(d => d.Warning));
-        return new(handle, target, isRunning, local.Count > 0, warnings) { Dependents = dependents };
+        return new(handle, target, isRunning, local.Count > 0, warnings)
+        {
+            Dependents = dependents,
+            Deletions = deletions,
+        };
     }
 
     /// <summary>The plan promises that the dependents move too, so each of them has to be able to.</summary>
-    private static async Task CheckDependentAsync(
+    private static async Task<IReadOnlyList<SnapshotDeletion>> CheckDependentAsync(
         GuestHandle handle,
         HaDependent dependent,
         string target,
+        SnapshotDeletionPolicy policy,
         CancellationToken cancellationToken
     )
     {
         if (handle.Cluster.Current.Guest(dependent.Vmid) is not { } guest)
         {
-            return;
+            return [];
         }
 
         try
@@ -179,7 +191,10 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
                 guest.Vmid,
                 cancellationToken
             );
-            await MigrationRules.CheckAsync(handle with { Guest = guest }, target, status, cancellationToken);
+            var dependentHandle = handle with { Guest = guest };
+            return (
+                await MigrationRules.CheckAsync(dependentHandle, target, status, policy, cancellationToken)
+            ).Deletions;
         }
         catch (WrongStateException e)
         {
@@ -189,8 +204,35 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider t
         }
     }
 
-    /// <summary>Migrates the guest and waits until it is on the target node.</summary>
+    /// <summary>Deletes the snapshots that block the guest, migrates it and waits until it is on the target node.</summary>
     public async Task<TaskReport> MigrateAsync(
+        PreparedMigration migration,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        List<string> deleted = [];
+        try
+        {
+            foreach (var deletion in migration.Deletions)
+            {
+                await snapshots.DeleteAsync(deletion.Handle, deletion.Snapshot, run, cancellationToken);
+                deleted.Add(deletion.DisplayName);
+            }
+
+            return await MoveAsync(migration, run, cancellationToken);
+        }
+        catch (Exception e)
+            when (deleted.Count > 0 && e is TaskFailedException or ProxmoxException or OutcomeUnknownException)
+        {
+            var message = $"{e.Message} Snapshots deleted before that: {string.Join(", ", deleted)}.";
+            throw e is OutcomeUnknownException
+                ? new OutcomeUnknownException(message, e)
+                : new TaskFailedException(message);
+        }
+    }
+
+    private async Task<TaskReport> MoveAsync(
         PreparedMigration migration,
         ToolRun run,
         CancellationToken cancellationToken

@@ -4,6 +4,7 @@ using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Operations.Snapshots;
 
 namespace Jarvis.Server.Operations.Migration;
 
@@ -11,7 +12,8 @@ namespace Jarvis.Server.Operations.Migration;
 internal sealed class MigrateAndCloneTools(
     TargetResolver resolver,
     ProxmoxTaskRunner taskRunner,
-    GuestMigrator migrator
+    GuestMigrator migrator,
+    ManagedSnapshotService snapshots
 )
 {
     private const int SixHours = 21_600;
@@ -41,6 +43,7 @@ internal sealed class MigrateAndCloneTools(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName targetNode,
         ToolRun run,
         [Description("allow migrating a running guest")] bool online = true,
+        [Description(SnapshotDeletionPolicy.ArgumentDescription)] bool deleteSnapshots = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -48,6 +51,7 @@ internal sealed class MigrateAndCloneTools(
         var migration = await GuestMigrator.PrepareAsync(
             resolver.GetGuest(guest, cluster),
             targetNode.Value,
+            SnapshotDeletionPolicy.ForRun(snapshots, run, deleteSnapshots),
             cancellationToken
         );
         return migration.IsRunning && !online
@@ -99,12 +103,14 @@ internal sealed class MigrateAndCloneTools(
         GuestRef guest,
         NodeName targetNode,
         bool online,
+        bool deleteSnapshots,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        var migration = await GuestMigrator.PrepareAsync(handle, targetNode.Value, cancellationToken);
+        var policy = SnapshotDeletionPolicy.ForPlan(snapshots, deleteSnapshots);
+        var migration = await GuestMigrator.PrepareAsync(handle, targetNode.Value, policy, cancellationToken);
         if (migration.IsRunning && !online)
         {
             throw new WrongStateException(
@@ -131,7 +137,7 @@ internal sealed class MigrateAndCloneTools(
             { IsRunning: true } => ", without downtime",
             _ => "",
         };
-        return new()
+        var plan = new Plan
         {
             Summary = $"Migrate {handle.Guest.DisplayName} from {handle.Guest.Node} to {targetNode}{downtime}.",
             Changes = [new("node", handle.Guest.Node, targetNode.Value)],
@@ -139,6 +145,7 @@ internal sealed class MigrateAndCloneTools(
             Warnings = migration.Warnings,
             Undo = $"migrate it back to {handle.Guest.Node}",
         };
+        return policy.AddToPlan(plan, [migration]);
     }
 
     private Task<Plan> PlanCloneGuestAsync(

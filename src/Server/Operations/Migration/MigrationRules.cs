@@ -17,16 +17,18 @@ internal sealed record LocalVolume(GuestVolume Volume, StorageView Storage);
 /// <summary>Refuses, before anything is stopped or copied, the migrations that Proxmox would refuse.</summary>
 internal static class MigrationRules
 {
-    /// <summary>Returns the volumes that have to be copied, the guests that HA migrates too, and warnings.</summary>
+    /// <summary>Returns the volumes that have to be copied, the guests that HA migrates too, the snapshots to delete, and warnings.</summary>
     /// <exception cref="WrongStateException">Proxmox would refuse the migration.</exception>
     public static async Task<(
         IReadOnlyList<LocalVolume> Local,
         IReadOnlyList<HaDependent> Dependents,
+        IReadOnlyList<SnapshotDeletion> Deletions,
         IReadOnlyList<string> Warnings
     )> CheckAsync(
         GuestHandle handle,
         string target,
         Jarvis.Proxmox.Wire.GuestStatus status,
+        SnapshotDeletionPolicy policy,
         CancellationToken cancellationToken
     )
     {
@@ -38,13 +40,21 @@ internal static class MigrationRules
         );
         var local = CheckVolumes(handle, target, config);
         var check = await GetPreconditionsAsync(handle, target, cancellationToken);
-        if (check is not null && DescribeObstacles(check, target) is { } obstacles)
+        var snapshots = await FindSnapshotObstacleAsync(
+            handle,
+            target,
+            status.Status == "running",
+            local,
+            GetBoundVolumes(check),
+            cancellationToken
+        );
+        if (check is not null && DescribeObstacles(check, target, snapshots?.BoundVolumes) is { } obstacles)
         {
             throw new WrongStateException($"Cannot migrate {handle.Guest.DisplayName} to {target}: {obstacles}.");
         }
 
         CheckSharedStorages(handle, target, config);
-        await CheckSnapshotsAsync(handle, target, status.Status == "running", local, cancellationToken);
+        var deletions = snapshots is null ? [] : await policy.ResolveAsync(handle, snapshots, cancellationToken);
         List<string> warnings =
         [
             .. await MigrationVersionRules.CheckAsync(handle, target, status, config, cancellationToken),
@@ -59,14 +69,39 @@ internal static class MigrationRules
         return (
             local,
             HaDependent.Resolve(handle.Cluster.Current, check?.DependentHaResources ?? [], target),
+            deletions,
             warnings
         );
+    }
+
+    /// <summary>Warns of the snapshots of one guest by its disks, and of those of a selection in general.</summary>
+    public static async Task<IReadOnlyList<string>> WarnOfSnapshotsAsync(
+        IReadOnlyList<GuestHandle> handles,
+        CancellationToken cancellationToken
+    )
+    {
+        if (IsSingleNode(handles[0].Cluster))
+        {
+            return [];
+        }
+
+        if (handles is not [var handle])
+        {
+            return ["A guest with a disk on local storage may be unable to migrate while it has a snapshot."];
+        }
+
+        var (config, _) = await OptionalPlanRead.TryAsync(
+            token => handle.Client.GetGuestConfigNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, token),
+            OptionalPlanRead.Timeout,
+            cancellationToken
+        );
+        return config is null ? [] : WarnOfSnapshot(handle, config);
     }
 
     /// <summary>Returns a warning if a snapshot of this running guest would block its migration.</summary>
     public static IReadOnlyList<string> WarnOfSnapshot(GuestHandle handle, GuestConfig config)
     {
-        if (handle.Cluster.Current.View.Nodes.Count(node => !node.Missing) < 2)
+        if (IsSingleNode(handle.Cluster))
         {
             return [];
         }
@@ -82,7 +117,7 @@ internal static class MigrationRules
                 var exception = storage.Type == "zfspool" ? ", except to a replication target" : "";
                 return
                 [
-                    $"Until you delete the snapshot, {handle.Guest.DisplayName} cannot migrate while it runs{exception}: "
+                    $"While it has a snapshot, {handle.Guest.DisplayName} cannot migrate while it runs{exception}: "
                         + $"{volume.Slot} is on the local storage {name}.",
                 ];
             }
@@ -92,7 +127,11 @@ internal static class MigrationRules
     }
 
     /// <summary>Describes the obstacles in Proxmox's precondition answer; null if there are none.</summary>
-    internal static string? DescribeObstacles(MigrationCheck check, string target)
+    internal static string? DescribeObstacles(
+        MigrationCheck check,
+        string target,
+        IReadOnlyList<string>? ignoredVolumes = null
+    )
     {
         List<string> obstacles = [];
         if (
@@ -105,11 +144,7 @@ internal static class MigrationRules
             obstacles.Add($"it uses devices of its node ({string.Join(", ", devices)})");
         }
 
-        // Unlike the current configuration, this list also has the volumes that only a snapshot refers to.
-        var bound = (check.LocalDisks ?? [])
-            .Where(d => d.VolId.StartsWith('/') || (d.Cdrom is true && !GuestVolume.IsCloudInitVolume(d.VolId)))
-            .Select(d => d.VolId)
-            .ToList();
+        var bound = GetBoundVolumes(check).FindAll(volume => ignoredVolumes?.Contains(volume) is not true);
         if (bound.Count > 0)
         {
             obstacles.Add(
@@ -133,6 +168,14 @@ internal static class MigrationRules
 
         return obstacles.Count == 0 ? null : string.Join("; ", obstacles);
     }
+
+    /// <summary>Unlike the current configuration, Proxmox's list also has the volumes that only a snapshot refers to.</summary>
+    private static List<string> GetBoundVolumes(MigrationCheck? check) =>
+        [
+            .. (check?.LocalDisks ?? [])
+                .Where(d => d.VolId.StartsWith('/') || (d.Cdrom is true && !GuestVolume.IsCloudInitVolume(d.VolId)))
+                .Select(d => d.VolId),
+        ];
 
     private static string DescribeReason(JsonProperty reason)
     {
@@ -263,30 +306,32 @@ internal static class MigrationRules
         }
     }
 
-    private static async Task CheckSnapshotsAsync(
+    /// <summary>Finds the snapshots of disks that Proxmox cannot copy, and those that refer to a node-bound volume.</summary>
+    private static async Task<SnapshotObstacle?> FindSnapshotObstacleAsync(
         GuestHandle handle,
         string target,
         bool running,
         List<LocalVolume> local,
+        List<string> bound,
         CancellationToken cancellationToken
     )
     {
         var live = running && handle.Type is GuestType.Qemu;
         var affected = local.FindAll(l => !l.Volume.IsCloudInit && (live || !CanCopySnapshots(handle, l)));
-        if (affected.Count == 0)
+        if (affected.Count == 0 && bound.Count == 0)
         {
-            return;
+            return null;
         }
 
         var snapshots = (
             await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)
         )
-            .Select(s => s.Name)
-            .Where(name => name != "current")
+            .Where(s => s.Name != "current")
+            .OrderBy(s => s.SnapTime)
             .ToList();
         if (snapshots.Count == 0)
         {
-            return;
+            return null;
         }
 
         // A replicated volume is on the target already, with its snapshots.
@@ -301,36 +346,75 @@ internal static class MigrationRules
             affected.RemoveAll(l => !l.Volume.SkipsReplication);
         }
 
-        foreach (var snapshot in snapshots.TakeWhile(_ => affected.Count > 0))
+        List<Snapshot> blocking = [];
+        HashSet<string> sources = new(StringComparer.Ordinal);
+        foreach (var snapshot in snapshots.TakeWhile(_ => affected.Count > 0 || bound.Count > 0))
         {
             var saved = GuestVolume.From(
                 await handle.Client.GetSnapshotConfigAsync(
                     handle.Guest.Node,
                     handle.Type,
                     handle.Vmid,
-                    snapshot,
+                    snapshot.Name,
                     cancellationToken
                 )
             );
-            var blocked = affected.FindAll(l => saved.Any(v => v.Source == l.Volume.Source));
-            if (blocked.Count == 0)
+            if (saved.Any(v => bound.Contains(v.Source) || affected.Exists(l => l.Volume.Source == v.Source)))
             {
-                continue;
+                blocking.Add(snapshot);
+                sources.UnionWith(saved.Select(v => v.Source));
             }
-
-            var names = string.Join(", ", snapshots);
-            var replicaNote =
-                replicas is { Count: > 0 } && !replicas.Contains(target) && !replicas.Contains(handle.Guest.Node)
-                    ? $" It is replicated only to {string.Join(", ", replicas)}, so it cannot migrate live to {target}."
-                    : "";
-            throw new WrongStateException(
-                blocked.Find(l => !CanCopySnapshots(handle, l)) is { } stuck
-                    ? $"Cannot migrate {handle.DisplayName}: it has snapshots ({names}) on {stuck.Storage.Name} "
-                        + $"({stuck.Storage.Type}), which Proxmox cannot copy to another node. Delete them first."
-                    : $"Cannot migrate {handle.DisplayName} while it runs: it has snapshots ({names}) on the local storage "
-                        + $"{blocked[0].Storage.Name}. Delete them, or shut it down first.{replicaNote}"
-            );
         }
+
+        if (blocking.Count == 0)
+        {
+            return null;
+        }
+
+        var replicaNote =
+            replicas is { Count: > 0 } && !replicas.Contains(target) && !replicas.Contains(handle.Guest.Node)
+                ? $" It is replicated only to {string.Join(", ", replicas)}, so it cannot migrate live to {target}."
+                : "";
+        return CreateSnapshotObstacle(
+            handle,
+            blocking,
+            affected.FindAll(l => sources.Contains(l.Volume.Source)),
+            bound.FindAll(sources.Contains),
+            replicaNote
+        );
+    }
+
+    private static SnapshotObstacle CreateSnapshotObstacle(
+        GuestHandle handle,
+        List<Snapshot> snapshots,
+        List<LocalVolume> disks,
+        List<string> bound,
+        string replicaNote
+    )
+    {
+        var names = SnapshotObstacle.FormatNames(snapshots);
+        var (subject, pronoun) =
+            snapshots.Count == 1 ? ($"a snapshot ({names})", "the snapshot") : ($"snapshots ({names})", "them");
+        var prefix = $"Cannot migrate {handle.DisplayName}";
+        var advice = $"Delete {pronoun} first.";
+        if (disks.Find(l => !CanCopySnapshots(handle, l)) is { Storage: var storage })
+        {
+            var cause =
+                $"{prefix}: it has {subject} on {storage.Name} ({storage.Type}), which Proxmox cannot copy to another node.";
+            return new(snapshots, cause, advice) { BoundVolumes = bound };
+        }
+
+        if (bound.Count > 0)
+        {
+            var cause = $"{prefix}: it has {subject} with {string.Join(", ", bound)}, which only its node can access.";
+            return new(snapshots, cause, advice) { BoundVolumes = bound };
+        }
+
+        return new(
+            snapshots,
+            $"{prefix} while it runs: it has {subject} on the local storage {disks[0].Storage.Name}.",
+            $"Delete {pronoun}, or shut the guest down first.{replicaNote}"
+        );
     }
 
     /// <summary>Proxmox checks this before it hands the request to HA, so the rule applies to HA resources too.</summary>
@@ -371,6 +455,9 @@ internal static class MigrationRules
             return null;
         }
     }
+
+    private static bool IsSingleNode(LiveCluster cluster) =>
+        cluster.Current.View.Nodes.Count(node => !node.Missing) < 2;
 
     private static bool CanCopySnapshots(GuestHandle handle, LocalVolume local) =>
         local.Storage.Type is "zfspool" or "btrfs"

@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations.Nodes;
@@ -18,6 +19,7 @@ internal sealed class MaintenanceTools(
     NodeShellService shellService,
     PackageUpgrader upgrader,
     EvacuationTools evacuations,
+    ManagedSnapshotService snapshots,
     RebootTools reboots,
     ProxmoxTaskRunner taskRunner
 )
@@ -50,6 +52,7 @@ internal sealed class MaintenanceTools(
         bool restart = true,
         [Description("nodes that host the guests meanwhile; default: any online node"), MaxLength(50)]
             IReadOnlyList<NodeName>? targetNodes = null,
+        [Description(SnapshotDeletionPolicy.ArgumentDescription)] bool deleteSnapshots = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -64,13 +67,7 @@ internal sealed class MaintenanceTools(
         (string Event, Func<Task<string>> Do)[] steps =
         [
             ("Migrate guests away", async () =>
-                migratingGuests.Count == 0
-                    ? "No guest could be migrated."
-                    : DescribeMigrated(
-                        (
-                            await evacuations.EvacuateNodeAsync(node, run, targetNodes, cluster, cancellationToken)
-                        ).Guests.Count(g => g.Outcome == BulkStep.Done)
-                    )
+                migratingGuests.Count == 0 ? "No guest could be migrated." : await DrainAsync()
             ),
             ("Upgrade packages", async () =>
                 upgrade ? await UpgradeAsync(liveCluster, node.Value, run, cancellationToken) : "Not requested."
@@ -107,6 +104,19 @@ internal sealed class MaintenanceTools(
 
         return new(liveCluster.Key, node.Value, completed);
 
+        async Task<string> DrainAsync()
+        {
+            var report = await evacuations.EvacuateNodeAsync(
+                node,
+                run,
+                targetNodes,
+                deleteSnapshots,
+                cluster,
+                cancellationToken
+            );
+            return DescribeMigrated(report.Guests.Count(g => g.Outcome == BulkStep.Done)) + report.DescribeDeletions();
+        }
+
         async Task<string> RebootAsync()
         {
             interrupted = [.. liveCluster.Current.View.Guests.Where(g => g.Node == node.Value && g.MayBeRunning())];
@@ -139,6 +149,7 @@ internal sealed class MaintenanceTools(
                 liveCluster,
                 node,
                 [.. migratedAway, .. stoppedGuests],
+                SnapshotDeletionPolicy.ForRun(snapshots, run, deleteSnapshots),
                 run,
                 cancellationToken
             );
@@ -163,6 +174,7 @@ internal sealed class MaintenanceTools(
         bool upgrade,
         bool restart,
         IReadOnlyList<NodeName>? targetNodes,
+        bool deleteSnapshots,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -177,15 +189,18 @@ internal sealed class MaintenanceTools(
         var reboot = restart
             ? await reboots.PlanRebootNodeAsync(node, 0, cluster, cancellationToken)
             : await reboots.PlanGuestsAsync(node, 0, cluster, cancellationToken);
+        var policy = SnapshotDeletionPolicy.ForPlan(snapshots, deleteSnapshots);
         Plan? evacuation = null;
+        IReadOnlyList<PreparedMigration> prepared = [];
         List<string> warnings = [];
         try
         {
-            evacuation = await evacuations.PlanAsync(
+            (evacuation, prepared) = await evacuations.PlanAsync(
                 node,
                 targetNodes,
                 cluster,
                 g => g.MayBeRunning(),
+                policy,
                 cancellationToken
             );
         }
@@ -220,7 +235,7 @@ internal sealed class MaintenanceTools(
                 .Select(c => c with { After = "stopped during the reboot" })
                 .ToList()
             : [];
-        return new()
+        var plan = new Plan
         {
             Summary = $"Run maintenance on {node}: {string.Join(", then ", DescribeSteps())}.",
             Changes =
@@ -241,6 +256,7 @@ internal sealed class MaintenanceTools(
             Binds = [.. packages?.Binds ?? [], .. reboot.Binds],
             Undo = migrations.Count > 0 ? $"migrate the guests back to {node}" : null,
         };
+        return policy.AddToPlan(plan, prepared);
 
         IEnumerable<string> DescribeSteps()
         {

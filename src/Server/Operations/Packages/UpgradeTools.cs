@@ -17,7 +17,8 @@ internal sealed class UpgradeTools(
     TargetResolver resolver,
     NodeShellService shellService,
     PackageUpgrader upgrader,
-    RebootTools reboots
+    RebootTools reboots,
+    ManagedSnapshotService snapshots
 )
 {
     private const int ThreeHours = 10_800;
@@ -162,12 +163,17 @@ internal sealed class UpgradeTools(
         "install the pending updates in {guest}",
         "patch the LXC {guest}"
     )]
-    public Task<UpgradeReport> UpgradeContainerAsync(
+    public async Task<UpgradeReport> UpgradeContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => upgrader.RunAsync(ResolveContainer(guest, cluster).Host, run, cancellationToken);
+    )
+    {
+        var (handle, host) = ResolveContainer(guest, cluster);
+        using var reservation = snapshots.Reserve(handle.Cluster.Key, handle.Vmid);
+        return await upgrader.RunAsync(host, run, cancellationToken);
+    }
 
     private async Task<Plan> PlanUpgradeNodeAsync(
         NodeName node,
@@ -211,7 +217,12 @@ internal sealed class UpgradeTools(
         return SnapshotRules.FindObstacle(handle, config) is null
             ? plan with
             {
-                Warnings = [.. plan.Warnings, .. MigrationRules.WarnOfSnapshot(handle, config)],
+                Warnings =
+                [
+                    .. plan.Warnings,
+                    $"The snapshot is kept {await snapshots.DescribeRetentionAsync(handle.Cluster.Key, cancellationToken)}.",
+                    .. MigrationRules.WarnOfSnapshot(handle, config),
+                ],
             }
             : plan;
     }

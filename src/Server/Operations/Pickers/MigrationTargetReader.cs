@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Operations.Snapshots;
 
 namespace Jarvis.Server.Operations.Pickers;
 
@@ -12,8 +13,13 @@ internal static class MigrationTargetReader
     private const int MaxCheckedNodes = 16;
     private const int MaxParallelChecks = 4;
 
-    public static async Task<MigrationTargets> ReadAsync(GuestHandle handle, CancellationToken cancellationToken)
+    public static async Task<MigrationTargets> ReadAsync(
+        GuestHandle handle,
+        ManagedSnapshotService snapshots,
+        CancellationToken cancellationToken
+    )
     {
+        var policy = SnapshotDeletionPolicy.ForPlan(snapshots, deleteSnapshots: true);
         var nodes = handle
             .Cluster.Current.View.Nodes.Where(n => n.Name != handle.Guest.Node)
             .OrderByDescending(n => n.Status is NodeStatus.Online)
@@ -25,7 +31,7 @@ internal static class MigrationTargetReader
             nodes.Count,
             new ParallelOptions { MaxDegreeOfParallelism = MaxParallelChecks, CancellationToken = cancellationToken },
             async (index, token) =>
-                targets[index] = await CheckAsync(handle, nodes[index], index < MaxCheckedNodes, token)
+                targets[index] = await CheckAsync(handle, nodes[index], index < MaxCheckedNodes, policy, token)
         );
         return new([.. targets.OrderByDescending(t => t.Available)]);
     }
@@ -34,6 +40,7 @@ internal static class MigrationTargetReader
         GuestHandle handle,
         NodeView node,
         bool askProxmox,
+        SnapshotDeletionPolicy policy,
         CancellationToken cancellationToken
     )
     {
@@ -55,8 +62,18 @@ internal static class MigrationTargetReader
 
         try
         {
-            var migration = await GuestMigrator.PrepareAsync(handle, node.Name, cancellationToken);
-            return target with { Warnings = migration.Warnings };
+            var migration = await GuestMigrator.PrepareAsync(handle, node.Name, policy, cancellationToken);
+            var blocking = string.Join(", ", migration.Deletions.Select(d => d.DisplayName));
+            return target with
+            {
+                Available = migration.Deletions.Count == 0,
+                Reason =
+                    migration.Deletions.Count == 0
+                        ? null
+                        : $"Snapshots that Jarvis created block the migration: {blocking}.",
+                Warnings = migration.Warnings,
+                BlockingSnapshots = [.. migration.Deletions.Select(d => d.Snapshot.Name)],
+            };
         }
         catch (WrongStateException e)
         {

@@ -12,7 +12,11 @@ public sealed record MigrationTarget(
     long? TotalMemory,
     double? Cpu,
     IReadOnlyList<string> Warnings
-);
+)
+{
+    /// <summary>The snapshots of Jarvis whose deletion would make this node available.</summary>
+    public IReadOnlyList<string> BlockingSnapshots { get; init; } = [];
+}
 
 /// <summary>The choices for a guest on a node. A list that could not be read is incomplete and named in <c>Unread</c>.</summary>
 public sealed record ProvisioningChoices(

@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -43,6 +44,7 @@ internal static class PickersApi
         int vmid,
         LiveClusters clusters,
         LookupService lookupService,
+        ManagedSnapshotService snapshots,
         CancellationToken cancellationToken
     )
     {
@@ -57,7 +59,8 @@ internal static class PickersApi
                 $"migration targets {vmid}",
                 CacheDuration,
                 1,
-                client => MigrationTargetReader.ReadAsync(new(cluster, guest, client), CancellationToken.None),
+                client =>
+                    MigrationTargetReader.ReadAsync(new(cluster, guest, client), snapshots, CancellationToken.None),
                 cancellationToken
             )
         );

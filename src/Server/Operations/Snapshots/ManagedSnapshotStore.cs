@@ -64,6 +64,16 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time)
             cancellationToken
         );
 
+    public Task<List<ManagedSnapshotEntity>> ListForGuestAsync(
+        string cluster,
+        int vmid,
+        CancellationToken cancellationToken
+    ) =>
+        db.ReadAsync(
+            context => context.Set<ManagedSnapshotEntity>().Where(e => e.Cluster == cluster && e.Vmid == vmid).ToList(),
+            cancellationToken
+        );
+
     /// <summary>Identifies every snapshot that Jarvis created in a cluster, on a schedule or before a change.</summary>
     public Task<HashSet<(int Vmid, string Name, long SnapTime)>> ListAllAsync(
         string cluster,

@@ -42,6 +42,51 @@ public sealed class GuestUpdateTests
         Assert.Contains("Skipped spare (105): It is not running.", plan, StringComparison.Ordinal);
         await rig.AssertRefusedAsync(Tool, new { guest = 105 }, "not running");
         await rig.AssertRefusedAsync(Tool, new { }, "either guest or selector");
+        Assert.Contains("The snapshot is kept until you delete it.", plan, StringComparison.Ordinal);
+        Assert.Contains("While it has a snapshot, ci (104) cannot migrate", plan, StringComparison.Ordinal);
+
+        var cleanup = new
+        {
+            tool = "expire_safety_snapshots",
+            args = new { older_than_days = 7, cluster = rig.Cluster.Clusters.Only!.Key },
+            schedule = "0 4 * * *",
+            time_zone = "UTC",
+        };
+        await rig.RunAsync("create_schedule", cleanup, confirmed: true);
+        Assert.Contains(
+            "without a service check, it is kept for 7 days",
+            await rig.PlanTextAsync(Tool, new { guest = 102, delete_snapshot = true }),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData(true, GuestUpdateState.RolledBack)]
+    [InlineData(false, GuestUpdateState.NotVerified)]
+    public async Task Only_a_verified_update_loses_its_snapshot(bool hasCheck, GuestUpdateState expected)
+    {
+        await using var rig = await StartAsync(hasCheck ? [102, 104] : [102]);
+        await rig.FaultAsync("guest-bad-upgrade", "104");
+
+        await rig.ApproveAsync(
+            Tool,
+            new
+            {
+                selector = BothGuests,
+                delete_snapshot = true,
+                check_timeout_s = 30,
+            }
+        );
+
+        var (good, bad) = (await WaitForEndAsync(rig, 102), await WaitForEndAsync(rig, 104));
+        Assert.True(good is { State: GuestUpdateState.Updated, Snapshot: null }, good.Message);
+        Assert.Contains("Deleted snapshot jarvis-", good.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain(await rig.GetSnapshotNamesAsync("/nodes/pve2/qemu/102/snapshot"), name =>
+            name.StartsWith("jarvis-", StringComparison.Ordinal)
+        );
+        Assert.True(bad.State == expected, bad.Message);
+        Assert.Equal([bad.Snapshot!], await rig.GetSnapshotNamesAsync("/nodes/pve3/qemu/104/snapshot"));
     }
 
     [Fact]

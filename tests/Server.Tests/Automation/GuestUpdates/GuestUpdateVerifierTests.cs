@@ -9,7 +9,7 @@ public sealed class GuestUpdateVerifierTests
     private static readonly ServiceCheckRun Web = new("web", "Web", ServiceCheckStatus.Passing, "");
 
     // One letter per round: passing, failing, unknown, or replaced by another check that fails. The last one repeats.
-    // The timeout ends with the fifth round.
+    // The timeout ends with the fifth round, and the wait for a check that cannot run with the 19th.
     [Theory]
     [InlineData("P", ServiceCheckStatus.Passing)]
     [InlineData("FFFFP", ServiceCheckStatus.Passing)]
@@ -19,8 +19,13 @@ public sealed class GuestUpdateVerifierTests
     [InlineData("UUF", ServiceCheckStatus.Failing)]
     [InlineData("U", ServiceCheckStatus.Unknown)]
     [InlineData("FFFFU", ServiceCheckStatus.Unknown)]
-    [InlineData("FFFUF", ServiceCheckStatus.Unknown)]
-    [InlineData("FPFPF", ServiceCheckStatus.Unknown)]
+    [InlineData("UUUUF", ServiceCheckStatus.Failing)]
+    [InlineData("FFFUF", ServiceCheckStatus.Failing)]
+    [InlineData("UUUUUUUUUUF", ServiceCheckStatus.Failing)]
+    [InlineData("UUUUUUUUUUFFP", ServiceCheckStatus.Passing)]
+    [InlineData("UUUUUUUUUUUUUUUUUUF", ServiceCheckStatus.Failing)]
+    [InlineData("UUUUUUUUUUUUUUUUUUUF", ServiceCheckStatus.Unknown)]
+    [InlineData("FPFPFPFPFPFPFPFPFPFPFPFPFPFPF", ServiceCheckStatus.Unknown)]
     [InlineData("R", ServiceCheckStatus.Unknown)]
     public async Task Only_a_check_that_keeps_failing_counts_as_a_failure(string rounds, ServiceCheckStatus expected)
     {

@@ -107,7 +107,7 @@ public sealed class MigrationRulesTests
             await rig.AssertRefusedAsync(
                 "migrate_guest",
                 new { guest, target_node = "pve1" },
-                "on local-lvm (lvmthin), which Proxmox cannot copy to another node. Delete them first."
+                "on local-lvm (lvmthin), which Proxmox cannot copy to another node. Delete the snapshot first."
             );
         }
     }

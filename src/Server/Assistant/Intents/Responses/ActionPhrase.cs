@@ -36,6 +36,7 @@ internal sealed record ActionPhrase(string Verb, string Rest)
         var guest = target is null ? GetArgument("guest") : ResourceRef.FormatGuest(target.Name, target.Vmid);
         var name = GetArgument("name");
         var node = GetArgument("node");
+        var deletion = GetArgument("delete_snapshots") is "true" ? ", deleting Jarvis's snapshots that block it" : "";
         return call.Tool switch
         {
             "create_snapshot" => new("create", name is "" ? $"a snapshot of {guest}" : $"snapshot {name} of {guest}"),
@@ -52,7 +53,7 @@ internal sealed record ActionPhrase(string Verb, string Rest)
             "rollback_snapshot" => new("roll back", $"{guest} to snapshot {name}"),
             "delete_snapshot" => new("delete", $"snapshot {name} of {guest}"),
             "backup_guest" => new("back up", guest),
-            "migrate_guest" => new("migrate", $"{guest} to {GetArgument("target_node")}"),
+            "migrate_guest" => new("migrate", $"{guest} to {GetArgument("target_node")}{deletion}"),
             "clone_guest" => new("clone", $"{guest} as {name}"),
             "update_guest" => ForSettings(
                 call.Arguments,
@@ -70,7 +71,7 @@ internal sealed record ActionPhrase(string Verb, string Rest)
             "refresh_updates" => new("check", $"for updates on {node}"),
             "restart_service" => new("restart", $"{GetArgument("service")} on {node}"),
             "wake_node" => new("power on", $"node {node}"),
-            "evacuate_node" => new("migrate", $"all guests off {node}"),
+            "evacuate_node" => new("migrate", $"all guests off {node}{deletion}"),
             "remove_node" => new("remove", $"node {node}"),
             "delete_storage" => new("delete", $"storage {GetArgument("storage")}"),
             "unlock_guest" => new("unlock", guest),

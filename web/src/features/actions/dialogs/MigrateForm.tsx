@@ -6,6 +6,7 @@ import { ActionForm } from '../form/ActionForm.tsx'
 import { useFormModel } from '../form/FormModel.ts'
 import { OptionsInput } from '../form/inputs.tsx'
 import { formatGuest } from '../resourceActions.ts'
+import { DeleteSnapshotsInput, getDeleteSnapshots } from './DeleteSnapshotsInput.tsx'
 import type { GuestFormProps } from './props.ts'
 import { useMigrationTargets } from './queries.ts'
 
@@ -40,15 +41,21 @@ const toOption = ({ node, available, reason, freeMemory, cpu, warnings }: Migrat
 const getDistinctWarnings = ({ warnings }: MigrationTarget, targets: readonly MigrationTarget[]) =>
   warnings.filter((warning) => targets.some((other) => other.available && !other.warnings.includes(warning)))
 
+const isBlockedBySnapshots = ({ blockingSnapshots = [] }: MigrationTarget) => blockingSnapshots.length > 0
+
 function TargetForm({
   cluster,
   guest,
-  targets,
+  targets: candidates,
   onClose,
 }: GuestFormProps & { targets: readonly MigrationTarget[] }) {
+  const form = useFormModel({ target_node: '' })
+  const deleteSnapshots = getDeleteSnapshots(form)
+  const targets = candidates.map((target) =>
+    deleteSnapshots && isBlockedBySnapshots(target) ? { ...target, available: true } : target,
+  )
   // The server lists the best target first.
   const available = targets.filter((target) => target.available).map(({ node }) => node)
-  const form = useFormModel({ target_node: available[0] ?? '' })
   const target = form.required(form.choice('target_node', available), 'No node can take this guest.')
   const options = targets.map((candidate) =>
     toOption({ ...candidate, warnings: getDistinctWarnings(candidate, targets) }),
@@ -56,7 +63,7 @@ function TargetForm({
   const request = {
     title: `Migrate ${formatGuest(guest)} to ${target}`,
     tool: 'migrate_guest',
-    args: { guest: guest.vmid, target_node: target, cluster },
+    args: { guest: guest.vmid, target_node: target, delete_snapshots: deleteSnapshots, cluster },
   }
   return (
     <ActionForm form={form} request={request} submitLabel="Migrate" onClose={onClose}>
@@ -64,6 +71,7 @@ function TargetForm({
         {guest.name} is on {guest.node} and has {formatBytes(guest.maxMemory)} of memory.
       </p>
       <OptionsInput name="target_node" label="Target node" options={options} />
+      {candidates.some(isBlockedBySnapshots) && <DeleteSnapshotsInput />}
     </ActionForm>
   )
 }

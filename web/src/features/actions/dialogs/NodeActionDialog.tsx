@@ -4,6 +4,7 @@ import { ActionForm } from '../form/ActionForm.tsx'
 import { useFormModel } from '../form/FormModel.ts'
 import { CheckboxInput } from '../form/inputs.tsx'
 import type { NodeDialog } from '../store.ts'
+import { DeleteSnapshotsInput, getDeleteSnapshots } from './DeleteSnapshotsInput.tsx'
 import { describeNode, useNodes } from './pickers.tsx'
 
 interface Props {
@@ -29,7 +30,12 @@ export function NodeActionDialog({ dialog: { kind, cluster, node }, onClose }: P
   if (online.length > 0 && targets.length === 0) {
     form.prompts.push('Select at least one target node.')
   }
-  const args = { node, target_nodes: targets.length < online.length ? targets : undefined, cluster }
+  const args = {
+    node,
+    target_nodes: targets.length < online.length ? targets : undefined,
+    delete_snapshots: getDeleteSnapshots(form),
+    cluster,
+  }
   const isMaintenance = kind === 'maintenance'
   const upgrade = form.flag('upgrade')
   const restart = form.flag('restart')
@@ -55,6 +61,7 @@ export function NodeActionDialog({ dialog: { kind, cluster, node }, onClose }: P
             <CheckboxInput name="restart" label="Reboot" />
           </>
         )}
+        <DeleteSnapshotsInput />
         <fieldset className="action-checkboxes action-target-nodes">
           <legend>Target nodes</legend>
           {otherNodes.length === 0 && <p className="dim">This cluster has no other node.</p>}

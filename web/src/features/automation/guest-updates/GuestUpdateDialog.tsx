@@ -38,6 +38,7 @@ export function GuestUpdateDialog({ cluster, name, onClose }: Props) {
   const args = {
     selector: { names: vmids },
     rollback,
+    delete_snapshot: form.flag('delete_snapshot'),
     stop_at_failure: form.flag('stop_at_failure'),
     check_timeout_s: form.integer('check_timeout_s', 30, 1800),
     cluster,
@@ -58,6 +59,7 @@ export function GuestUpdateDialog({ cluster, name, onClose }: Props) {
         onClose={onClose}
       >
         <CheckboxInput name="rollback" label="Roll back if a service check fails" />
+        <CheckboxInput name="delete_snapshot" label="Delete the snapshot after a verified update" />
         <CheckboxInput name="stop_at_failure" label="Skip the remaining guests after a failure" />
         <NumberInput name="check_timeout_s" label="Time for the checks to pass (seconds)" />
         <TextInput name="filter" label="Filter by name, VMID or tag" />

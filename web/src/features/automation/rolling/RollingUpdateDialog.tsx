@@ -2,6 +2,7 @@ import { Link } from '@tanstack/react-router'
 import { Checkbox } from '../../../components/Checkbox.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import { scopedPath } from '../../../lib/paths.ts'
+import { DeleteSnapshotsInput, getDeleteSnapshots } from '../../actions/dialogs/DeleteSnapshotsInput.tsx'
 import { useNodes } from '../../actions/dialogs/pickers.tsx'
 import { ActionForm } from '../../actions/form/ActionForm.tsx'
 import { useFormModel } from '../../actions/form/FormModel.ts'
@@ -28,6 +29,7 @@ export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
     upgrade,
     only_if_needed: upgrade && form.flag('only_if_needed'),
     allow_shutdown: form.flag('allow_shutdown'),
+    delete_snapshots: getDeleteSnapshots(form),
     cluster,
   }
   const query = new URLSearchParams({ new: 'rolling_update', args: JSON.stringify(args) })
@@ -46,6 +48,7 @@ export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
           <CheckboxInput name="only_if_needed" label="Skip up-to-date nodes, and reboot only if required" />
         )}
         <CheckboxInput name="allow_shutdown" label="Allow shutdowns of guests that cannot migrate" />
+        <DeleteSnapshotsInput />
         <fieldset className="action-checkboxes">
           <legend>Nodes</legend>
           {nodes.map((node) => (

@@ -10,6 +10,7 @@ import { useOnToolRunFinished } from '../../actions/useOnToolRunFinished.ts'
 import { useHasRole } from '../../auth/store.ts'
 import { useScopedClusters } from '../../clusters/useScopedClusters.ts'
 import { getRollingUpdates } from './api.ts'
+import { ResumeUpdateDialog } from './ResumeUpdateDialog.tsx'
 import { RollingUpdateDetails, RollingUpdateHeading } from './RollingUpdateDetails.tsx'
 import { RollingUpdateDialog } from './RollingUpdateDialog.tsx'
 
@@ -49,24 +50,25 @@ interface ClusterUpdatesProps {
 function ClusterUpdates({ cluster, name, updates: [latest, ...earlier] }: ClusterUpdatesProps) {
   const isOperator = useHasRole('operator')
   const [isDialogOpen, setDialogOpen] = useState(false)
+  const [isResumeOpen, setResumeOpen] = useState(false)
   const state = latest?.state ?? 'completed'
   const isActive = state === 'running' || state === 'pausing'
-  const createRequest = (verb: string, tool: string) => ({
-    title: `${verb} the rolling update of ${name}`,
-    tool,
+  const pause = {
+    title: `Pause the rolling update of ${name}`,
+    tool: 'pause_rolling_update',
     args: { cluster },
-  })
+  }
   const actions = (
     <>
       {state === 'running' && (
-        <ActionButton cluster={cluster} request={createRequest('Pause', 'pause_rolling_update')}>
+        <ActionButton cluster={cluster} request={pause}>
           Pause update
         </ActionButton>
       )}
-      {!isActive && state !== 'completed' && (
-        <ActionButton cluster={cluster} request={createRequest('Resume', 'resume_rolling_update')}>
-          Resume update
-        </ActionButton>
+      {isOperator && !isActive && state !== 'completed' && (
+        <button type="button" className="btn btn-small" onClick={() => setResumeOpen(true)}>
+          Resume update…
+        </button>
       )}
       {isOperator && !isActive && (
         <button type="button" className="btn btn-small" onClick={() => setDialogOpen(true)}>
@@ -97,6 +99,9 @@ function ClusterUpdates({ cluster, name, updates: [latest, ...earlier] }: Cluste
       )}
       {isDialogOpen && (
         <RollingUpdateDialog cluster={cluster} name={name} onClose={() => setDialogOpen(false)} />
+      )}
+      {isResumeOpen && latest && (
+        <ResumeUpdateDialog update={latest} name={name} onClose={() => setResumeOpen(false)} />
       )}
     </Panel>
   )

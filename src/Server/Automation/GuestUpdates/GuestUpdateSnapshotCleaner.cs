@@ -1,0 +1,60 @@
+using Jarvis.Safety;
+using Jarvis.Server.Operations.Snapshots;
+
+namespace Jarvis.Server.Automation.GuestUpdates;
+
+/// <summary>Deletes the snapshot of a verified update if that was approved, and otherwise reports that it is kept.</summary>
+internal sealed class GuestUpdateSnapshotCleaner(
+    GuestUpdateSteps steps,
+    ManagedSnapshotService snapshots,
+    GuestUpdateStore store
+)
+{
+    /// <summary>Returns the result with what became of its snapshot. Throws only if the run is cancelled.</summary>
+    public async Task<GuestUpdate> FinishAsync(
+        GuestUpdateJob job,
+        GuestUpdate result,
+        CancellationToken cancellationToken
+    )
+    {
+        // The messages of the other states already name the snapshot.
+        if (
+            result.Snapshot is not { } name
+            || result.State
+                is not (GuestUpdateState.Updated or GuestUpdateState.NotVerified or GuestUpdateState.Blocked)
+        )
+        {
+            return result;
+        }
+
+        if (result.State is not GuestUpdateState.Updated || !job.DeleteSnapshot)
+        {
+            return result with { Message = $"{result.Message} Snapshot {name} is kept." };
+        }
+
+        try
+        {
+            await DeleteAsync(job, name, cancellationToken);
+            return result with { Snapshot = null, Message = $"{result.Message} Deleted snapshot {name}." };
+        }
+        catch (Exception e)
+        {
+            // The update itself has succeeded, which an error here must not hide.
+            cancellationToken.ThrowIfCancellationRequested();
+            return result with { Message = $"{result.Message} Could not delete snapshot {name}. {e.Message}" };
+        }
+    }
+
+    private async Task DeleteAsync(GuestUpdateJob job, string name, CancellationToken cancellationToken)
+    {
+        var progress = $"Deleting snapshot {name}.";
+        await store.SaveAsync(job.Update with { Step = GuestUpdateStep.DeleteSnapshot, Message = progress });
+        job.Run.Progress(progress);
+        var handle = await steps.RequireChangeableAsync(job, cancellationToken);
+        var all = await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken);
+        var own = await snapshots.FindAsync(handle, all, cancellationToken);
+        var snapshot = own.Find(s => s.Name == name)
+            ?? throw new WrongStateException("It no longer exists, or Jarvis has no record of creating it.");
+        await snapshots.DeleteAsync(handle, snapshot, job.Run, cancellationToken);
+    }
+}
