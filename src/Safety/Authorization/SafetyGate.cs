@@ -69,7 +69,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
     {
         if (call.Caller.Scope is { } scope && !scope.Contains(call.Tool.Name))
         {
-            return new(VerdictCode.DenyRole, $"This caller is not allowed to use {call.Tool.Name}.");
+            return new(VerdictCode.DenyRole, "This caller is not allowed to use this action.");
         }
 
         if (call.Tier > Tier.Green && call.Caller.Role < Role.Operator)
@@ -78,13 +78,13 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
         }
 
         return call.Caller is Caller.Runbook runbook && runbook.Tool != call.Tool.Name && call.Tier > Tier.Green
-            ? new(VerdictCode.DenyRole, $"The runbook {runbook.Name} can run only {runbook.Tool}.")
+            ? new(VerdictCode.DenyRole, $"The runbook {runbook.Name} can run only its own action.")
             : null;
     }
 
     private static Verdict? CheckToolRole(GateInput call) =>
         call.Caller.Role < call.Tool.MinRole
-            ? new(VerdictCode.DenyRole, $"{call.Tool.Name} requires the {call.Tool.MinRole} role.")
+            ? new(VerdictCode.DenyRole, $"This action requires the {call.Tool.MinRole} role.")
             : null;
 
     private static Verdict? CheckUserIntent(GateInput call)
@@ -243,7 +243,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
             ? TooManyRequests
             : new(
                 VerdictCode.NeedsFactor,
-                $"{call.Tool.Name} gives control over a host, so a user must enter the approval passphrase for this call."
+                "This action gives control over a host, so a user must enter the approval passphrase."
             );
     }
 
@@ -311,7 +311,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
     private static Verdict RequireApproval(GateInput call, string reason) =>
         call.RequestsLeft < 1
             ? TooManyRequests
-            : new(VerdictCode.NeedsHuman, $"{call.Tool.Name} requires approval: {reason}.");
+            : new(VerdictCode.NeedsHuman, $"This action requires approval: {reason}.");
 
     private static Verdict PreApproved(Consent consent, string reason) =>
         new(VerdictCode.AllowLogged, $"Approved: {reason}.", consent);

@@ -41,7 +41,7 @@ internal static class ScheduleRules
 
         return call.Tier == approval.Tier || call.Tier is Tier.Yellow
             ? null
-            : new(VerdictCode.DenyRole, $"The tier of {call.Tool.Name} has changed. Create the schedule again.");
+            : new(VerdictCode.DenyRole, "The tier of this action has changed. Create the schedule again.");
     }
 
     // Binding again fills in the defaults of parameters that a later version has added.

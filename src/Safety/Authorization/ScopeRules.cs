@@ -11,7 +11,7 @@ internal static class ScopeRules
         if (scope is not null && !host.AllowsScoped(tool.Name, scope))
         {
             throw new InvalidArgumentsException(
-                $"{tool.Name} is not available with this scope ({scope}).",
+                $"This action is not available with this scope ({scope}).",
                 VerdictCode.DenyRole
             );
         }

@@ -52,7 +52,7 @@ internal sealed class ScheduleRequestPreparer(
         var problem = tool switch
         {
             null => $"There is no tool named {PlainText.Shown(name, 60)}.",
-            { Tier: Tier.Green } => $"{name} is read-only, so there is nothing to schedule.",
+            { Tier: Tier.Green } => "This action is read-only, so there is nothing to schedule.",
             _ when tool.Parameters.Members.Any(m => m.Type == typeof(ToolArguments)) =>
                 "A schedule cannot create schedules.",
             _ => null,

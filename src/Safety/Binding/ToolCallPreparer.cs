@@ -73,7 +73,7 @@ internal sealed class ToolCallPreparer(
         var values = await ResolveAsync(tool, bound, targets, linkedSource.Token);
         if (targets.Count == 0 && tool.Tier > Tier.Green && !tool.ClusterWide)
         {
-            throw new InvalidArgumentsException($"{tool.Name} requires a target.");
+            throw new InvalidArgumentsException("This action requires a target.");
         }
 
         var escalation = tool.GetEscalation(values);

@@ -25,6 +25,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
 
     private readonly List<string> _texts = [];
     private readonly HashSet<string> _checkedLinks = [];
+    private int _refusalCount;
 
     public async Task<List<string>> RunAsync()
     {
@@ -40,6 +41,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
             .. await CheckLinksAsync(problems, messages),
             .. await CheckBackupsAsync(),
             .. await CheckScopeAsync(problems),
+            .. await CheckRefusalsAsync(),
             .. await CheckFalseAlarmsAsync(),
             .. await CheckTextsAsync(problems, messages),
         ];
@@ -205,6 +207,21 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
             list.SelectMany(problem => problem.GetProperty("affected").EnumerateArray())
                 .Select(resource => resource.GetText("target")!)
                 .Where(target => ResourceRef.Parse(target).Kind is ResourceKind.Guest);
+    }
+
+    /// <summary>A user with a scope is refused what is beyond it. The refusals are checked with the other texts.</summary>
+    private async Task<IEnumerable<string>> CheckRefusalsAsync()
+    {
+        (string Tool, object Arguments)[] calls =
+        [
+            ("reboot_node", new { node = "pve1" }),
+            ("get_spend", new { }),
+            ("destroy_vm", new { guest = 100 }),
+        ];
+        var (tool, arguments) = calls[_refusalCount++ % calls.Length];
+        var refusal = await world.GetRefusalAsync(tool, arguments, ConsistencyWorld.ScopedUser);
+        _texts.Add(refusal ?? "");
+        return string.IsNullOrEmpty(refusal) ? [$"the user with a scope got no refusal for {tool}"] : [];
     }
 
     private async Task<IEnumerable<string>> CheckFalseAlarmsAsync() =>

@@ -132,6 +132,13 @@ internal sealed class ConsistencyWorld(
         return ended.GetProperty("outcome").GetString() is "completed";
     }
 
+    /// <summary>Returns why a call was refused, or null if it was not.</summary>
+    public async Task<string?> GetRefusalAsync(string tool, object arguments, string user)
+    {
+        var (status, answer) = await rig.Tools.CallAsync(tool, arguments, confirmed: true, await GetTokenAsync(user));
+        return status is HttpStatusCode.Forbidden ? answer.GetText("detail") : null;
+    }
+
     /// <summary>Returns the text of an MCP tool's result.</summary>
     public async Task<string> CallMcpAsync(string tool)
     {
