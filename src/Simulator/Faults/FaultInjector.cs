@@ -169,9 +169,9 @@ internal sealed class FaultInjector(VirtualCluster cluster)
             ? fault.Parameters.GetValueOrDefault("error", "vma_queue_write: write error - No space left on device")
             : null;
 
-    /// <summary>Returns the fault of this kind that applies to the backups of a guest, or null.</summary>
-    internal Fault? FindRestoreFault(string kind, int? backupVmid) =>
-        OfKind(kind).FirstOrDefault(f => f.Target == "*" || f.Target == VirtualGuest.FormatVmId(backupVmid ?? 0));
+    /// <summary>Returns the fault of this kind that applies to a guest, or null.</summary>
+    internal Fault? FindGuestFault(string kind, int? vmid) =>
+        OfKind(kind).FirstOrDefault(f => f.Target == "*" || f.Target == VirtualGuest.FormatVmId(vmid ?? 0));
 
     /// <summary>Whether the node's consoles reject API tokens.</summary>
     internal bool ConsolesRejectTokens(string node) =>

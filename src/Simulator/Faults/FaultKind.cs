@@ -45,6 +45,7 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
         new("restore-unbootable", "guest or *", []),
         new("task-warnings", "node or *", []),
         new("backups-stored", "storage", ["vmid", "type", "ages", "verification", "bytes", "key"]),
+        new("replication-fail", "guest or *", ["error"]),
         new("replication-disabled", "guest", []),
         new("cert-expiring", "node", ["days", "certificate"]),
         new("stale-lock", "guest", ["lock"]),

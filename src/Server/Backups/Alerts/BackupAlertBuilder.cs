@@ -1,5 +1,6 @@
 using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
@@ -12,10 +13,12 @@ namespace Jarvis.Server.Backups.Alerts;
 /// <param name="view">The cluster.</param>
 /// <param name="previous">The last result.</param>
 /// <param name="offlineStorages">The targets of the active alerts for unavailable storages.</param>
+/// <param name="createOffer">Completes the fix of a known error for a guest and its node.</param>
 internal sealed class BackupAlertBuilder(
     ClusterView view,
     IReadOnlyList<AlertCondition> previous,
-    IReadOnlySet<string> offlineStorages
+    IReadOnlySet<string> offlineStorages,
+    Func<ErrorFix?, GuestView, string, OfferedFix?> createOffer
 )
 {
     private const int MaxTasks = 4;
@@ -212,6 +215,7 @@ internal sealed class BackupAlertBuilder(
                 {
                     LastSizeBytes = verdict.Coverage.SizeBytes,
                     FreeBytes = freeBytes,
+                    Offer = createOffer(failure.Explanation?.Fix, guest, guest.Node),
                 }
             ),
         };
@@ -273,6 +277,7 @@ internal sealed class BackupAlertBuilder(
         {
             EndedAt = failure.EndedAt,
             IsJobFailure = failure.IsJobFailure,
+            Category = failure.Explanation?.Category,
             Guests = [.. affected.Take(MaxGuestsInFacts).Select(verdict => verdict.Guest.Vmid)],
         };
 

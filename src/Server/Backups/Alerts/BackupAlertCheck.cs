@@ -1,6 +1,7 @@
 using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -22,6 +23,7 @@ internal sealed class BackupAlertCheck(
     BackupEvaluatorFactory evaluators,
     MonitoredBackups monitored,
     DatastoreDamageLinker damageLinker,
+    ErrorExplainer explainer,
     AlertStore alerts,
     HealthScanWorker healthScans,
     CheckPacing pacing,
@@ -79,7 +81,13 @@ internal sealed class BackupAlertCheck(
         _evaluatedRuns = runs;
         _evaluatedDamage = damage;
         _evaluatedAt = time.GetTimestamp();
-        var conditions = new BackupAlertBuilder(view, context.Previous, GetOfflineStorages(cluster)).Build(
+        var builder = new BackupAlertBuilder(
+            view,
+            context.Previous,
+            GetOfflineStorages(cluster),
+            explainer.CreateOffer
+        );
+        var conditions = builder.Build(
             verdicts,
             evaluator.Attempts.FindFailedJobs(verdicts.Select(verdict => verdict.Failure).OfType<BackupAttempt>()),
             monitored.GetInventory(cluster)

@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
@@ -132,15 +133,9 @@ internal sealed partial class RetryFailedBackup : Runbook
         ClusterView view
     )
     {
-        var kind = BackupErrors.Classify(facts.Error);
+        var kind = facts.Category ?? BackupErrors.Classify(facts.Error);
         var advice = BackupErrors.Explain(facts.Error)?.NextStep;
-        if (
-            kind
-            is BackupErrorKind.Permission
-                or BackupErrorKind.Owner
-                or BackupErrorKind.Key
-                or BackupErrorKind.Certificate
-        )
+        if (kind is ErrorCategory.Access)
         {
             // Jarvis cannot see whether such an error has been corrected.
             return $"{BackupErrors.Describe(facts.Error)}. {advice ?? "Correct this."} Then back up the guest.";
@@ -161,7 +156,7 @@ internal sealed partial class RetryFailedBackup : Runbook
 
         var free = storage.Total - storage.Used;
         var isFull = storage.Used > NearlyFull * storage.Total || free < (facts.LastSizeBytes ?? guest.Disk);
-        if (kind is not BackupErrorKind.NoSpace)
+        if (kind is not ErrorCategory.NoSpace)
         {
             return null;
         }

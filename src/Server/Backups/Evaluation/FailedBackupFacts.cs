@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Monitoring.Alerts;
 
 namespace Jarvis.Server.Backups.Evaluation;
@@ -25,6 +26,14 @@ internal sealed record FailedBackupFacts(DateTimeOffset StartedAt, string? Upid,
     /// <summary>Whether the whole job failed before it reached the guest.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsJobFailure { get; init; }
+
+    /// <summary>The category of the explanation, which can come from the user's catalog file.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ErrorCategory? Category { get; init; }
+
+    /// <summary>The catalog's fix, which the problem reads as <see cref="KnownErrorFacts"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OfferedFix? Offer { get; init; }
 
     public static FailedBackupFacts? FromLegacyEvidence(IReadOnlyList<Evidence> evidence) =>
         evidence is [{ At: { } startedAt } error, ..]

@@ -38,7 +38,6 @@ internal sealed partial class BackupLogParser(ErrorCatalog catalog)
     private readonly Dictionary<int, string?> _errorsByVmid = [];
     private VzdumpCommand? _command;
     private int? _currentVmid;
-    private string? _noSpaceLine;
     private bool _wasInterrupted;
 
     public void Add(string line)
@@ -54,8 +53,6 @@ internal sealed partial class BackupLogParser(ErrorCatalog catalog)
         var match = GuestLine().Match(line);
         if (!match.Success)
         {
-            // The compressor reports a full disk. vzdump itself sees only a broken pipe or an exit code.
-            _noSpaceLine ??= BackupErrors.Classify(line) is BackupErrorKind.NoSpace ? line : null;
             return;
         }
 
@@ -72,7 +69,6 @@ internal sealed partial class BackupLogParser(ErrorCatalog catalog)
         }
 
         _section.Clear();
-        _noSpaceLine = null;
     }
 
     public BackupLog Build(bool isComplete) =>
@@ -83,10 +79,15 @@ internal sealed partial class BackupLogParser(ErrorCatalog catalog)
             ExplanationsByVmid = _explanationsByVmid,
         };
 
-    private string SelectError(string error) =>
-        BackupErrors.Shorten(
-            _noSpaceLine is not null && BackupErrors.Classify(error) is BackupErrorKind.Other ? _noSpaceLine : error
-        );
+    /// <summary>The compressor reports a full disk. vzdump itself sees only a broken pipe or an exit code.</summary>
+    private string SelectError(string error)
+    {
+        var noSpace = ErrorCatalog
+            .Categorize(BackupLog.TaskType, [.. _section])
+            .FirstOrDefault(match => match.Category is ErrorCategory.NoSpace);
+        var isSymptom = BackupErrors.Classify(error) is null or ErrorCategory.Storage;
+        return BackupErrors.Shorten(noSpace is not null && isSymptom ? _section.ElementAt(noSpace.LineIndex) : error);
+    }
 
     [GeneratedRegex(
         @"(?:ERROR: |INFO: Finished |(?<start>INFO: Starting ))Backup of (?:VM|CT) (?<vmid>[0-9]{3,9})(?: failed - (?<error>.*))?"

@@ -43,6 +43,8 @@ internal sealed class CatalogEntry
 
     public required ErrorSeverity? Severity { get; init; }
 
+    public required ErrorCategory? Category { get; init; }
+
     public required int MinCount { get; init; }
 
     public required IReadOnlyList<string> CoveredBy { get; init; }

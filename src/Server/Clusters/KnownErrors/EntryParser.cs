@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
@@ -25,6 +26,7 @@ internal sealed partial class EntryParser(JsonNode? item, string file, bool isCu
         "cause",
         "nextStep",
         "fix",
+        "category",
         "severity",
         "minCount",
         "coveredBy",
@@ -70,6 +72,7 @@ internal sealed partial class EntryParser(JsonNode? item, string file, bool isCu
             Cause = ReadText("cause", isRequired: kind is EntryKind.Error).Trim(),
             NextStep = ReadText("nextStep", isRequired: kind is EntryKind.Error).Trim(),
             Fix = ReadFix(),
+            Category = ReadChoice<ErrorCategory>("category"),
             Severity = ReadChoice<ErrorSeverity>("severity"),
             MinCount = ReadNumber("minCount", 10_000) ?? 1,
             CoveredBy = ReadList("coveredBy"),
@@ -135,7 +138,10 @@ internal sealed partial class EntryParser(JsonNode? item, string file, bool isCu
         var names = Enum.GetNames<T>();
         if (!names.Contains(value.ToString(), StringComparer.OrdinalIgnoreCase))
         {
-            Fail(key, $"{key} must be one of: {string.Join(", ", names).ToLowerInvariant()}.");
+            Fail(
+                key,
+                $"{key} must be one of: {string.Join(", ", names.Select(JsonNamingPolicy.CamelCase.ConvertName))}."
+            );
             return null;
         }
 

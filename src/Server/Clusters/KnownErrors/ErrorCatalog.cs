@@ -7,8 +7,15 @@ internal sealed class ErrorCatalog(UserEntryFile? userFile = null)
 {
     private const string ResourcePrefix = "known-errors/";
     private static readonly Lazy<CatalogContent> BuiltInContent = new(ReadBuiltIn);
+    private static readonly Lazy<CatalogEntry[]> Categorized = new(() =>
+        [.. BuiltIn.Entries.Where(entry => entry.Category is not null)]
+    );
 
     public static CatalogContent BuiltIn => BuiltInContent.Value;
+
+    /// <summary>Returns the matches among the built-in entries that have a category, the most specific first.</summary>
+    public static IReadOnlyList<ErrorExplanation> Categorize(string taskType, IReadOnlyList<string> lines) =>
+        new LogScan(Categorized.Value, taskType, lines).FindMatches();
 
     /// <summary>
     /// Returns the most specific match in the log. Without a match, the result has only the first unusual line. Null if

@@ -36,6 +36,8 @@ internal sealed record ErrorExplanation(
     /// <summary>The kinds of alerts and findings that report the same cause.</summary>
     public IReadOnlyList<string> CoveredBy { get; init; } = [];
 
+    public ErrorCategory? Category { get; init; }
+
     /// <summary>The cause and the next step or, without a match, the unusual line.</summary>
     public string Summary => Cause is null ? Line : $"{Cause} {NextStep}";
 }
@@ -44,6 +46,22 @@ internal enum ErrorSeverity
 {
     Warning,
     Critical,
+}
+
+/// <summary>What an error means for another attempt.</summary>
+internal enum ErrorCategory
+{
+    /// <summary>The task was stopped on purpose.</summary>
+    Cancelled,
+
+    /// <summary>It fails again until space is freed.</summary>
+    NoSpace,
+
+    /// <summary>It fails again until a permission, password, key or certificate is corrected.</summary>
+    Access,
+
+    /// <summary>It can succeed when the storage is available again.</summary>
+    Storage,
 }
 
 /// <summary>A tool and those of its arguments that do not follow from the task or node.</summary>

@@ -143,6 +143,7 @@ internal sealed partial class LogScan
             LastLineIndex = last,
             MinCount = entry.MinCount,
             CoveredBy = entry.CoveredBy,
+            Category = entry.Category,
         };
     }
 

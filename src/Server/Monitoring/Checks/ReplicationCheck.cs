@@ -13,6 +13,7 @@ internal sealed class ReplicationCheck(
     HealthDataReader healthData,
     BackgroundReader reader,
     ErrorCatalog catalog,
+    ErrorExplainer explainer,
     TimeProvider time
 ) : NodeAlertCheck(time)
 {
@@ -89,7 +90,7 @@ internal sealed class ReplicationCheck(
     /// <summary>
     /// Replication to an offline node cannot succeed, so that failure is grouped under the node's alert.
     /// </summary>
-    private static AlertCondition CreateCondition(
+    private AlertCondition CreateCondition(
         LiveCluster cluster,
         string node,
         FailingReplication job,
@@ -97,6 +98,11 @@ internal sealed class ReplicationCheck(
     )
     {
         var offlineNode = FindOfflineTarget(cluster, job);
+        var offer = explainer.CreateOffer(
+            explanation?.Fix,
+            job.Vmid is { } id ? cluster.Current.Guest(id) : null,
+            node
+        );
         return new(
             Kind,
             job.Vmid is { } vmid ? ResourceRef.Guest(vmid) : ResourceRef.Node(node),
@@ -117,6 +123,7 @@ internal sealed class ReplicationCheck(
         )
         {
             Parent = offlineNode is null ? null : (AlertKinds.NodeOffline, ResourceRef.Node(offlineNode)),
+            Facts = offer is null ? null : AlertFacts.Write(new KnownErrorFacts(offer)),
         };
     }
 }

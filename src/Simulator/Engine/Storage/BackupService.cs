@@ -143,7 +143,7 @@ internal sealed class BackupService(VirtualCluster cluster)
                 );
                 guest.Lock = "create";
                 cluster.Add(guest);
-                guest.Unbootable = cluster.Faults.FindRestoreFault("restore-unbootable", backup.VmId) is not null;
+                guest.Unbootable = cluster.Faults.FindGuestFault("restore-unbootable", backup.VmId) is not null;
                 run.OnAbort(() => AbortRestore(guest));
                 foreach (var (key, value) in saved.Values.Where(v => !GuestDisk.IsSlot(v.Key)))
                 {
@@ -160,7 +160,7 @@ internal sealed class BackupService(VirtualCluster cluster)
                 run.Log($"restore {(sourceStorage.Type == "pbs" ? "proxmox backup image" : "vma archive")}: {archive}");
                 run.SimulateCopy(Math.Max(backup.Size, 32 * ByteSizes.MiB), cluster.Random.Between(110.0, 260.0), () =>
                 {
-                    if (cluster.Faults.FindRestoreFault("restore-fail", backup.VmId) is { } fault)
+                    if (cluster.Faults.FindGuestFault("restore-fail", backup.VmId) is { } fault)
                     {
                         throw PveException.Failed(
                             fault.Parameters.GetValueOrDefault("error", "restore failed - checksum mismatch")

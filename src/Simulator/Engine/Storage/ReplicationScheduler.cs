@@ -58,13 +58,10 @@ internal sealed class ReplicationScheduler(VirtualCluster cluster)
         }
 
         job.LastTry = cluster.Now;
-        var target = cluster.Nodes[job.Target];
-        if (!target.IsResponding || !target.IsMember)
+        if (FindError(job) is { } error)
         {
             job.FailCount++;
-            job.Error =
-                $"command 'set -o pipefail && pvesm export ...' failed: exit code 255: ssh: "
-                + $"connect to host {target.Ip} port 22: No route to host";
+            job.Error = error;
             cluster.Journal.Write(
                 cluster.Nodes[guest.Node],
                 "pvescheduler",
@@ -78,5 +75,19 @@ internal sealed class ReplicationScheduler(VirtualCluster cluster)
         job.Error = null;
         job.LastSync = cluster.Now;
         job.Duration = Math.Round(cluster.Random.Between(1.8, 9.0), 3);
+    }
+
+    private string? FindError(ReplicationJob job)
+    {
+        var target = cluster.Nodes[job.Target];
+        if (!target.IsResponding || !target.IsMember)
+        {
+            return "command 'set -o pipefail && pvesm export ...' failed: exit code 255: ssh: "
+                + $"connect to host {target.Ip} port 22: No route to host";
+        }
+
+        return cluster
+            .Faults.FindGuestFault("replication-fail", job.VmId)
+            ?.Parameters.GetValueOrDefault("error", "No common base to restore the job state");
     }
 }

@@ -62,7 +62,7 @@ public sealed class RetryFailedBackupTests
             ),
             ("local", "backup owner check failed (a@pbs != b@pbs)", "Change the owner"),
             ("local", "encryption configured but no encryption key file found!", "Add the original key"),
-            ("local", "unable to open file - Permission denied", "access was denied"),
+            ("local", "unable to open file - Permission denied", "permission denied"),
         ];
         foreach (var (storage, error, expected) in cases)
         {

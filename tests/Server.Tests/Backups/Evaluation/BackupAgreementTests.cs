@@ -18,6 +18,19 @@ namespace Jarvis.Server.Tests.Backups.Evaluation;
 public sealed class BackupAgreementTests
 {
     [Fact]
+    public async Task A_failed_backup_offers_the_fix_of_its_known_error()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        await lab.FaultAsync("backup-fail", "103", ("error", "CT is locked (snapshot)"));
+        await BackUpAsync(lab, "pve2", "103", "nfs");
+
+        var alert = (await lab.RunRoutineAsync()).Single(a => a is { Target: "guest/103", Kind: "backup-failed" });
+
+        var offer = alert.GetFacts<KnownErrorFacts>()?.Offer;
+        Assert.Equal(new("unlock_guest", """{"guest":103}""", "Unlock guest cache (103)"), offer);
+    }
+
+    [Fact]
     public async Task A_working_job_does_not_hide_that_the_job_to_another_storage_has_stopped()
     {
         await using var lab = await CheckHarness.StartAsync();
@@ -33,7 +46,7 @@ public sealed class BackupAgreementTests
 
         Assert.Equal(
             [
-                "The backup of cache (103) to nfs failed: the guest's backups on the backup server belong to another user or token.",
+                "The backup of cache (103) to nfs failed: backup group has another owner.",
                 "The last backup of cache (103) on nfs is 20 days old.",
             ],
             alerts.Select(alert => alert.Summary)

@@ -30,7 +30,7 @@ public sealed class FailedBackupJobTests
             conditions.Select(c => (c.Target, c.Parent?.Target))
         );
         Assert.StartsWith(
-            "A backup job to pbs on pve1 failed: the storage is not reachable. Not backed up: ",
+            "A backup job to pbs on pve1 failed: storage could not be activated. Not backed up: ",
             conditions[0].Summary,
             StringComparison.Ordinal
         );
@@ -139,7 +139,7 @@ public sealed class FailedBackupJobTests
             _now
         );
         var verdicts = new BackupEvaluator(view, new(status), attempts, new(), [], _now).EvaluateAll(view);
-        _active = new BackupAlertBuilder(view, _active, new HashSet<string>()).Build(
+        _active = new BackupAlertBuilder(view, _active, new HashSet<string>(), (_, _, _) => null).Build(
             verdicts,
             attempts.FindFailedJobs(verdicts.Select(verdict => verdict.Failure).OfType<BackupAttempt>()),
             null

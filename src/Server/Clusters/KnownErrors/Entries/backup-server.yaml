@@ -4,6 +4,7 @@
   pattern: 'backup owner check failed'
   appliesTo: [task]
   specificity: 88
+  category: access
   title: Backup group has another owner
   cause: "The guest's backup group on the backup server belongs to a different user or API token than the storage uses."
   nextStep: "Change the owner of the backup group in the datastore's Content tab to the storage's user or token, or use a separate namespace."
@@ -13,6 +14,7 @@
   pattern: 'fingerprint .*not verified|certificate fingerprint does not match|fingerprint mismatch|Certificate fingerprint was not confirmed'
   appliesTo: [task, storage, journal]
   specificity: 86
+  category: access
   title: Backup server fingerprint does not match
   cause: "The server's TLS certificate does not match the saved fingerprint. The certificate was probably renewed or replaced."
   nextStep: "Compare the fingerprint with the one on the backup server's dashboard, and update it in the storage's settings."
@@ -22,6 +24,7 @@
   pattern: '(error fetching datastores|backup connect failed|proxmox-backup-client).*(certificate verify|hostname verification) failed'
   appliesTo: [task, storage, journal]
   specificity: 80
+  category: access
   title: Backup server certificate is not trusted
   cause: "The node does not trust the backup server's certificate. It has changed or expired, or the storage has no fingerprint."
   nextStep: "Check the certificate on the backup server, and update the fingerprint in the storage's settings."
@@ -31,6 +34,7 @@
   pattern: 'error fetching datastores - 401|(backup connect failed|proxmox-backup-client|Error:).*authentication failed'
   appliesTo: [task, storage, journal]
   specificity: 84
+  category: access
   title: Backup server rejected the credentials
   cause: "The backup server rejected the storage's credentials. The password or API token is wrong, expired or disabled."
   nextStep: "Enter the user name with its realm and the current password or token secret in the storage's settings."
@@ -40,6 +44,7 @@
   pattern: 'missing Datastore\.Modify\|Datastore\.Prune|missing permissions ''[^'']*Datastore\.Prune'
   appliesTo: [task]
   specificity: 87
+  category: access
   title: No permission to prune backups
   cause: "The backup was written, but the storage's user has no permission to prune old backups on the backup server."
   nextStep: "Turn off retention in the job and use a prune job on the backup server, or give the user and its token the role DatastorePowerUser."
@@ -49,6 +54,7 @@
   pattern: 'missing (permissions '')?Datastore\.\w+.* on ''?/datastore|(backup connect failed|proxmox-backup-client failed).*(permission check failed|no permissions)|error fetching datastores - 403'
   appliesTo: [task, storage]
   specificity: 82
+  category: access
   title: Missing permission on the backup server
   cause: "The storage's user or API token lacks a permission on the backup server's datastore or namespace."
   nextStep: "Grant the role DatastoreBackup on the datastore. A token needs the permission both for itself and for its user."
@@ -67,6 +73,7 @@
   pattern: 'error fetching datastores - 500 (Can''t connect|read timeout|Status read failed)|backup connect failed.*(timed out|deadline has elapsed)|client error \(Connect\)|error trying to connect|error connecting to https://\S+:8007'
   appliesTo: [task, storage, journal]
   specificity: 78
+  category: storage
   title: Backup server is unreachable
   cause: "The backup server is unreachable: it is down, overloaded, or blocked on the network."
   nextStep: "Check that the backup server and its proxmox-backup-proxy service are running, and that the node can reach its address on port 8007."
@@ -148,6 +155,7 @@
   pattern: 'no encryption key file found|missing key - manifest was created with key|wrong key - |manifest''s key .* does not match|wrong signature in manifest'
   appliesTo: [task]
   specificity: 84
+  category: access
   title: Encryption key is missing or wrong
   cause: "The storage does not have the encryption key that this backup needs."
   nextStep: "Add the original key in the storage's Encryption tab. Save the current key first: backups that were encrypted with it cannot be read without it."
@@ -157,6 +165,7 @@
   pattern: '(backup connect failed|inserting chunk|pipelined request failed).*(EACCES|EPERM|EROFS|Permission denied|Operation not permitted|Read-only file system)'
   appliesTo: [task]
   specificity: 80
+  category: access
   title: Datastore is not writable
   cause: "The backup server cannot write to its own datastore directory, because of its permissions or a read-only mount."
   nextStep: "On the backup server, check that the datastore is mounted read-write and belongs to the user backup (UID 34)."

@@ -76,6 +76,7 @@
   pattern: '(zstd|gzip|pigz|lzop).*(write|stdout).*(Input/output error|Bad file descriptor|Resource temporarily unavailable)'
   appliesTo: [backup]
   specificity: 72
+  category: storage
   title: Backup storage stopped accepting data
   cause: "Writing the archive failed with an I/O error. The backup storage's disk is failing or was disconnected, or the connection to the share was lost."
   nextStep: "Check the node's journal for disk, NFS or CIFS errors at that time, and check the storage's server, disk and cables."
@@ -94,6 +95,7 @@
   pattern: 'broken pipe'
   appliesTo: [backup]
   specificity: 30
+  category: storage
   title: Backup target stopped accepting data
   cause: "The compressor or the backup target stopped accepting data during the backup."
   nextStep: "Check the free space of the backup storage and the connection to it."
@@ -112,6 +114,7 @@
   pattern: 'could not (activate|get) storage.*storage ''(?<storage>[^'']+)'' does not exist'
   appliesTo: [backup]
   specificity: 86
+  category: storage
   title: Backup storage is not defined
   cause: "The backup job uses the storage {storage}, which is not defined. It was removed or renamed."
   nextStep: "Select an existing storage in the backup job, or add the storage {storage} again."
@@ -121,6 +124,7 @@
   pattern: 'can''t use storage (type )?''[^'']+'' for backup|storage ''[^'']+'' does not support backups'
   appliesTo: [backup]
   specificity: 84
+  category: storage
   title: Storage does not allow backups
   cause: "The selected storage does not have the content type Backup."
   nextStep: "Enable that content type under Datacenter → Storage, or select a directory, share or backup server in the job."

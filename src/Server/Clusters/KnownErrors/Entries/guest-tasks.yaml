@@ -86,6 +86,7 @@
   pattern: 'Permission check failed \((?<path>/[^,]*), (?<privilege>[\w.|]+)'
   appliesTo: [task]
   specificity: 72
+  category: access
   title: Missing Proxmox privilege
   cause: "The user or API token lacks the privilege {privilege} on {path}."
   nextStep: "Grant a role with that privilege under Datacenter → Permissions. A token with privilege separation needs its own permission."
@@ -101,13 +102,23 @@
   sample: 'TASK ERROR: only root can set ''hostpci0'' config for non-mapped devices'
 
 - id: task-interrupted
-  pattern: 'interrupted by signal|received interrupt|got unexpected control message'
+  pattern: 'interrupted by signal|received interrupt'
   appliesTo: [task]
   specificity: 42
+  category: cancelled
   title: Task was interrupted
   cause: "The task was interrupted, usually because a user stopped it or the node shut down."
   nextStep: "Run the task again. If nobody stopped it, check the node's journal at that time."
   sample: 'ERROR: Backup of VM 102 failed - interrupted by signal'
+
+- id: task-worker-ended
+  pattern: 'got unexpected control message'
+  appliesTo: [task]
+  specificity: 42
+  title: Task ended before it started
+  cause: "The task's process ended before it reported that it was ready, so the task was interrupted."
+  nextStep: "Run the task again. If it fails again, check the node's journal at that time."
+  sample: 'TASK ERROR: got unexpected control message:'
 
 - id: process-killed
   pattern: 'failed: (got signal 9|exit code 137)'
@@ -122,6 +133,7 @@
   pattern: 'Permission denied|\bunauthorized\b'
   appliesTo: [task, storage]
   specificity: 28
+  category: access
   title: Permission denied
   cause: "Access to a file, share or server was refused for lack of permission."
   nextStep: "Check the storage's credentials, and the owner and permissions of the path in the log."

@@ -41,6 +41,7 @@
   pattern: 'No space left on device|ENOSPC|not enough (free )?space|disk is full'
   appliesTo: [task, storage]
   specificity: 70
+  category: noSpace
   title: Storage is full
   cause: "A storage or file system that the task writes to ran out of space."
   nextStep: "Free up space on it, or use a larger storage. `df -h` and `df -i` on the node show which file system is full."
@@ -51,6 +52,7 @@
   pattern: 'storage ''(?<storage>[^'']+)'' is disabled'
   appliesTo: [task, storage]
   specificity: 80
+  category: storage
   title: Storage is disabled
   cause: "The storage {storage} is disabled."
   nextStep: "Enable it under Datacenter → Storage, or select another storage. If the guest only has an ISO image there, eject it."
@@ -60,6 +62,7 @@
   pattern: 'storage ''(?<storage>[^'']+)'' is not available on node ''(?<node>[^'']+)'''
   appliesTo: [task, storage]
   specificity: 85
+  category: storage
   title: Storage is not available on the node
   cause: "The storage {storage} is restricted to other nodes, so it is missing on {node}."
   nextStep: "Select a target storage that {node} has, or move the disk to a shared storage. If {node} does have this storage, add it to the storage's node list."
@@ -248,6 +251,7 @@
   pattern: 'Disk quota exceeded|EDQUOT'
   appliesTo: [task, storage]
   specificity: 71
+  category: noSpace
   title: Quota exceeded
   cause: "A dataset or share has reached its quota, so it has no space left for this task."
   nextStep: "Free up space there or raise the quota. For a container, enlarge its disk."
@@ -303,6 +307,7 @@
   pattern: '(could not|unable to) activate storage ''(?<storage>[^'']+)'''
   appliesTo: [task, storage]
   specificity: 26
+  category: storage
   title: Storage could not be activated
   cause: "The storage {storage} could not be activated on the node."
   nextStep: "Check its disk or server, and run `pvesm status` on the node."
