@@ -173,13 +173,22 @@ internal static class IntentParser
             }
 
             var isProhibition = message.Lexicon.Matches("prohibition", Token.Split(message, mentions));
-            return sentenceType is SentenceType.Question && isProhibition && query.Preamble is null
+            if (sentenceType is not SentenceType.Question || !isProhibition || query.Preamble is not null)
+            {
+                return query;
+            }
+
+            // "Don't stop nas" asks for nothing. "Don't stop nas, is it up?" also asks a question.
+            const string NoAction = "All right, no action was taken.";
+            return
+                input.HasQuestionMark
+                || input.Words.Any(w => w is "is" or "how" or "what" or "show" or "tell" or "list")
                 ? query with
                 {
-                    Preamble = "All right, no action was taken.",
+                    Preamble = NoAction,
                     ExtraFacets = ["prohibition"],
                 }
-                : query;
+                : new Intent.DirectReply(NoAction) { Subject = query.Target };
         }
 
         // "Snapshots?" after a message about nas asks for the snapshots of nas.

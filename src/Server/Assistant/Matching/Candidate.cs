@@ -16,6 +16,7 @@ internal sealed class Candidate
     private const double WrongSentenceTypePenalty = 0.08;
     private const double UnknownWordsPenalty = 0.12;
     private const double GuessedNamePenalty = 0.03;
+    private const double PlaceBonus = 0.08;
     private const double ParserAgreementBonus = 0.03;
 
     private readonly List<string> _reversals;
@@ -59,6 +60,7 @@ internal sealed class Candidate
         ];
         Similarity = match.Score;
         Score = match.Score - GetPenalty() + (parsedTool == Capability.Id ? ParserAgreementBonus : 0);
+        Score += IsRequestedPlace ? PlaceBonus : 0;
     }
 
     public Capability Capability { get; }
@@ -123,6 +125,12 @@ internal sealed class Candidate
         && Arguments.Values.ContainsKey("node")
         && UnusedNames.Count > 0
         && UnusedNames.All(m => m.Node is not null);
+
+    /// <summary>Whether this is a page or setting, and the message asks where something is in Jarvis.</summary>
+    private bool IsRequestedPlace =>
+        Capability.Kind is CapabilityKind.Page or CapabilityKind.Setting
+        && Request.Mentions.Count == 0
+        && Request.Matches("match.place");
 
     /// <summary>The share of the message's content words that the capability neither describes nor takes as a value.</summary>
     private double UnknownShare

@@ -1,8 +1,7 @@
 import { Checkbox } from '../../components/Checkbox.tsx'
 import { Field } from '../../components/Field.tsx'
 import { Select } from '../../components/Select.tsx'
-import { capitalize } from '../../lib/format.ts'
-import { type FormValues, formatFieldLabel, type JsonSchema } from './schema.ts'
+import { type FormValues, formatDescription, formatFieldLabel, type JsonSchema } from './schema.ts'
 
 interface Props {
   readonly schema: JsonSchema
@@ -43,13 +42,13 @@ function SchemaField({ name, schema, required, value, onChange }: FieldProps) {
     )
   }
   if (schema.type === 'boolean') {
-    const hint = schema.description && capitalize(schema.description)
+    const hint = schema.description && formatDescription(schema.description)
     return (
       <Checkbox label={title} hint={hint} checked={(value ?? schema.default) === true} onChange={onChange} />
     )
   }
   if (schema.enum) {
-    const options = schema.enum.map((option) => ({ value: option, label: option }))
+    const options = schema.enum.map((option) => ({ value: option, label: option.replaceAll('_', ' ') }))
     return (
       <Select
         label={label}
@@ -78,7 +77,7 @@ function SchemaField({ name, schema, required, value, onChange }: FieldProps) {
 
 function getHint({ type, description, minimum, maximum, default: defaultValue }: JsonSchema): string {
   return [
-    description && `${capitalize(description).replace(/\.$/, '')}.`,
+    description && `${formatDescription(description).replace(/\.$/, '')}.`,
     minimum !== undefined && maximum !== undefined && `Range: ${minimum} to ${maximum}.`,
     type === 'array' && 'Comma-separated.',
     defaultValue !== undefined && defaultValue !== null && `Default: ${String(defaultValue)}.`,

@@ -13,7 +13,7 @@ import { runTool } from '../actions/runTool.ts'
 import type { ToolRequest } from '../actions/store.ts'
 import { useTools } from '../actions/useTools.ts'
 import { SchemaFields } from './SchemaFields.tsx'
-import { asSchema, type FormValues, toFormValues, toToolArguments } from './schema.ts'
+import { asSchema, type FormValues, formatDescription, toFormValues, toToolArguments } from './schema.ts'
 import './tools.css'
 
 interface Props {
@@ -62,7 +62,7 @@ function ToolDialogForm({ tool, args, onClose }: { readonly tool: ToolView } & O
     >
       <ErrorMessage error={refusal} />
       <ActionError error={check.error} />
-      <p className="dim">{tool.description}</p>
+      <p className="dim">{formatDescription(tool.description)}</p>
       <SchemaFields schema={schema} values={values} onChange={setValues} />
     </Form>
   )

@@ -1,5 +1,11 @@
 import { expect, it } from 'vitest'
-import { formatFieldLabel, type JsonSchema, toFormValues, toToolArguments } from './schema.ts'
+import {
+  formatDescription,
+  formatFieldLabel,
+  type JsonSchema,
+  toFormValues,
+  toToolArguments,
+} from './schema.ts'
 
 const guest: JsonSchema = { anyOf: [{ type: 'integer', minimum: 100 }, { type: 'string' }] }
 const bulk: JsonSchema = {
@@ -53,4 +59,10 @@ it('formats argument names as labels', () => {
   expect(formatFieldLabel('memory_mib')).toBe('Memory (MiB)')
   expect(formatFieldLabel('timeout_s')).toBe('Timeout (seconds)')
   expect(formatFieldLabel('s')).toBe('S')
+  expect(formatFieldLabel('ip_address')).toBe('IP address')
+  expect(formatFieldLabel('vlan')).toBe('VLAN')
+})
+
+it('names a lookup in a description by its title', () => {
+  expect(formatDescription('job ID from get_backup_jobs')).toBe('Job ID from “Get backup jobs”')
 })

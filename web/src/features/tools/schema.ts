@@ -1,3 +1,6 @@
+import { capitalize } from '../../lib/format.ts'
+import { formatToolName } from '../actions/formatTool.ts'
+
 /** The subset of JSON Schema that the server's tools use. */
 export interface JsonSchema {
   readonly type?: string
@@ -78,6 +81,8 @@ export function toFormValues(schema: JsonSchema, args: Readonly<Record<string, u
 
 const units: Readonly<Record<string, string>> = { s: 'seconds', mib: 'MiB', gib: 'GiB' }
 
+const abbreviations = /\b(cpu|dns|ha|id|ip|iso|mac|ssh|url|vlan|vm|vmid)\b/g
+
 /** An argument's name in words: `timeout_s` is "Timeout (seconds)". */
 export const formatFieldLabel = (name: string): string => {
   const words = name
@@ -87,5 +92,9 @@ export const formatFieldLabel = (name: string): string => {
   const last = words.at(-1) ?? ''
   const unit = words.length > 1 ? units[last] : undefined
   const label = unit ? [...words.slice(0, -1), `(${unit})`].join(' ') : words.join(' ')
-  return label.charAt(0).toUpperCase() + label.slice(1)
+  return capitalize(label.replace(abbreviations, (word) => word.toUpperCase()))
 }
+
+/** A description for users: the names of lookups in it become their titles. */
+export const formatDescription = (text: string): string =>
+  capitalize(text.replace(/\b(get|list|find)(_[a-z]+)+\b/g, (name) => `“${formatToolName(name)}”`))

@@ -145,7 +145,7 @@ internal sealed class GuestFormatter(Intent.ToolCalls intent)
         findings.AddRange(nodeFindings);
         return findings.Count > 0
             ? $"{name} is probably slow because {DisplayFormat.List(findings)}."
-            : $"I found no cause: the CPU usage of {name} is {DisplayFormat.Percent(result.ReadNumber("cpuFraction"))}, its "
+            : $"The CPU usage of {name} is {DisplayFormat.Percent(result.ReadNumber("cpuFraction"))}, its "
                 + $"memory usage {memoryUse}, and its node {node.ReadString("name") ?? result.ReadString("node")} is not under "
                 + $"load. I cannot see the processes inside the guest.";
     }

@@ -36,12 +36,16 @@ internal sealed class JournalQuery(FactReader reader, GuestStopAnalyzer stopAnal
     public async Task<List<JournalEntry>> ReadAsync(JournalRequest request, CancellationToken cancellationToken)
     {
         var node = request.Node;
-        var clock = await reader.QueryAsync(
+        var (clock, clockError) = await reader.TryQueryAsync(
             $"time zone of {node}",
-            "",
             client => client.GetNodeTimeAsync(node, CancellationToken.None),
             cancellationToken
         );
+        if (clockError is not null)
+        {
+            reader.AddSource(new($"time zone of {node}", clockError));
+        }
+
         var reference = request.At.ToOffset(GetUtcOffset(clock, request.At));
         List<JournalEntry> entries = [];
         var readFrom = request.Until;
