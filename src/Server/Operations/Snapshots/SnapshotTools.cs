@@ -75,6 +75,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         "restore the snapshot of {guest}",
         "undo the changes on {guest}",
         "go back to the state of {guest} before the upgrade",
+        "the update broke {guest}, roll it back to {name}",
         "rollback {guest}"
     )]
     public Task<TaskReport> RollbackSnapshotAsync(
