@@ -12,4 +12,5 @@ namespace Jarvis.Safety;
 [JsonSerializable(typeof(List<Target>))]
 [JsonSerializable(typeof(List<TargetRule>))]
 [JsonSerializable(typeof(Policy))]
+[JsonSerializable(typeof(Verification))]
 internal sealed partial class SafetyJson : JsonSerializerContext;

@@ -214,8 +214,9 @@ public sealed class SafetyKernel : IDisposable
                     ? $"{reason} "
                     : "";
             var text = PlainText.Shown(prefix + _context.Rules.Output.Clean(result.Text), 2000);
-            FinishRun(run, result.State, AuditPart.Reconciled, text, ApprovalState.Consumed);
-            var summary = $"{ToolExecutor.DescribeEnd(run.Tool, result.State)} {text}";
+            var verification = result.State is RunState.Completed ? GetReconciledVerification(run.Tool) : null;
+            FinishRun(run, result.State, AuditPart.Reconciled, text, ApprovalState.Consumed, verification);
+            var summary = $"{ToolExecutor.DescribeEnd(run.Tool, result.State, verification)} {text}";
             _context.Host.Tell(new Notice(NoticeKind.RunEnded, run.AuditId, summary) { Tool = run.Tool });
             resolvedCount++;
         }
@@ -252,7 +253,23 @@ public sealed class SafetyKernel : IDisposable
         }
     }
 
-    private void FinishRun(StoredRun run, RunState state, AuditPart part, string text, ApprovalState approval) =>
+    /// <summary>The host knows only how the task ended, which is not a read-back.</summary>
+    private Verification? GetReconciledVerification(string tool) =>
+        _context.Catalogue.Find(tool)?.ReadBack switch
+        {
+            { Kind: ReadBackKind.ChangesNothing } => null,
+            { Kind: ReadBackKind.NoReadBack } declaration => Verification.Unverifiable(declaration.Description),
+            _ => Verification.NotConfirmed("the action was interrupted, so its change was not read back"),
+        };
+
+    private void FinishRun(
+        StoredRun run,
+        RunState state,
+        AuditPart part,
+        string text,
+        ApprovalState approval,
+        Verification? verification = null
+    ) =>
         _context.Store.Write(transaction =>
         {
             // The run may have finished since it was read.
@@ -261,9 +278,17 @@ public sealed class SafetyKernel : IDisposable
                 return;
             }
 
-            transaction.Runs.End(run.AuditId, state, run.Verdict, text, _context.Time.GetUtcNow());
+            transaction.Runs.End(
+                run.AuditId,
+                state,
+                run.Verdict,
+                text,
+                _context.Time.GetUtcNow(),
+                verification: verification
+            );
             transaction.Approvals.Finish(run.AuditId, approval, run.Arguments);
             var payload = new JsonObject { ["outcome"] = state.ToString(), ["text"] = text };
+            AuditEntryFactory.AddVerification(payload, verification);
             if (run.Upid is not null)
             {
                 payload["upid"] = run.Upid;

@@ -47,6 +47,9 @@ public sealed record AuditAction
 
     /// <summary>The ID of the Proxmox task.</summary>
     public required string? Upid { get; init; }
+
+    /// <summary>Whether a read-back showed the change. Null if none applies, and for actions of earlier releases.</summary>
+    public Verification? Verification { get; init; }
 }
 
 /// <summary>A filter for actions. All given criteria must match.</summary>

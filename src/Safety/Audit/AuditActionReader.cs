@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 
@@ -123,6 +124,9 @@ internal static class AuditActionReader
             // While a request is pending, the column holds the user who last edited it.
             DecidedBy = result is AuditActionResult.AwaitingApproval ? null : GetText(row, 10),
             Upid = (string?)outcome?["upid"],
+            Verification = outcome
+                ?["verification"]?.Deserialize(SafetyJson.Default.Verification)
+                ?.AsStored(result is AuditActionResult.Succeeded),
         };
     }
 

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 
 namespace Jarvis.Safety;
@@ -33,6 +34,14 @@ internal sealed class AuditEntryFactory(SafetyRules rules, TimeProvider time)
             Digest = digest,
             Payload = payload.ToJsonString(),
         };
+
+    public static void AddVerification(JsonObject payload, Verification? verification)
+    {
+        if (verification is not null)
+        {
+            payload["verification"] = JsonSerializer.SerializeToNode(verification, SafetyJson.Default.Verification);
+        }
+    }
 
     public JsonObject CreatePayload(PreparedToolCall? call, Verdict verdict, Caller caller)
     {

@@ -37,6 +37,8 @@ public sealed class Tool
         MinRole = attribute.MinRole;
         Scope = attribute.Scope;
         Timeout = TimeSpan.FromSeconds(attribute.TimeoutSeconds);
+        ReadBack = GetReadBackDeclarations(declaration).FirstOrDefault();
+        MayChangeNothing = declaration.GetCustomAttribute<ReadBackAttribute>()?.MayChangeNothing is true;
         _body = body;
         _plan = plan;
         _escalate = escalate;
@@ -71,6 +73,12 @@ public sealed class Tool
     /// <summary>The class that declares the tool.</summary>
     public Type Toolset => Declaration.DeclaringType!;
 
+    /// <summary>How the tool's effect is read back. Null if the tool declares nothing, as GREEN tools do.</summary>
+    public ReadBackDeclaration? ReadBack { get; }
+
+    /// <inheritdoc cref="ReadBackAttribute.MayChangeNothing"/>
+    public bool MayChangeNothing { get; }
+
     public bool HasPlan => _plan is not null;
 
     public bool CanBeRaised => _escalate is not null;
@@ -78,6 +86,20 @@ public sealed class Tool
     internal ObjectType Parameters { get; }
 
     private MethodInfo Declaration { get; }
+
+    internal static IEnumerable<ReadBackDeclaration> GetReadBackDeclarations(MethodInfo method) =>
+        method
+            .GetCustomAttributes()
+            .Select(attribute =>
+                attribute switch
+                {
+                    ReadBackAttribute readBack => new ReadBackDeclaration(ReadBackKind.ReadBack, readBack.Description),
+                    NoReadBackAttribute none => new(ReadBackKind.NoReadBack, none.Reason),
+                    ChangesNothingAttribute => new(ReadBackKind.ChangesNothing, "the tool changes nothing"),
+                    _ => null,
+                }
+            )
+            .OfType<ReadBackDeclaration>();
 
     internal ValueTask<object?> InvokeAsync(object?[] values, ToolRun run, CancellationToken cancellationToken) =>
         _body.InvokeAsync(values, run, cancellationToken);

@@ -124,6 +124,10 @@ public sealed class ToolCatalogue
             objectType.Members.Count(m => m.Type == typeof(ClusterKey)) <= 1,
             "a tool can take at most one cluster"
         );
+        Require(
+            Tool.GetReadBackDeclarations(method).ToList() is [] or [{ Description.Length: > 0 }],
+            "declare one of [ReadBack], [NoReadBack] and [ChangesNothing], with its text"
+        );
 
         var plan = FindCompanionMethod(
             type,

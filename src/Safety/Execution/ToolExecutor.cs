@@ -130,6 +130,7 @@ internal sealed class ToolExecutor(KernelContext context)
         var startedAt = context.Time.GetTimestamp();
         string? upid = null;
         var invoked = false;
+        var verifier = new RunVerifier(call.Tool, context.Rules.Output, context.Time);
         var run = new ToolRun(
             activeRun.Id,
             caller,
@@ -137,7 +138,8 @@ internal sealed class ToolExecutor(KernelContext context)
             call.Targets,
             OnTaskStarted,
             (text, fraction) => ReportProgress(activeRun, turn, text, fraction),
-            () => activeRun.Cancelled
+            () => activeRun.Cancelled,
+            verifier
         )
         {
             Plan = call.Plan,
@@ -155,6 +157,7 @@ internal sealed class ToolExecutor(KernelContext context)
             )
         )
         {
+            verifier.RunToken = linkedSource.Token;
             try
             {
                 if (call.Tool.SnapshotFirst && call.Tier > Tier.Green)
@@ -218,6 +221,8 @@ internal sealed class ToolExecutor(KernelContext context)
                     Verdict = refusal ?? verdict,
                 };
             }
+
+            outcome = verifier.Apply(outcome);
         }
 
         if (invoked && call.Tool.Outside && outcome.MayContainUntrustedText())
@@ -279,6 +284,7 @@ internal sealed class ToolExecutor(KernelContext context)
             payload["snapshot"] = snapshot;
         }
 
+        AuditEntryFactory.AddVerification(payload, outcome.Verification);
         if (state != RunState.Completed)
         {
             payload["text"] = PlainText.Shown(text, MaxTextLength);
@@ -316,7 +322,8 @@ internal sealed class ToolExecutor(KernelContext context)
                         context.Time.GetUtcNow(),
                         snapshot,
                         outcome is ToolOutcome.Completed { Output.IsJson: true },
-                        outcome is ToolOutcome.Completed { Output.IsTrusted: true }
+                        outcome is ToolOutcome.Completed { Output.IsTrusted: true },
+                        outcome.Verification
                     );
                     transaction.Approvals.Finish(
                         outcome.AuditId,
@@ -343,7 +350,11 @@ internal sealed class ToolExecutor(KernelContext context)
         if (call.Tier > Tier.Green)
         {
             context.Host.Tell(
-                new Notice(NoticeKind.RunEnded, outcome.AuditId, DescribeEnd(call.Tool.Name, state))
+                new Notice(
+                    NoticeKind.RunEnded,
+                    outcome.AuditId,
+                    DescribeEnd(call.Tool.Name, state, outcome.Verification)
+                )
                 {
                     Tool = call.Tool.Name,
                 }
@@ -351,11 +362,17 @@ internal sealed class ToolExecutor(KernelContext context)
         }
     }
 
-    public static string DescribeEnd(string tool, RunState state) =>
-        state switch
+    public static string DescribeEnd(string tool, RunState state, Verification? verification) =>
+        (state, verification?.State) switch
         {
-            RunState.Completed => $"The {tool} action completed.",
-            RunState.Failed => $"The {tool} action failed.",
+            (RunState.Completed, VerificationState.Verified) => $"The {tool} action completed and was verified.",
+            (RunState.Completed, VerificationState.NotConfirmed) => $"The {tool} action ended, but is not confirmed.",
+            (RunState.Completed, VerificationState.Unverifiable) =>
+                $"The {tool} action completed, but cannot be verified.",
+            (RunState.Completed, _) => $"The {tool} action completed.",
+            (RunState.Failed, VerificationState.NotConfirmed) =>
+                $"The {tool} action failed: its change is not confirmed.",
+            (RunState.Failed, _) => $"The {tool} action failed.",
             _ => $"The result of the {tool} action is unknown.",
         };
 

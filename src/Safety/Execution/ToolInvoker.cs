@@ -465,16 +465,19 @@ public sealed class ToolInvoker
             {
                 AuditId = run.AuditId,
                 Verdict = run.Verdict,
+                Verification = run.Verification,
             },
             RunState.Failed => new ToolOutcome.Failed(run.Text ?? "", run.Upid, run.Snapshot)
             {
                 AuditId = run.AuditId,
                 Verdict = run.Verdict,
+                Verification = run.Verification,
             },
             RunState.Unknown => new ToolOutcome.Unknown(run.Text ?? "", run.Upid, run.Snapshot)
             {
                 AuditId = run.AuditId,
                 Verdict = run.Verdict,
+                Verification = run.Verification,
             },
             _ => new ToolOutcome.Running(_context.Executor.Find(run.AuditId)?.Progress)
             {

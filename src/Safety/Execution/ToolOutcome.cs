@@ -8,6 +8,12 @@ public abstract record ToolOutcome
     public required string AuditId { get; init; }
     public required Verdict Verdict { get; init; }
 
+    /// <summary>
+    /// Whether a read-back shows the change. Null if nothing was changed, and for a run that did not complete, unless a
+    /// read-back contradicted it.
+    /// </summary>
+    public Verification? Verification { get; init; }
+
     /// <summary>Whether this outcome of a <see cref="Tool.Outside"/> tool can contain untrusted text.</summary>
     public bool MayContainUntrustedText() => this is Completed { Output.IsTrusted: false } or Failed or Unknown;
 

@@ -9,6 +9,7 @@ public sealed class ToolRun
     private readonly Action<string, double?> _onProgress;
 
     private readonly Func<bool> _isCancelled;
+    private readonly RunVerifier _verifier;
 
     internal ToolRun(
         string auditId,
@@ -17,7 +18,8 @@ public sealed class ToolRun
         IReadOnlyList<Touched> targets,
         Action<string> upid,
         Action<string, double?> progress,
-        Func<bool> cancelled
+        Func<bool> cancelled,
+        RunVerifier verifier
     )
     {
         AuditId = auditId;
@@ -27,6 +29,7 @@ public sealed class ToolRun
         _onTaskStarted = upid;
         _onProgress = progress;
         _isCancelled = cancelled;
+        _verifier = verifier;
     }
 
     /// <summary>
@@ -58,6 +61,16 @@ public sealed class ToolRun
     /// crash.
     /// </summary>
     public void Started(string upid) => _onTaskStarted(upid);
+
+    /// <summary>
+    /// Reads a change back, directly after it was made. <paramref name="read"/> must bypass caches. It gets a timeout,
+    /// and is repeated briefly while it throws or contradicts the change. A contradiction fails the run.
+    /// </summary>
+    public Task<Verification> VerifyAsync(Func<CancellationToken, Task<Verification>> read) =>
+        _verifier.VerifyAsync(read);
+
+    /// <summary>Records a read-back that the tool has made itself while it waited for the change.</summary>
+    public void Report(Verification result) => _verifier.Report(result);
 
     /// <summary>A label for the current step, which is prefixed to every progress message.</summary>
     public string Step { private get; set; } = "";

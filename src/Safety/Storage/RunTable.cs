@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Safety;
@@ -31,16 +32,18 @@ internal sealed record StoredRun
 
     /// <summary>Whether the text is known to contain no untrusted text.</summary>
     public bool IsTrusted { get; init; }
+
+    public Verification? Verification { get; init; }
 }
 
 internal sealed class RunTable(StatementCache sql)
 {
     private const string Columns =
-        "audit, state, tool, arguments, targets, kind, actor, channel, tier, verdict, why, approval, digest, at, upid, text, snapshot, json, trusted";
+        "audit, state, tool, arguments, targets, kind, actor, channel, tier, verdict, why, approval, digest, at, upid, text, snapshot, json, trusted, verification";
 
     public void Insert(StoredRun run) =>
         sql.Execute(
-            $"INSERT INTO runs({Columns}) VALUES ($0, $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, NULL, NULL, NULL, 0, 0)",
+            $"INSERT INTO runs({Columns}) VALUES ($0, $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, NULL, NULL, NULL, 0, 0, NULL)",
             run.AuditId,
             (int)run.State,
             run.Tool,
@@ -68,11 +71,12 @@ internal sealed class RunTable(StatementCache sql)
         DateTimeOffset at,
         string? snapshot = null,
         bool isJson = false,
-        bool isTrusted = false
+        bool isTrusted = false,
+        Verification? verification = null
     ) =>
         sql.Execute(
             "UPDATE runs SET state = $1, text = $2, ended_at = $3, snapshot = $4, json = $5, verdict = "
-                + "$6, why = $7, trusted = $8 WHERE audit = $0",
+                + "$6, why = $7, trusted = $8, verification = $9 WHERE audit = $0",
             auditId,
             (int)state,
             text,
@@ -81,7 +85,8 @@ internal sealed class RunTable(StatementCache sql)
             isJson ? 1 : 0,
             (int)verdict.Code,
             verdict.Why,
-            isTrusted ? 1 : 0
+            isTrusted ? 1 : 0,
+            verification is null ? null : JsonSerializer.Serialize(verification, SafetyJson.Default.Verification)
         );
 
     public StoredRun? Find(string auditId) =>
@@ -132,5 +137,10 @@ internal sealed class RunTable(StatementCache sql)
             Snapshot = row.IsDBNull(16) ? null : row.GetString(16),
             IsJson = row.GetInt32(17) != 0,
             IsTrusted = row.GetInt32(18) != 0,
+            Verification = row.IsDBNull(19)
+                ? null
+                : JsonSerializer
+                    .Deserialize(row.GetString(19), SafetyJson.Default.Verification)
+                    ?.AsStored((RunState)row.GetInt32(1) is RunState.Completed),
         };
 }

@@ -2,7 +2,7 @@ namespace Jarvis.Safety;
 
 internal static class SafetySchema
 {
-    public const int Version = 5;
+    public const int Version = 6;
 
     /// <summary>
     /// Migration n upgrades the database from version n to n + 1. Never edit a migration that has been released.
@@ -16,6 +16,7 @@ internal static class SafetySchema
         "ALTER TABLE budget ADD COLUMN approval TEXT",
         "CREATE TABLE taints(key TEXT PRIMARY KEY, sources TEXT NOT NULL, until INTEGER NOT NULL); "
             + "ALTER TABLE runs ADD COLUMN trusted INTEGER NOT NULL DEFAULT 0",
+        "ALTER TABLE runs ADD COLUMN verification TEXT",
     ];
 
     private const string Tables = """

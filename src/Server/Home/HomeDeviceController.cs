@@ -65,16 +65,22 @@ internal sealed class HomeDeviceController(
     }
 
     /// <summary>Locks or unlocks, and waits until the lock reports the new state.</summary>
-    /// <exception cref="HomeException">The command was rejected, or the lock did not move.</exception>
+    /// <exception cref="HomeException">The command was rejected.</exception>
     /// <exception cref="OutcomeUnknownException">
     /// The connection to Home Assistant or its response was lost, and the lock has not reported the new state.
     /// </exception>
-    public async Task<LockView> SetLockAsync(string id, bool shouldLock, CancellationToken cancellationToken)
+    public async Task<LockView> SetLockAsync(
+        string id,
+        bool shouldLock,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
     {
         var (exposed, before) = Get(id);
         var desired = shouldLock ? "locked" : "unlocked";
         if (before.State == desired)
         {
+            run.Report(Verification.Verified($"{exposed.Name} is {desired}"));
             return HomeViewMapper.ToView(exposed, before);
         }
 
@@ -85,17 +91,22 @@ internal sealed class HomeDeviceController(
             e => e.State == desired || e.State is "jammed" && e.UpdatedAt > before.UpdatedAt,
             cancellationToken
         );
-        return after.State == desired
-            ? HomeViewMapper.ToView(exposed, after)
-            : throw new HomeException(
-                after.State is "jammed"
-                    ? $"{exposed.Name} is jammed and may be neither locked nor unlocked. Check the door."
-                    : string.Create(
+        run.Report(
+            after.State switch
+            {
+                _ when after.State == desired => Verification.Verified($"{exposed.Name} is {desired}"),
+                "jammed" => Verification.Contradicted(
+                    $"{exposed.Name} is jammed and may be neither locked nor unlocked. Check the door"
+                ),
+                _ => Verification.Contradicted(
+                    string.Create(
                         CultureInfo.InvariantCulture,
-                        $"{exposed.Name} did not move within {ConfirmationTimeout.TotalSeconds:0} s and is still {after.State}. "
-                            + $"Check the door."
+                        $"{exposed.Name} did not move within {ConfirmationTimeout.TotalSeconds:0} s and is still {after.State}. Check the door"
                     )
-            );
+                ),
+            }
+        );
+        return HomeViewMapper.ToView(exposed, after);
     }
 
     /// <summary>Returns why the thermostat settings are invalid, or null if they are valid.</summary>
@@ -139,12 +150,13 @@ internal sealed class HomeDeviceController(
     }
 
     /// <summary>Sets a thermostat, and waits until it reports the new settings.</summary>
-    /// <exception cref="HomeException">The command was rejected, or the thermostat did not apply it.</exception>
+    /// <exception cref="HomeException">The command was rejected.</exception>
     /// <exception cref="OutcomeUnknownException">The connection to Home Assistant or its response was lost.</exception>
     public async Task<ThermostatView> SetThermostatAsync(
         string id,
         double? temperature,
         string? mode,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
@@ -164,15 +176,10 @@ internal sealed class HomeDeviceController(
                 e => e.State == mode,
                 cancellationToken
             );
-            if (current.State != mode)
-            {
-                throw new HomeException(
-                    $"{exposed.Name} did not switch to {mode} mode and is still set to {current.State}."
-                );
-            }
         }
 
-        if (temperature is { } desired && !HasTarget(current, desired))
+        var hasMode = mode is null || current.State == mode;
+        if (hasMode && temperature is { } desired && !HasTarget(current, desired))
         {
             current = await CallAndWaitAsync(
                 exposed,
@@ -181,35 +188,40 @@ internal sealed class HomeDeviceController(
                 e => HasTarget(e, desired),
                 cancellationToken
             );
-            if (!HasTarget(current, desired))
-            {
-                throw new HomeException(
-                    $"{exposed.Name} did not apply the temperature. "
-                        + $"Its target is still "
-                        + $"{current.Climate?.Target?.ToString("0.#", CultureInfo.InvariantCulture) ?? "unset"}."
-                );
-            }
         }
+
+        var target = current.Climate?.Target?.ToString("0.#", CultureInfo.InvariantCulture) ?? "unset";
+        run.Report(
+            (hasMode, temperature is not { } requested || HasTarget(current, requested)) switch
+            {
+                (false, _) => Verification.Contradicted(
+                    $"{exposed.Name} did not switch to {mode} mode and is still set to {current.State}"
+                ),
+                (_, false) => Verification.Contradicted(
+                    $"{exposed.Name} did not apply the temperature. Its target is still {target}"
+                ),
+                _ => Verification.Verified($"{exposed.Name} reports the new setting"),
+            }
+        );
 
         return HomeViewMapper.ToView(exposed, current, store.Settings);
 
         // Some thermostats round to half a degree.
-        bool HasTarget(HomeEntity entity, double desired) =>
-            entity.Climate?.Target is { } target
-            && (Math.Abs(target - desired) < 0.05 || target != before && Math.Abs(target - desired) <= 0.5);
+        bool HasTarget(HomeEntity entity, double wanted) =>
+            entity.Climate?.Target is { } actual
+            && (Math.Abs(actual - wanted) < 0.05 || actual != before && Math.Abs(actual - wanted) <= 0.5);
     }
 
     /// <summary>
     /// Calls a service for one entity. For turn on/off and open/close, also waits for the expected state.
     /// </summary>
-    /// <exception cref="HomeException">
-    /// The call was rejected, or the entity did not reach the expected state.
-    /// </exception>
+    /// <exception cref="HomeException">The call was rejected.</exception>
     /// <exception cref="OutcomeUnknownException">The connection to Home Assistant or its response was lost.</exception>
     public async Task<HomeEntityView> CallServiceAsync(
         string id,
         string service,
         JsonObject data,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
@@ -229,18 +241,8 @@ internal sealed class HomeDeviceController(
                     e => e.UpdatedAt > before.UpdatedAt && HasReachedState(verifiedService, e),
                     cancellationToken
                 );
-        // A gate may take longer than the timeout, so "opening" and "closing" count as success.
-        return
-            HasReachedState(verifiedService, after)
-            || (verifiedService, after.State) is ("open_cover", "opening") or ("close_cover", "closing")
-            ? new(exposed.Id, exposed.Name, after.State, after.Unit, after.ChangedAt)
-            : throw new HomeException(
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{exposed.Name} did not reach the requested state within {ConfirmationTimeout.TotalSeconds:0} s. "
-                        + $"Its state is {PlainText.Shown(after.State, 60)}."
-                )
-            );
+        run.Report(CheckService(exposed, verifiedService, before, after));
+        return new(exposed.Id, exposed.Name, after.State, after.Unit, after.ChangedAt);
     }
 
     /// <summary>Returns an entity's full state from Home Assistant.</summary>
@@ -249,6 +251,35 @@ internal sealed class HomeDeviceController(
     {
         var (exposed, _) = Get(id);
         return await client.GetStateAsync(await GetAccessAsync(cancellationToken), exposed.Id, cancellationToken);
+    }
+
+    private static Verification CheckService(ExposedEntity exposed, string service, HomeEntity before, HomeEntity after)
+    {
+        var state = PlainText.Shown(after.State, 60);
+        return (service, after.State) switch
+        {
+            // A gate may take longer than the timeout.
+            ("open_cover", "opening") or ("close_cover", "closing") => Verification.NotConfirmed(
+                $"{exposed.Name} is still {state}"
+            ),
+            _ when !HasReachedState(service, after) => Verification.Contradicted(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{exposed.Name} did not reach the requested state within {ConfirmationTimeout.TotalSeconds:0} s. Its state is {state}"
+                )
+            ),
+            _ when exposed.Domain is "scene" or "script" => Verification.Unverifiable(
+                $"the state of a {exposed.Domain} does not show what it changed"
+            ),
+            ("turn_on" or "turn_off" or "open_cover" or "close_cover", _) => Verification.Verified(
+                $"{exposed.Name} reports the requested state"
+            ),
+            ("toggle", _) when after.State != before.State => Verification.Verified(
+                $"{exposed.Name} has changed its state"
+            ),
+            ("toggle", _) => Verification.NotConfirmed($"{exposed.Name} is still {state}"),
+            _ => Verification.Unverifiable("Jarvis does not know which state this service should produce"),
+        };
     }
 
     private static bool HasReachedState(string service, HomeEntity current) =>

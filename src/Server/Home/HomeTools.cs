@@ -130,6 +130,7 @@ internal sealed class HomeTools(
         "put the thermostat in heat mode",
         "lower the temperature in the house"
     )]
+    [ReadBack("the device's state in Home Assistant")]
     public Task<ThermostatView> SetThermostatAsync(
         [Target(Kind.Entity, Effect = Effect.Changes), Description("name, e.g. living room"), MaxLength(255)]
             string thermostat,
@@ -137,7 +138,7 @@ internal sealed class HomeTools(
         [Range(-50.0, 150.0)] double? temperature = null,
         [Description("e.g. heat or off; get_thermostat_status lists the modes"), MaxLength(30)] string? mode = null,
         CancellationToken cancellationToken = default
-    ) => deviceController.SetThermostatAsync(GetEntityId(run), temperature, mode, cancellationToken);
+    ) => deviceController.SetThermostatAsync(GetEntityId(run), temperature, mode, run, cancellationToken);
 
     [Tool(Tier.Green, Outside = false), Description("Lists door locks and whether they are locked.")]
     [Examples(
@@ -158,22 +159,24 @@ internal sealed class HomeTools(
         Description("Locks a door and waits for the lock to confirm. Fails if it does not within 10 seconds.")
     ]
     [Examples("lock the front door", "lock up the house", "secure the back door", "bolt the door")]
+    [ReadBack("the device's state in Home Assistant")]
     public Task<LockView> LockDoorAsync(
         [Target(Kind.Entity, Effect = Effect.Changes), Description(DoorDescription), MaxLength(255)] string door,
         ToolRun run,
         CancellationToken cancellationToken = default
-    ) => deviceController.SetLockAsync(GetEntityId(run), shouldLock: true, cancellationToken);
+    ) => deviceController.SetLockAsync(GetEntityId(run), shouldLock: true, run, cancellationToken);
 
     [
         Tool(Tier.Red, Outside = false, Plan = nameof(PlanUnlockDoor)),
         Description("Unlocks a door and waits for the lock to confirm. Fails if it does not within 10 seconds.")
     ]
     [Examples("unlock the front door", "open the door lock", "let the visitor in", "unbolt the back door")]
+    [ReadBack("the device's state in Home Assistant")]
     public Task<LockView> UnlockDoorAsync(
         [Target(Kind.Entity, Effect = Effect.Changes), Description(DoorDescription), MaxLength(255)] string door,
         ToolRun run,
         CancellationToken cancellationToken = default
-    ) => deviceController.SetLockAsync(GetEntityId(run), shouldLock: false, cancellationToken);
+    ) => deviceController.SetLockAsync(GetEntityId(run), shouldLock: false, run, cancellationToken);
 
     [
         Tool(Tier.Green, Outside = true),
@@ -259,6 +262,7 @@ internal sealed class HomeTools(
         "toggle the fan",
         "open the garage door"
     )]
+    [ReadBack("the device's state in Home Assistant")]
     public Task<HomeEntityView> CallHomeServiceAsync(
         [Target(Kind.Entity, Effect = Effect.Changes), Description("entity ID or name"), MaxLength(255)] string entity,
         [Description("without the domain, e.g. turn_on"), Length(1, 64)] string service,
@@ -279,7 +283,7 @@ internal sealed class HomeTools(
             data[field.Name] = ParseFieldValue(field.Value);
         }
 
-        return deviceController.CallServiceAsync(id, service, data, cancellationToken);
+        return deviceController.CallServiceAsync(id, service, data, run, cancellationToken);
     }
 
     [

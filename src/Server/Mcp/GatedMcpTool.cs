@@ -18,7 +18,7 @@ internal sealed class GatedMcpTool(Safety.Tool tool, McpToolCallHandler handler)
             Title = ToolTitles.Format(tool.Name),
             Description = tool.Description,
             InputSchema = PublishedSchema.Create(tool.Schema),
-            OutputSchema = McpResults.CreateSchema(tool.ResultSchema),
+            OutputSchema = McpResults.CreateSchema(tool),
             Annotations = CreateAnnotations(tool),
             Meta = new JsonObject { ["dev.jarvis/tier"] = tool.Tier.ToString().ToUpperInvariant() },
         }

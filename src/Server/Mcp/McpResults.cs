@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Platform.Http;
 using ModelContextProtocol.Protocol;
 using Tool = Jarvis.Safety.Tool;
@@ -16,7 +17,7 @@ internal static class McpResults
     private static readonly string[] Outcomes = ["completed", "failed", "refused", "waiting", "running", "unknown"];
 
     /// <summary>Returns the output schema of a tool, which describes the result of <see cref="Create"/>.</summary>
-    public static JsonElement CreateSchema(JsonElement? result)
+    public static JsonElement CreateSchema(Tool tool)
     {
         var properties = new JsonObject
         {
@@ -28,7 +29,21 @@ internal static class McpResults
             ["rest"] = StringSchema(),
             ["untrusted"] = new JsonObject { ["const"] = true },
         };
-        if (result is { } schema)
+        if (tool.Tier > Tier.Green)
+        {
+            var states = Enum.GetValues<VerificationState>().Select(state => JsonValue.Create(GetName(state)));
+            properties["verification"] = new JsonObject
+            {
+                ["type"] = "object",
+                ["properties"] = new JsonObject
+                {
+                    ["state"] = new JsonObject { ["enum"] = new JsonArray([.. states]) },
+                    ["detail"] = StringSchema(),
+                },
+            };
+        }
+
+        if (tool.ResultSchema is { } schema)
         {
             properties["result"] = JsonNode.Parse(schema.GetRawText());
         }
@@ -100,9 +115,26 @@ internal static class McpResults
             fields["untrusted"] = true;
         }
 
+        List<ContentBlock> content = [new TextContentBlock { Text = isUntrusted ? turn.Wrap(tool!.Name, text) : text }];
+        if (outcome.Verification is { } verification)
+        {
+            fields["verification"] = new JsonObject
+            {
+                ["state"] = GetName(verification.State),
+                ["detail"] = verification.Detail,
+            };
+            // A failure's text already has the contradiction.
+            if (outcome is ToolOutcome.Completed)
+            {
+                content.Add(
+                    new TextContentBlock { Text = ToolResultFormatter.DescribeVerification(verification, tool, turn) }
+                );
+            }
+        }
+
         return new CallToolResult
         {
-            Content = [new TextContentBlock { Text = isUntrusted ? turn.Wrap(tool!.Name, text) : text }],
+            Content = content,
             StructuredContent = JsonSerializer.SerializeToElement<JsonNode>(fields),
             IsError = outcome is ToolOutcome.Failed or ToolOutcome.Refused or ToolOutcome.Unknown,
         };
@@ -137,6 +169,8 @@ internal static class McpResults
     }
 
     public static string GetApprovalUrl(string approval, string baseUrl) => baseUrl + DashboardLinks.Approval(approval);
+
+    private static string GetName(VerificationState state) => JsonNamingPolicy.CamelCase.ConvertName($"{state}");
 
     private static string FormatApprovalRequired(Approval approval, string baseUrl) =>
         $"APPROVAL_REQUIRED id={approval.Id} url={GetApprovalUrl(approval.Id, baseUrl)}\nA signed-in user must "

@@ -27,6 +27,7 @@ internal sealed class NotificationTools(MessagePublisher sender)
         "ping me on ntfy",
         "text me that it is finished"
     )]
+    [NoReadBack("channels do not report whether a message reached its recipient")]
     public async Task<Rows<NotifyResultRow>> NotifyAsync(
         [Length(1, 200)] string text,
         ToolRun run,
@@ -55,6 +56,11 @@ internal sealed class NotificationTools(MessagePublisher sender)
             channel,
             cancellationToken
         );
+        foreach (var delivery in deliveries.Where(d => d.State is not DeliveryState.Sent))
+        {
+            run.Report(Verification.NotConfirmed($"{delivery.Channel} has not accepted the message"));
+        }
+
         return new([.. deliveries.Select(p => new NotifyResultRow(p.Channel, p.State is DeliveryState.Sent))], 0, []);
     }
 

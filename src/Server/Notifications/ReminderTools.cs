@@ -22,16 +22,26 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
         "nudge me on Friday to replace the disk",
         "reminder to renew the domain next week"
     )]
+    [ReadBack("the stored reminders")]
     public async Task<Reminder> SetReminderAsync(
         [Length(1, 200)] string text,
         Moment at,
         ToolRun run,
         CancellationToken cancellationToken = default
-    ) =>
-        await reminderStore.AddAsync(text, at.At, run.Caller.Person ?? run.Caller.Actor, cancellationToken)
-        ?? throw new WrongStateException(
-            $"The limit of {ReminderStore.MaxReminders} reminders has been reached. Cancel some first."
-        );
+    )
+    {
+        var reminder = await reminderStore.AddAsync(
+            text,
+            at.At,
+            run.Caller.Person ?? run.Caller.Actor,
+            cancellationToken
+        )
+            ?? throw new WrongStateException(
+                $"The limit of {ReminderStore.MaxReminders} reminders has been reached. Cancel some first."
+            );
+        await VerifyPendingAsync(run, reminder.Id, expected: true);
+        return reminder;
+    }
 
     [Tool(Tier.Green, Outside = false), Description("Lists pending reminders, soonest first.")]
     [Examples(
@@ -56,15 +66,28 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
         "remove reminder {number}",
         "drop tomorrow's reminder"
     )]
+    [ReadBack("the stored reminders")]
     public async Task<Reminder> CancelReminderAsync(
         [Description("from list_reminders")] long id,
+        ToolRun run,
         CancellationToken cancellationToken = default
     )
     {
         var reminder = await FindAsync(id, cancellationToken);
         await reminderStore.RemoveAsync(id, cancellationToken);
+        await VerifyPendingAsync(run, id, expected: false);
         return reminder;
     }
+
+    private Task<Verification> VerifyPendingAsync(ToolRun run, long id, bool expected) =>
+        run.VerifyAsync(async token =>
+        {
+            var isPending = (await reminderStore.ListAsync(token)).Any(reminder => reminder.Id == id);
+            return Verification.FromRead(
+                isPending == expected,
+                isPending ? "the reminder is pending" : "the reminder is not pending"
+            );
+        });
 
     private Plan PlanSetReminder(string text, Moment at) =>
         at.At > time.GetUtcNow()

@@ -203,7 +203,7 @@ internal sealed class RequestPipeline(
         }
 
         RequestValidator.CheckParameters(call);
-        return PveResponse.From(call, extjs);
+        return IgnoredWrites.TryAnswer(call) ?? PveResponse.From(call, extjs);
     }
 
     private static PveResponse? CheckTransportRules(HttpRequest request, RequestTarget target)

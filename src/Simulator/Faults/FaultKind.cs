@@ -44,6 +44,7 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
         new("restore-fail", "guest or *", ["error"]),
         new("restore-unbootable", "guest or *", []),
         new("task-warnings", "node or *", []),
+        new("writes-ignored", "node or *", []),
         new("backups-stored", "storage", ["vmid", "type", "ages", "verification", "bytes", "key"]),
         new("replication-fail", "guest or *", ["error"]),
         new("replication-disabled", "guest", []),

@@ -340,7 +340,7 @@ public sealed class AuditTests : IDisposable
         await _rig.Kernel.KillSwitch.SetAsync(true, Rig.Otto, Rig.Cancellation);
         _rig.Tamper(
             "ALTER TABLE runs DROP COLUMN snapshot; ALTER TABLE runs DROP COLUMN json; "
-                + "ALTER TABLE runs DROP COLUMN trusted; DROP TABLE taints; "
+                + "ALTER TABLE runs DROP COLUMN trusted; ALTER TABLE runs DROP COLUMN verification; DROP TABLE taints; "
                 + "ALTER TABLE budget DROP COLUMN approval; DROP TABLE policy; PRAGMA user_version = 1"
         );
         _rig.Kernel.Dispose();

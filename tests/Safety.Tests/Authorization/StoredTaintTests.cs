@@ -50,7 +50,9 @@ public sealed class StoredTaintTests : IDisposable
     public async Task Database_of_version_4_opens_and_its_results_stay_untrusted()
     {
         var run = await _rig.Invoke("start_vm", """{"guest":101}""", Rig.Key);
-        _rig.Tamper("DROP TABLE taints; ALTER TABLE runs DROP COLUMN trusted; PRAGMA user_version = 4");
+        _rig.Tamper(
+            "DROP TABLE taints; ALTER TABLE runs DROP COLUMN trusted; ALTER TABLE runs DROP COLUMN verification; PRAGMA user_version = 4"
+        );
         _rig.Reopen();
 
         Assert.Null(_rig.Kernel.Audit.Trouble);

@@ -387,7 +387,7 @@ public sealed class RunOutcomeTests : IDisposable
     {
         var completed = Assert.IsType<ToolOutcome.Completed>(await Invoke("change"));
         Assert.Equal(
-            $$"""{"outcome":"Completed","milliseconds":0,"snapshot":"{{completed.Snapshot}}"}""",
+            $$$"""{"outcome":"Completed","milliseconds":0,"snapshot":"{{{completed.Snapshot}}}","verification":{"state":"Unverifiable","detail":"the tool declares no read-back"}}""",
             _kernel.Audit.Of(completed.AuditId)[1].Text
         );
     }

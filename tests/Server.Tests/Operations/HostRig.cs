@@ -115,6 +115,12 @@ internal sealed class HostRig : IAsyncDisposable
     private async Task<JsonElement> WaitForRunAsync(JsonElement answer, TimeSpan? step = null)
     {
         Assert.True(answer.TryGetProperty("outcome", out _), answer.ToString());
-        return await Tools.WaitForRunAsync(answer, step ?? Step);
+        var ended = await Tools.WaitForRunAsync(answer, step ?? Step);
+        if (ended.GetProperty("outcome").GetString() == "completed")
+        {
+            Tools.AssertVerifiedAsDeclared(ended);
+        }
+
+        return ended;
     }
 }

@@ -3,8 +3,10 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
+using Jarvis.Safety;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Clusters.Registry;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Operations;
 
@@ -94,8 +96,12 @@ internal sealed class ToolRig : IAsyncDisposable
         // Only the simulator depends on the clock here, so it can advance faster.
         answer = await WaitForRunAsync(answer, FastClockStep, bearer);
         Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
+        AssertVerifiedAsDeclared(answer);
         return answer;
     }
+
+    public void AssertVerifiedAsDeclared(JsonElement answer) =>
+        ReadBackAssert.IsAsDeclared(Cluster.Server.Services.GetRequiredService<SafetyKernel>(), answer);
 
     /// <summary>Polls the run until it has any outcome, advancing the clock by one step per poll.</summary>
     public async Task<JsonElement> WaitForRunAsync(JsonElement answer, TimeSpan step, string? bearer = null)

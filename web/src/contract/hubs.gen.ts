@@ -374,6 +374,7 @@ export interface ToolFinished {
   readonly summary: string | null;
   readonly auditId: string;
   readonly milliseconds: number;
+  readonly verification: VerificationState | null;
 }
 
 export interface ToolProgress {
@@ -407,6 +408,8 @@ export interface Usage {
   readonly costMicros: number;
   readonly leftMicros: number | null;
 }
+
+export type VerificationState = 'verified' | 'notConfirmed' | 'unverifiable';
 
 export type VoiceMode = 'push' | 'wake';
 

@@ -9729,6 +9729,7 @@ export interface components {
             readonly decidedBy: null | string;
             /** @description The ID of the Proxmox task. */
             readonly upid: null | string;
+            readonly verification: null | components["schemas"]["Verification"];
         };
         /** @description A page of actions, newest first. Pass `next` as `before` to get the next page. */
         readonly AuditActionPage: {
@@ -10329,6 +10330,7 @@ export interface components {
             readonly approvalId: null | string;
             /** Format: double */
             readonly milliseconds: null | number;
+            readonly verification: null | components["schemas"]["VerificationState"];
         };
         /** @enum {string} */
         readonly ChatTruncationReason: "serverStopped" | "length" | "withheld";
@@ -12637,6 +12639,16 @@ export interface components {
         readonly ProxmoxLink: {
             readonly url: null | string;
         };
+        /** @description What a tool reads back, or the reason why it cannot. */
+        readonly ReadBackDeclaration: {
+            readonly kind: components["schemas"]["ReadBackKind"];
+            readonly description: string;
+        };
+        /**
+         * @description Whether a tool above GREEN reads its effect back.
+         * @enum {string}
+         */
+        readonly ReadBackKind: "readBack" | "noReadBack" | "changesNothing";
         /** @description New recovery codes, which are shown only once. Empty if the existing codes stay valid. */
         readonly RecoveryCodesResponse: {
             readonly recoveryCodes: readonly string[];
@@ -13658,6 +13670,7 @@ export interface components {
             readonly upid: null | string;
             /** @description The name of the snapshot taken before the call. It is also set if the call then failed. */
             readonly snapshot: null | string;
+            readonly verification: null | components["schemas"]["Verification"];
             /** @description The reason why the call failed, needs approval or has an unknown outcome. */
             readonly why: null | string;
             /** @description The argument that caused the refusal of a dry run, in snake_case. */
@@ -13684,6 +13697,7 @@ export interface components {
             /** Format: double */
             readonly timeoutSeconds: number;
             readonly schema: components["schemas"]["JsonElement"];
+            readonly readBack: null | components["schemas"]["ReadBackDeclaration"];
         };
         /** @description A new TOTP secret. It takes effect when a code confirms it. */
         readonly TotpSetupResponse: {
@@ -13772,6 +13786,7 @@ export interface components {
             readonly auditId: string;
             /** Format: double */
             readonly milliseconds: number;
+            readonly verification: null | components["schemas"]["VerificationState"];
         };
         /** @description The progress of a call. The share is from 0 to 1, or null if unknown. */
         readonly TurnEventToolProgress: {
@@ -13905,6 +13920,12 @@ export interface components {
             readonly sso: boolean;
             readonly scope: null | components["schemas"]["AccessScope"];
         };
+        /** @description The result of reading a change back. `Detail` is a clause that says what was read, or why nothing could be. */
+        readonly Verification: {
+            readonly state: components["schemas"]["VerificationState"];
+            readonly detail: string;
+        };
+        readonly VerificationState: Hubs.VerificationState;
         /** @description The result of verifying the hash chain. */
         readonly VerifyResult: {
             readonly ok: boolean;
@@ -14464,6 +14485,8 @@ export type ProblemPage = components['schemas']['ProblemPage'];
 export type ProposedCall = components['schemas']['ProposedCall'];
 export type ProvisioningChoices = components['schemas']['ProvisioningChoices'];
 export type ProxmoxLink = components['schemas']['ProxmoxLink'];
+export type ReadBackDeclaration = components['schemas']['ReadBackDeclaration'];
+export type ReadBackKind = components['schemas']['ReadBackKind'];
 export type RecoveryCodesResponse = components['schemas']['RecoveryCodesResponse'];
 export type RemediationAttempt = components['schemas']['RemediationAttempt'];
 export type RemovalOption = components['schemas']['RemovalOption'];
@@ -14590,6 +14613,8 @@ export type UnreadableStorage = components['schemas']['UnreadableStorage'];
 export type UpdateUserRequest = components['schemas']['UpdateUserRequest'];
 export type Usage = components['schemas']['Usage'];
 export type UserView = components['schemas']['UserView'];
+export type Verification = components['schemas']['Verification'];
+export type VerificationState = components['schemas']['VerificationState'];
 export type VerifyResult = components['schemas']['VerifyResult'];
 export type VmTemplateOption = components['schemas']['VmTemplateOption'];
 export type VoiceChoice = components['schemas']['VoiceChoice'];

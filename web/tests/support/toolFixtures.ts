@@ -9,6 +9,7 @@ export const buildTool = (name: string, tier: Tier, takes: readonly string[]): T
   readsOutsideText: true,
   snapshotFirst: false,
   hasPlan: tier !== 'green',
+  readBack: null,
   timeoutSeconds: 60,
   schema: {
     type: 'object',

@@ -126,8 +126,8 @@ internal sealed partial class ActionSequence(
         string.Join(' ', _steps.Select(DescribeStatus).Append("I will report the result here."));
 
     private string DescribeStatus(ActionStep step) =>
-        step.Succeeded && describeCompleted(step.Call) is { } completed
-            ? $"{completed}."
+        step.Succeeded && !step.Answer.IsUnconfirmed && describeCompleted(step.Call) is { } completed
+            ? $"{completed}.{step.Answer.VerificationNote}"
             : $"{GetLabel(step)}: {Describe(step)}.";
 
     private static string GetLabel(ActionStep step) =>
@@ -138,6 +138,7 @@ internal sealed partial class ActionSequence(
             ToolStatus.AwaitingApproval => "Waiting for approval",
             ToolStatus.Refused => "Not run",
             ToolStatus.Unknown => "Result unknown",
+            ToolStatus.Completed when step.Answer.IsUnconfirmed => "Not confirmed",
             _ => step.Succeeded ? "Done" : "Failed",
         };
 

@@ -269,6 +269,7 @@ internal sealed partial class BackgroundActionService(
             Summary = answer.Text is { } text ? PlainText.Shown(text, MaxSummaryLength) : null,
             AuditId = answer.AuditId,
             ApprovalId = answer.Approval?.Id,
+            Verification = answer.Verification?.State,
             Milliseconds = null,
         };
 

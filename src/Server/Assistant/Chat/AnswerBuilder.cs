@@ -20,7 +20,8 @@ public sealed record ChatToolLine(
     string? Summary,
     string? AuditId,
     string? ApprovalId,
-    double? Milliseconds
+    double? Milliseconds,
+    VerificationState? Verification = null
 )
 {
     /// <summary>Whether the call is still pending, so that its outcome is posted after the answer.</summary>
@@ -178,6 +179,7 @@ internal sealed class AnswerBuilder(ChatRun? run, TimeProvider time)
                         Summary = finished.Summary,
                         AuditId = finished.AuditId,
                         Milliseconds = finished.Milliseconds,
+                        Verification = finished.Verification,
                     }
                 );
                 break;

@@ -317,25 +317,29 @@ internal sealed partial class ChatOutcomeReporter(
             destination.UserName,
             call.Name,
             call.Args,
-            command?.Failure is null ? answer.Status : ToolStatus.Failed
+            command?.Failure is null ? answer.Status : ToolStatus.Failed,
+            answer.Verification?.State
         );
         var actionName = actionHistory.Describe(call.Name, call.Args);
         var description = approval?.Plan.Summary.TrimEnd('.') ?? actionName;
         var statusText = command?.Failure
             ?? answer.Status switch
             {
+                ToolStatus.Completed when answer.IsUnconfirmed => "Ran",
                 ToolStatus.Completed => "Done",
                 ToolStatus.Failed => "Failed",
                 ToolStatus.Unknown => "Result unknown",
                 _ => "Refused",
             };
         var details = FormatDetails(answer, command);
+        var verificationNote = command?.Failure is null ? answer.VerificationNote : "";
         var completed =
-            answer.Status is ToolStatus.Completed && command?.Failure is null
+            answer.Status is ToolStatus.Completed && command?.Failure is null && !answer.IsUnconfirmed
                 ? actionHistory.DescribeCompleted(call.Name, call.Args)
                 : null;
         var headline = completed ?? $"{statusText}: {description}";
-        var text = $"{(approval is null ? "" : $"Approved by {approval.DecidedBy}. ")}{headline}.{details}";
+        var text =
+            $"{(approval is null ? "" : $"Approved by {approval.DecidedBy}. ")}{headline}.{verificationNote}{details}";
         await PostOutcomeAsync(
             destination,
             text,
@@ -348,11 +352,15 @@ internal sealed partial class ChatOutcomeReporter(
                 Summary = null,
                 AuditId = answer.AuditId,
                 Milliseconds = null,
+                Verification = answer.Verification?.State,
             },
-            quotesOutput: details.Length > 0
-                && answer.Status is not ToolStatus.Refused
-                && ResponseFormatter.DescribeUpgrade(answer) is null,
-            spokenText: completed is null ? $"{statusText}: {actionName}." : $"{completed}.",
+            quotesOutput: answer.IsUnconfirmed
+                || details.Length > 0
+                    && answer.Status is not ToolStatus.Refused
+                    && ResponseFormatter.DescribeUpgrade(answer) is null,
+            spokenText: completed is null
+                ? $"{(answer.IsUnconfirmed ? "Not confirmed" : statusText)}: {actionName}."
+                : $"{completed}.",
             answer: answer
         );
     }

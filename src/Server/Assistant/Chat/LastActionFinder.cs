@@ -101,6 +101,6 @@ internal sealed class LastActionFinder(
             .LastOrDefault(r => r.CallId == call.CallId)
             ?.Result?.ToString()
             is { } result
-            ? (long?)ActionHistoryRecorder.ParseArguments(result).ReadNumber("id")
+            ? (long?)ActionHistoryRecorder.ParseArguments(result.Split('\n')[0]).ReadNumber("id")
             : null;
 }

@@ -227,9 +227,12 @@ internal sealed class AgentLoop(
             answer.Status,
             answer.Verdict,
             answer.IsError,
-            answer.Text is { } text ? PlainText.Shown(text, MaxSummaryLength) : null,
+            $"{answer.Text}{answer.VerificationNote}".TrimStart() is { Length: > 0 } text
+                ? PlainText.Shown(text, MaxSummaryLength)
+                : null,
             answer.AuditId,
-            Math.Round(elapsed.TotalMilliseconds, 1)
+            Math.Round(elapsed.TotalMilliseconds, 1),
+            answer.Verification?.State
         );
 
     /// <summary>Returns the arguments of a call for display, or an empty object if they cannot be parsed.</summary>

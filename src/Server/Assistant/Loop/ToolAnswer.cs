@@ -40,7 +40,16 @@ public sealed record ToolAnswer
     public string? ContinuationHandle { get; init; }
     public Approval? Approval { get; init; }
 
+    public Verification? Verification { get; init; }
+
     public bool IsError => Status is ToolStatus.Failed or ToolStatus.Refused or ToolStatus.Unknown;
+
+    /// <summary>The sentence that follows the report of a completed change, with a leading space. Otherwise empty.</summary>
+    internal string VerificationNote =>
+        Status is ToolStatus.Completed && Verification is not null ? $" {Verification.Describe()}" : "";
+
+    /// <summary>Whether the call ran, but a read-back failed or did not show its change.</summary>
+    internal bool IsUnconfirmed => Verification?.State is VerificationState.NotConfirmed;
 
     public static ToolAnswer FromOutcome(ToolOutcome outcome, string tool, Tier? tier)
     {
@@ -51,6 +60,7 @@ public sealed record ToolAnswer
             Verdict = outcome.Verdict.Name,
             AuditId = outcome.AuditId,
             Tier = tier,
+            Verification = outcome.Verification,
         };
         return outcome switch
         {

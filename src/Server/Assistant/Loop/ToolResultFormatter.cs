@@ -21,11 +21,24 @@ internal static class ToolResultFormatter
                 && answer.Status is ToolStatus.Completed or ToolStatus.Failed
             || answer.Status is ToolStatus.Unknown && answer.Text is { Length: > 0 };
         var body = answer.Result is { } result ? result.GetRawText() : answer.Text ?? "";
-        return new(call.CallId, ForModel(answer, isUntrusted ? turn.Wrap(answer.Tool, body) : body))
+        var text = ForModel(answer, isUntrusted ? turn.Wrap(answer.Tool, body) : body);
+        if (answer is { Status: ToolStatus.Completed, Verification: { } verification })
         {
-            RawRepresentation = answer,
-        };
+            text += $"\n{DescribeVerification(verification, kernel.Invoker.Catalogue.Find(answer.Tool), turn)}";
+        }
+
+        return new(call.CallId, text) { RawRepresentation = answer };
     }
+
+    /// <summary>Describes a completed change's verification to a model. Only a failed read can quote untrusted text.</summary>
+    public static string DescribeVerification(Verification verification, Tool? tool, Turn turn) =>
+        verification.State switch
+        {
+            VerificationState.Verified => verification.Describe(),
+            VerificationState.NotConfirmed => "Not confirmed. Tell the user so, and do not report it as done: "
+                + (tool is { Outside: true } ? turn.Wrap(tool.Name, verification.Detail) : verification.Detail),
+            _ => $"{verification.Describe()} Tell the user so.",
+        };
 
     /// <summary>
     /// Creates the result of a call whose answer was interrupted before the model saw it. The output is omitted,
@@ -38,6 +51,8 @@ internal static class ToolResultFormatter
             {
                 ToolStatus.Completed when call.Tier is Tier.Green =>
                     "The read completed, but its result was not stored.",
+                ToolStatus.Completed when call.Verification is VerificationState.NotConfirmed =>
+                    "The call ran, but its change is not confirmed.",
                 ToolStatus.Completed => "Done.",
                 ToolStatus.Failed => "The call failed.",
                 ToolStatus.AwaitingApproval =>

@@ -45,7 +45,8 @@ public abstract record TurnEvent
         bool IsError,
         string? Summary,
         string AuditId,
-        double Milliseconds
+        double Milliseconds,
+        VerificationState? Verification = null
     ) : TurnEvent;
 
     public sealed record ApprovalNeeded(

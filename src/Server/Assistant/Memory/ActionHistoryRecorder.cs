@@ -40,12 +40,18 @@ internal sealed partial class ActionHistoryRecorder(
         {
             if (call.Status is { } status)
             {
-                await RecordAsync(userName, call.Name, call.Args, status);
+                await RecordAsync(userName, call.Name, call.Args, status, call.Verification);
             }
         }
     }
 
-    public async Task RecordAsync(string userName, string tool, JsonElement args, ToolStatus status)
+    public async Task RecordAsync(
+        string userName,
+        string tool,
+        JsonElement args,
+        ToolStatus status,
+        VerificationState? verification
+    )
     {
         if (kernel.Invoker.Catalogue.Find(tool) is not { Tier: > Tier.Green } || tool is "remember" or "forget")
         {
@@ -59,6 +65,7 @@ internal sealed partial class ActionHistoryRecorder(
 
         var statusText = status switch
         {
+            ToolStatus.Completed when verification is VerificationState.NotConfirmed => "not confirmed",
             ToolStatus.Completed => "done",
             ToolStatus.Failed => "failed",
             _ => "result unknown",

@@ -127,6 +127,9 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
             cancellationToken
         );
 
+    public Task<bool> ExistsAsync(string userName, long id, CancellationToken cancellationToken) =>
+        db.ReadAsync(context => Active(context, userName, time.GetUtcNow()).Any(e => e.Id == id), cancellationToken);
+
     /// <summary>Counts a user's memories by tier.</summary>
     public Task<IReadOnlyDictionary<MemoryTier, int>> CountAsync(
         string userName,

@@ -33,6 +33,7 @@ internal sealed class MemoryTools(
         "don't forget that {node} has the GPU",
         "save this fact for later"
     )]
+    [ReadBack("the stored memory")]
     public async Task<RememberResult> RememberAsync(
         [Length(1, MemoryStore.MaxTextLength)] string text,
         ToolRun run,
@@ -64,6 +65,7 @@ internal sealed class MemoryTools(
             },
             cancellationToken
         );
+        await VerifyStoredAsync(run, entry.Id, expected: true);
         return new(entry.Id, entry.Proposed, entry.ExpiresAt);
     }
 
@@ -118,6 +120,7 @@ internal sealed class MemoryTools(
         "remove that fact from your memory",
         "stop remembering that"
     )]
+    [ReadBack("the stored memory")]
     public async Task<ForgetResult> ForgetAsync(
         [Range(1, long.MaxValue)] long id,
         ToolRun run,
@@ -135,8 +138,19 @@ internal sealed class MemoryTools(
             );
         }
 
+        await VerifyStoredAsync(run, id, expected: undo);
         return new(id, undo ? null : clock.GetUtcNow() + MemoryStore.RestoreWindow);
     }
+
+    private Task<Verification> VerifyStoredAsync(ToolRun run, long id, bool expected) =>
+        run.VerifyAsync(async token =>
+        {
+            var isStored = await memoryStore.ExistsAsync(GetUser(run), id, token);
+            return Verification.FromRead(
+                isStored == expected,
+                isStored ? "the memory is stored" : "the memory is gone"
+            );
+        });
 
     private static Plan PlanRemember(string text) =>
         new() { Summary = $"Remember: {text}", Undo = "delete the memory" };

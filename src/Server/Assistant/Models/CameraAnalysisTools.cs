@@ -32,6 +32,7 @@ internal sealed class CameraAnalysisTools(
         "is the garage door open on the camera",
         "look at the cam and tell me if the car is there"
     )]
+    [ChangesNothing]
     public async Task<SnapshotAnalysis> AnalyzeCameraSnapshotAsync(
         [Length(1, 64), Description(CameraTools.CameraDescription)] string camera,
         ToolRun run,

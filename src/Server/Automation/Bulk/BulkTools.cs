@@ -73,6 +73,7 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
         "back up all guests with the tag {name}",
         "power on all stopped machines"
     )]
+    [ReadBack("each guest's status, uptime, snapshots or backups", MayChangeNothing = true)]
     public async Task<BulkReport> BulkGuestsAsync(
         BulkAction action,
         GuestSelector selector,
@@ -125,13 +126,26 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
             try
             {
                 var handle = resolver.CreateHandle(liveCluster, guest);
+                var storage = action is BulkAction.Backup ? BackupTools.SelectBackupStorage(handle, null).Name : null;
                 var taskReport = await taskRunner.RunAsync(
                     handle,
                     $"{action} of {handle.DisplayName}",
-                    token => StartAsync(action, handle, snapshotName, token),
+                    token =>
+                        storage is null
+                            ? StartAsync(action, handle, snapshotName, token)
+                            : BackUpAsync(handle, storage, token),
                     run,
                     cancellationToken
                 );
+                if (storage is not null)
+                {
+                    await run.RequireBackupsAsync(handle.Client, taskReport, storage, [guest]);
+                }
+                else if (action is BulkAction.Snapshot)
+                {
+                    await run.RequireSnapshotAsync(handle, snapshotName, exists: true);
+                }
+
                 return new(guest.Vmid, guest.Name, BulkStep.Done, taskReport.Upid);
             }
             catch (OutcomeUnknownException e)
@@ -386,7 +400,7 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
                 ShutdownTimeout,
                 cancellationToken
             ),
-            BulkAction.Backup => BackUpAsync(handle, cancellationToken),
+
             _ => handle.Client.CreateSnapshotAsync(
                 handle.Guest.Node,
                 handle.Type,
@@ -398,13 +412,17 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
             ),
         };
 
-    private static async Task<Upid> BackUpAsync(GuestHandle handle, CancellationToken cancellationToken) =>
+    private static async Task<Upid> BackUpAsync(
+        GuestHandle handle,
+        string storage,
+        CancellationToken cancellationToken
+    ) =>
         await handle.Client.BackUpAsync(
             handle.Guest.Node,
             handle.Vmid,
             new()
             {
-                Storage = BackupTools.SelectBackupStorage(handle, null).Name,
+                Storage = storage,
                 Mode = "snapshot",
                 Compress = "zstd",
             },

@@ -44,6 +44,7 @@ internal sealed class GuestUpdateTools(
         "update all guests tagged {name}",
         "upgrade {guest} and check that it still works"
     )]
+    [ReadBack("each guest's service checks", MayChangeNothing = true)]
     public async Task<GuestUpdateList> SafeUpdateGuestAsync(
         ToolRun run,
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef? guest = null,
@@ -87,6 +88,8 @@ internal sealed class GuestUpdateTools(
         {
             tracker.End(run.AuditId);
         }
+
+        GuestUpdateReadBack.Report(run, results);
 
         // Problems come first, because chat and notifications shorten the message.
         var report = string.Join(' ', results.OrderByDescending(u => u.NeedsAttention()).Select(u => u.Describe()));

@@ -42,6 +42,7 @@ internal sealed class RollingUpdateTools(
         "rolling reboot of the cluster",
         "bring all nodes up to date"
     )]
+    [ReadBack("each guest's node, and each node's remaining updates and boot time", MayChangeNothing = true)]
     public Task<RollingUpdate> RollingUpdateAsync(
         ToolRun run,
         [Description("in this order; default: all"), Length(1, 50)] IReadOnlyList<NodeName>? nodes = null,
@@ -71,6 +72,7 @@ internal sealed class RollingUpdateTools(
         "carry on with the paused update",
         "retry the failed rolling update"
     )]
+    [ReadBack("each guest's node, and each node's remaining updates and boot time", MayChangeNothing = true)]
     public Task<RollingUpdate> ResumeRollingUpdateAsync(
         ToolRun run,
         [Description(SnapshotDeletionPolicy.ArgumentDescription + "; default: as before")] bool? deleteSnapshots = null,
@@ -86,12 +88,24 @@ internal sealed class RollingUpdateTools(
         "halt the rolling upgrade for now",
         "don't update the next node yet"
     )]
-    public string PauseRollingUpdate(ClusterKey? cluster = null)
+    [ReadBack("the state of the rolling update")]
+    public async Task<string> PauseRollingUpdateAsync(ToolRun run, ClusterKey? cluster = null)
     {
-        var key = GetCluster(cluster).Key;
-        return tracker.RequestPause(key)
-            ? "The rolling update will pause after its current step."
-            : throw new WrongStateException($"No rolling update is running in {key}.");
+        var liveCluster = GetCluster(cluster);
+        if (!tracker.RequestPause(liveCluster.Key))
+        {
+            throw new WrongStateException($"No rolling update is running in {liveCluster.Key}.");
+        }
+
+        await run.VerifyAsync(async token =>
+            (await tracker.ListAsync([liveCluster], token)).Items switch
+            {
+                [{ State: RollingUpdateState.Pausing }, ..] => Verification.Verified("the rolling update is pausing"),
+                [{ State: RollingUpdateState.Paused }, ..] => Verification.Verified("the rolling update is paused"),
+                _ => Verification.NotConfirmed("the rolling update is neither pausing nor paused"),
+            }
+        );
+        return "The rolling update will pause after its current step.";
     }
 
     [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters)]

@@ -154,7 +154,9 @@ internal sealed partial class ScheduleRunner(
     private Task FinishAsync(ScheduleRunEntity run, ToolOutcome? outcome) =>
         outcome switch
         {
-            ToolOutcome.Completed => FinishAsync(run, ScheduleRunStatus.Succeeded, null),
+            ToolOutcome.Completed { Verification: { State: VerificationState.NotConfirmed } verification } =>
+                FinishAsync(run, ScheduleRunStatus.Unknown, verification.Describe()),
+            ToolOutcome.Completed => FinishAsync(run, ScheduleRunStatus.Succeeded, outcome.Verification?.Describe()),
             ToolOutcome.Failed failed => FinishAsync(run, ScheduleRunStatus.Failed, failed.Why),
             ToolOutcome.Refused refused => FinishAsync(run, ScheduleRunStatus.Refused, refused.Why),
             ToolOutcome.Unknown unknown => FinishAsync(run, ScheduleRunStatus.Unknown, unknown.Why),

@@ -41,6 +41,7 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
         "set up a recurring task",
         "run that weekly as a cron job"
     )]
+    [ReadBack("the stored schedule")]
     public async Task<ScheduleView> CreateScheduleAsync(
         [Length(1, 64)] string tool,
         [Description("the tool's arguments")] ToolArguments args,
@@ -53,7 +54,10 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
         // The approval is bound to the timing in the plan, in which a relative time is already resolved.
         run.Plan?.Binds
             is [var text, var zone, ..]
-            ? await schedules.CreateAsync(ScheduleTiming.FromStored(text, zone), run, cancellationToken)
+            ? await run.VerifyCreatedAsync(
+                schedules,
+                await schedules.CreateAsync(ScheduleTiming.FromStored(text, zone), run, cancellationToken)
+            )
             : throw new InvalidOperationException("The schedule has no plan.");
 
     [
@@ -84,6 +88,7 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
         "stop running that recurring job",
         "unschedule the reboot"
     )]
+    [ReadBack("the stored schedule")]
     public async Task<string> DeleteScheduleAsync(
         [Length(1, 64), Description("from get_schedules")] string id,
         ToolRun run,
@@ -91,7 +96,7 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
     ) =>
         await schedules.DeleteAsync(id, run.Caller, cancellationToken) is { } error
             ? throw new WrongStateException(error.Detail)
-            : "Deleted the schedule.";
+            : await run.VerifyDeletedAsync(schedules, id, "Deleted the schedule.");
 
     [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanPauseAsync)), ClusterWide]
     [Description("Pauses a schedule.")]
@@ -101,6 +106,7 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
         "disable the scheduled restart of {guest} for now",
         "suspend the nightly schedule"
     )]
+    [ReadBack("the stored schedule")]
     public async Task<string> PauseScheduleAsync(
         [Length(1, 64), Description("from get_schedules")] string id,
         ToolRun run,
@@ -108,7 +114,7 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
     ) =>
         await schedules.SetPausedAsync(id, paused: true, run.Caller, cancellationToken) is { } error
             ? throw new WrongStateException(error.Detail)
-            : "Paused the schedule.";
+            : await run.VerifyPausedAsync(schedules, id, paused: true, "Paused the schedule.");
 
     [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanResumeAsync)), ClusterWide]
     [Description("Resumes a paused schedule.")]
@@ -118,6 +124,7 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
         "enable the scheduled restart of {guest} again",
         "turn the paused schedule back on"
     )]
+    [ReadBack("the stored schedule")]
     public async Task<string> ResumeScheduleAsync(
         [Length(1, 64), Description("from get_schedules")] string id,
         ToolRun run,
@@ -125,7 +132,7 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
     ) =>
         await schedules.SetPausedAsync(id, paused: false, run.Caller, cancellationToken) is { } error
             ? throw new WrongStateException(error.Detail)
-            : "Resumed the schedule.";
+            : await run.VerifyPausedAsync(schedules, id, paused: false, "Resumed the schedule.");
 
     private async Task<Plan> PlanCreateAsync(
         string tool,

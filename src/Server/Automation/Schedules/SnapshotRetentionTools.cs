@@ -50,6 +50,7 @@ internal sealed class SnapshotRetentionTools(
         "automatic hourly snapshots with retention",
         "set up rotating snapshots for {guest}"
     )]
+    [ReadBack("each guest's snapshots")]
     public async Task<BulkReport> CreateScheduledSnapshotAsync(
         ToolRun run,
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef? guest = null,
@@ -91,6 +92,7 @@ internal sealed class SnapshotRetentionTools(
                 run,
                 cancellationToken
             );
+            await run.RequireSnapshotAsync(handle, snapshot, exists: true);
             await records.RecordAsync(handle.Client, key, view, snapshot, schedule.Id, cancellationToken);
             if (keep is not { } count)
             {
@@ -119,6 +121,7 @@ internal sealed class SnapshotRetentionTools(
         "expire old safety snapshots",
         "prune your automatic pre-change snapshots"
     )]
+    [ReadBack("each guest's snapshots", MayChangeNothing = true)]
     public Task<BulkReport> ExpireSafetySnapshotsAsync(
         [Range(1, 3650)] int olderThanDays,
         ClusterKey cluster,
@@ -362,6 +365,7 @@ internal sealed class SnapshotRetentionTools(
                 run,
                 cancellationToken
             );
+            await run.RequireSnapshotAsync(handle, snapshot.Name, exists: false);
             await records.DeleteAsync(snapshot.Id, cancellationToken);
         }
 

@@ -57,7 +57,8 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         "back up {guest} in stop mode",
         "run a manual backup for {guest}"
     )]
-    public Task<TaskReport> BackupGuestAsync(
+    [ReadBack("the backups on the storage")]
+    public async Task<TaskReport> BackupGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ToolRun run,
         [Description("backup storage; default: chosen automatically")] StorageId? storage = null,
@@ -76,7 +77,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             Compress = compress is BackupCompression.None ? "0" : compress.ToString().ToLowerInvariant(),
             Prune = prune,
         };
-        return taskRunner.RunAsync(
+        var report = await taskRunner.RunAsync(
             handle,
             $"Backing up {handle.DisplayName}",
             async token =>
@@ -87,6 +88,8 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             run,
             cancellationToken
         );
+        await run.RequireBackupsAsync(handle.Client, report, request.Storage, [handle.Guest]);
+        return report;
     }
 
     [Tool(
@@ -105,6 +108,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         "qmrestore the vzdump archive",
         "{guest} is ruined, get it back from an older backup"
     )]
+    [ReadBack("the new guest's node and configuration")]
     public async Task<RestoreReport> RestoreBackupAsync(
         [Target(Kind.Volume, Effect = Effect.Reads)] VolumeId volume,
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
@@ -149,6 +153,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             run,
             cancellationToken
         );
+        await run.RequireNewGuestAsync(client, node.Value, vmid);
         return new(vmid, report);
     }
 
@@ -169,6 +174,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         "purge a backup I don't need",
         "throw away last month's backup of {guest}"
     )]
+    [ReadBack("the backups on the storage")]
     public async Task<TaskReport> DeleteBackupAsync(
         [Target(Kind.Volume, Effect = Effect.Removes)] VolumeId volume,
         ToolRun run,
@@ -179,7 +185,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
         var backup = await FindAsync(liveCluster, volume, node?.Value, cancellationToken);
-        return await taskRunner.RunAsync(
+        var report = await taskRunner.RunAsync(
             liveCluster,
             client,
             $"Deleting {volume}",
@@ -187,6 +193,8 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             run,
             cancellationToken
         );
+        await run.RequireVolumeAsync(client, backup.Node, volume.Value, "backup", exists: false);
+        return report;
     }
 
     private static Raised? RaiseBackupGuest(BackupMode mode, bool prune) =>

@@ -6,6 +6,7 @@ using Jarvis.Server.Backups.Jobs;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Provisioning;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Backups.Coverage;
@@ -66,6 +67,7 @@ internal sealed class BackupCoverageTools(
         "stop excluding the mount point of {guest} from backup",
         "back up the second disk of {guest} too"
     )]
+    [ReadBack("the guest's configuration and pending changes")]
     public async Task<TaskReport> IncludeDiskInBackupAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("such as scsi1 or mp0"), MaxLength(16)] string disk,
@@ -91,6 +93,18 @@ internal sealed class BackupCoverageTools(
             cancellationToken
         );
         jobs.Invalidate(handle.Cluster);
+        var pending = await PendingChanges.ReadKeysAsync(handle, cancellationToken);
+        await run.RequireAsync(async token =>
+        {
+            var isIncluded = GuestVolume
+                .From(await handle.ReadConfigAsync(token))
+                .Any(v => v.Slot == disk && v.IsBackedUp);
+            return ConfigReadBacks.Create(
+                handle.Guest.DisplayName,
+                isIncluded ? [] : [disk],
+                pending?.Where(key => key == disk).ToList()
+            );
+        });
         return report;
     }
 

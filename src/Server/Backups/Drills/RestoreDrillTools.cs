@@ -44,6 +44,7 @@ internal sealed class RestoreDrillTools(
         "prove that the backup of {guest} works",
         "disaster recovery test"
     )]
+    [ReadBack("the temporary guest's boot, and its VMID after the cleanup")]
     public async Task<RestoreDrill> TestRestoreAsync(
         [Target(Kind.Guest, Effect = Effect.Reads, OnAnyNode = true)] GuestRef guest,
         ToolRun run,
@@ -73,6 +74,17 @@ internal sealed class RestoreDrillTools(
             var spec = await planner.PlanAsync(source, backup, targetNode, targetStorage, cancellationToken);
             var check = new BootCheck(CreateArguments(spec, command), TimeSpan.FromSeconds(bootTimeoutS));
             var drill = await runner.RunAsync(spec, check, run, cancellationToken);
+            if (drill.Result is RestoreDrillResult.Passed)
+            {
+                await run.VerifyAsync(async token =>
+                    await source.Client.IsVmidFreeAsync(drill.TemporaryVmid, token)
+                        ? Verification.Verified("the restored guest booted and no longer exists")
+                        : Verification.NotConfirmed(
+                            $"the restored guest booted, but still exists as guest {drill.TemporaryVmid}"
+                        )
+                );
+            }
+
             var leftover = drill.CleanupMessage is null
                 ? ""
                 : $" Temporary guest {drill.TemporaryVmid} has not been removed: {drill.CleanupMessage}";

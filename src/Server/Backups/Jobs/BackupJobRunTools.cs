@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Rules;
@@ -35,6 +36,7 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
         "start backup job {name}",
         "rerun last night's vzdump job"
     )]
+    [ReadBack("the backups on the storage")]
     public async Task<BackupJobRunReport> RunBackupJobAsync(
         [Description("ID from get_backup_jobs"), MaxLength(BackupJobTools.MaxIdLength)] string job,
         ToolRun run,
@@ -45,7 +47,8 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
         var (liveCluster, client) = resolver.GetCluster(cluster);
         var settings = await BackupJobTools.ReadJobAsync(client, job, cancellationToken);
         var options = await client.GetBackupJobOptionsAsync(job, cancellationToken);
-        var nodes = settings.SelectGuests(liveCluster.Current.View).Select(guest => guest.Node).Distinct();
+        var guests = settings.SelectGuests(liveCluster.Current.View);
+        var nodes = guests.Select(guest => guest.Node).Distinct();
 
         // As in a scheduled run, all nodes start together, and a failure on one does not stop the others.
         var results = await Task.WhenAll(nodes.Order(StringComparer.Ordinal).Select(RunOnNodeAsync));
@@ -72,6 +75,20 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
                     run,
                     cancellationToken
                 );
+                if (settings["storage"] is { } storage)
+                {
+                    await run.RequireBackupsAsync(
+                        client,
+                        task,
+                        storage,
+                        [.. guests.Where(guest => guest.Node == node)]
+                    );
+                }
+                else
+                {
+                    run.Report(Verification.Unverifiable("the job names no storage whose backups Proxmox could list"));
+                }
+
                 return (task, null);
             }
             catch (TaskFailedException e)

@@ -12,6 +12,9 @@ internal sealed class BackupJobSettings
 {
     private static readonly string[] SelectionKeys = ["all", "exclude", "pool", "vmid"];
 
+    /// <summary>Sent for a new job, but not editable, and therefore not read.</summary>
+    private static readonly string[] CreationKeys = ["compress", "notes-template"];
+
     private BackupJobSettings(ImmutableSortedDictionary<string, string> values) => Values = values;
 
     public static BackupJobSettings Empty { get; } =
@@ -93,6 +96,22 @@ internal sealed class BackupJobSettings
             [.. changed.Where(key => !Values.ContainsKey(key))]
         );
     }
+
+    /// <summary>Returns the keys that were changed since <paramref name="before"/> but differ in the saved job.</summary>
+    public IReadOnlyList<string> FindUnsavedKeys(BackupJobSettings before, BackupJobSettings saved) =>
+        [
+            .. GetChangedKeys(before)
+                .Except(CreationKeys)
+                .Where(key => !GetParts(this[key]).SetEquals(GetParts(saved[key]))),
+        ];
+
+    // Proxmox reorders lists and drops retention options that are zero.
+    private static HashSet<string> GetParts(string? value) =>
+        [
+            .. (value ?? "")
+                .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+                .Where(part => !part.EndsWith("=0", StringComparison.Ordinal)),
+        ];
 
     private static string JoinIds(IEnumerable<int> vmids) =>
         string.Join(',', vmids.Distinct().Order().Select(vmid => vmid.ToString(CultureInfo.InvariantCulture)));

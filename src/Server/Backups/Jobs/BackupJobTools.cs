@@ -55,9 +55,11 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         "new vzdump job for pool {name}",
         "I want automatic daily backups"
     )]
+    [ReadBack("the job's settings")]
     public async Task<BackupJobChangeReport> CreateBackupJobAsync(
         StorageId storage,
         [Description("such as 21:00 or sun 01:00"), MaxLength(128)] string schedule,
+        ToolRun run,
         [MaxLength(MaxGuests)] IReadOnlyList<VmId>? guests = null,
         [MaxLength(128)] string? pool = null,
         [Description("all guests except these; [] for all"), MaxLength(MaxGuests)]
@@ -94,6 +96,7 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
             () => SendAsync(client.CreateBackupJobAsync(id, settings.Values, cancellationToken)),
             cancellationToken
         );
+        await RequireJobAsync(run, client, id, BackupJobSettings.Empty, settings);
         return new(liveCluster.Key, id);
     }
 
@@ -114,8 +117,10 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         "remove {guest} from the backup job",
         "enable the backup job again"
     )]
+    [ReadBack("the job's settings")]
     public Task<BackupJobChangeReport> UpdateBackupJobAsync(
         [Description("ID from get_backup_jobs"), MaxLength(MaxIdLength)] string job,
+        ToolRun run,
         StorageId? storage = null,
         [MaxLength(128)] string? schedule = null,
         [MaxLength(MaxGuests)] IReadOnlyList<VmId>? guests = null,
@@ -142,7 +147,7 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
             comment,
             enabled
         );
-        return UpdateAsync(job, cluster, edit.ApplyTo, cancellationToken);
+        return UpdateAsync(job, run, cluster, edit.ApplyTo, cancellationToken);
     }
 
     [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanAddToBackupJobAsync))]
@@ -154,12 +159,14 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         "make sure {guest} gets backed up from now on",
         "{guest} should be part of the weekly vzdump job"
     )]
+    [ReadBack("the job's settings")]
     public Task<BackupJobChangeReport> AddToBackupJobAsync(
         [Description("ID from get_backup_jobs"), MaxLength(MaxIdLength)] string job,
         [Target(Kind.Guest, Effect = Effect.Adds), MinLength(1)] IReadOnlyList<GuestRef> guests,
+        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => UpdateAsync(job, cluster, (settings, _) => AddGuests(settings, guests, cluster), cancellationToken);
+    ) => UpdateAsync(job, run, cluster, (settings, _) => AddGuests(settings, guests, cluster), cancellationToken);
 
     /// <summary>Reads a job from Proxmox, without caching.</summary>
     /// <exception cref="WrongStateException">The job does not exist.</exception>
@@ -171,6 +178,26 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         (await client.GetBackupJobsNowAsync(cancellationToken)).FirstOrDefault(job => job.Id == id) is { } found
             ? BackupJobSettings.FromJob(found)
             : throw new WrongStateException($"There is no backup job {id}. get_backup_jobs lists the jobs.", "job");
+
+    private static Task RequireJobAsync(
+        ToolRun run,
+        ProxmoxClient client,
+        string id,
+        BackupJobSettings before,
+        BackupJobSettings sent
+    ) =>
+        run.RequireAsync(async token =>
+        {
+            if ((await client.GetBackupJobsNowAsync(token)).FirstOrDefault(job => job.Id == id) is not { } job)
+            {
+                return Verification.Contradicted("Proxmox does not list the backup job");
+            }
+
+            var differing = sent.FindUnsavedKeys(before, BackupJobSettings.FromJob(job));
+            return differing.Count == 0
+                ? Verification.Verified("the backup job has the requested settings")
+                : Verification.Contradicted($"the backup job lacks the change to {string.Join(", ", differing)}");
+        });
 
     private static async Task SendAsync(Task write)
     {
@@ -283,18 +310,22 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
 
     private async Task<BackupJobChangeReport> UpdateAsync(
         string job,
+        ToolRun run,
         ClusterKey? cluster,
         Func<BackupJobSettings, ClusterView, BackupJobSettings> apply,
         CancellationToken cancellationToken
     )
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
+        var before = BackupJobSettings.Empty;
+        var after = before;
         await jobs.ChangeAsync(
             liveCluster,
             async () =>
             {
-                var before = await ReadJobAsync(client, job, cancellationToken);
-                var (set, delete) = apply(before, liveCluster.Current.View).GetUpdate(before);
+                before = await ReadJobAsync(client, job, cancellationToken);
+                after = apply(before, liveCluster.Current.View);
+                var (set, delete) = after.GetUpdate(before);
                 if (set.Count + delete.Count > 0)
                 {
                     await SendAsync(client.UpdateBackupJobAsync(job, set, delete, cancellationToken));
@@ -302,6 +333,7 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
             },
             cancellationToken
         );
+        await RequireJobAsync(run, client, job, before, after);
         return new(liveCluster.Key, job);
     }
 }

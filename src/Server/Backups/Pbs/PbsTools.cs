@@ -66,6 +66,7 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         "verify my backups",
         "run GC on the datastore"
     )]
+    [ReadBack("the job's last run on the backup server")]
     public async Task<PbsJobRun> RunPbsJobAsync(
         PbsJobType type,
         [Length(1, 64), Description("job ID from get_pbs_status; for gc, the datastore")] string job,
@@ -98,6 +99,21 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         var result = await WaitForResultAsync(client, upid, cancellationToken);
         await connection.GetFreshStateAsync(cancellationToken);
         var status = result is null ? PbsJobStatus.Running : PbsJobs.ParseResult(result);
+        if (status is PbsJobStatus.Running)
+        {
+            run.Report(Verification.NotConfirmed($"the job is still running on {name}"));
+        }
+        else if (status is not (PbsJobStatus.Failed or PbsJobStatus.Unknown))
+        {
+            await run.VerifyAsync(async token =>
+                (await client.GetJobsAsync(type.ToKind(), token)).Any(row =>
+                    row.LastRunUpid == upid || row.Upid == upid
+                )
+                    ? Verification.Verified($"{name} lists this run as the job's last run")
+                    : Verification.NotConfirmed($"{name} does not list this run as the job's last run")
+            );
+        }
+
         return status is PbsJobStatus.Failed or PbsJobStatus.Unknown
             ? throw new TaskFailedException($"The {type.GetLabel()} job {job} on {name} failed: {result}")
             : new(name, type, job, upid, status);

@@ -44,7 +44,9 @@ internal sealed class ProxmoxTaskRunner(
     private static readonly TimeSpan HaTimeout = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan RestartTimeout = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan ReadRetryTimeout = TimeSpan.FromMinutes(2);
-    private static readonly string[] VerifiedTaskTypes =
+    private static readonly TimeSpan UptimeTolerance = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan StartedAtTolerance = TimeSpan.FromMinutes(1);
+    private static readonly string[] StatusTaskTypes =
     [
         "qmstart",
         "vzstart",
@@ -61,7 +63,7 @@ internal sealed class ProxmoxTaskRunner(
         "vzrollback",
     ];
 
-    /// <summary>Starts a task and waits for it to finish. Cancelling the run stops the task.</summary>
+    /// <summary>Starts a task, waits for it and reads a power change back. Cancelling the run stops the task.</summary>
     /// <exception cref="TaskFailedException">The task failed.</exception>
     /// <exception cref="OutcomeUnknownException">The request was sent, but its outcome is unknown.</exception>
     public async Task<TaskReport> RunAsync(
@@ -72,6 +74,7 @@ internal sealed class ProxmoxTaskRunner(
         CancellationToken cancellationToken
     )
     {
+        var requestedAt = time.GetUtcNow();
         var report = await RunAsync(
             handle.Cluster,
             handle.Client,
@@ -90,12 +93,25 @@ internal sealed class ProxmoxTaskRunner(
                 break;
             case "qmreboot":
                 await WaitForRestartAsync(handle, operation, Upid.Parse(report.Upid!), run, cancellationToken);
+                await run.RequireAsync(async token =>
+                    CheckRestart(handle, await handle.ReadStatusAsync(token), requestedAt)
+                );
                 break;
-            case "qmstart" or "vzstart" or "vzreboot":
-                await VerifyStatusAsync(handle, operation, "running", cancellationToken);
+            case "vzreboot":
+                await run.RequireAsync(async token =>
+                    CheckRestart(handle, await PublishStatusAsync(handle, token), requestedAt)
+                );
+                break;
+            // A guest can crash right after it starts.
+            case "qmstart" or "vzstart":
+                await run.RequireAsync(async token =>
+                    ReadBacks.CheckPowerState(handle, await PublishStatusAsync(handle, token), "running")
+                );
                 break;
             case "qmstop" or "vzstop" or "qmshutdown" or "vzshutdown":
-                await VerifyStatusAsync(handle, operation, "stopped", cancellationToken);
+                await run.RequireAsync(async token =>
+                    ReadBacks.CheckPowerState(handle, await PublishStatusAsync(handle, token), "stopped")
+                );
                 break;
         }
 
@@ -112,6 +128,8 @@ internal sealed class ProxmoxTaskRunner(
         CancellationToken cancellationToken
     )
     {
+        var requestedAt = time.GetUtcNow();
+        var wasAtSnapshot = !start && await IsAtSnapshotAsync(handle, snapshot, cancellationToken);
         var report = await RunAsync(
             handle,
             $"Rolling back {handle.Guest.DisplayName} to {snapshot}",
@@ -134,7 +152,61 @@ internal sealed class ProxmoxTaskRunner(
         }
 
         await RefreshAsync(handle);
+        await run.RequireAsync(async token =>
+        {
+            var guest = handle.Guest.DisplayName;
+            if (!await IsAtSnapshotAsync(handle, snapshot, token))
+            {
+                return Verification.Contradicted($"{guest} is not at snapshot {snapshot}");
+            }
+
+            if (
+                start
+                && CheckRestart(handle, await handle.ReadStatusAsync(token), requestedAt)
+                    is { State: not VerificationState.Verified } restart
+            )
+            {
+                return restart;
+            }
+
+            return wasAtSnapshot
+                ? Verification.Unverifiable(
+                    $"{guest} was stopped and {snapshot} was its current snapshot, so only its disks show the rollback"
+                )
+                : Verification.Verified($"{guest} is at snapshot {snapshot}");
+        });
         return report;
+    }
+
+    private static async Task<bool> IsAtSnapshotAsync(
+        GuestHandle handle,
+        string snapshot,
+        CancellationToken cancellationToken
+    ) => (await handle.ReadSnapshotsAsync(cancellationToken)).Any(s => s.Name == "current" && s.Parent == snapshot);
+
+    /// <summary>A guest that ignored the request is running too, so only its uptime shows the restart.</summary>
+    private Verification CheckRestart(
+        GuestHandle handle,
+        Jarvis.Proxmox.Wire.GuestStatus status,
+        DateTimeOffset requestedAt
+    )
+    {
+        var guest = handle.Guest.DisplayName;
+        if (status.Status != "running")
+        {
+            return ReadBacks.CheckPowerState(handle, status, "running");
+        }
+
+        if (status.Uptime is not { } uptime)
+        {
+            return Verification.NotConfirmed($"Proxmox reports no uptime for {guest}");
+        }
+
+        // The second condition holds even if the node's clock runs at another rate.
+        var startedAt = time.GetUtcNow().AddSeconds(-uptime);
+        return startedAt >= requestedAt - UptimeTolerance || startedAt > handle.Guest.StartedAt + StartedAtTolerance
+            ? Verification.Verified($"{guest} is running again")
+            : Verification.Contradicted($"{guest} has been running since before the request");
     }
 
     /// <summary>Waits until the guest runs. A VM reboot and a rollback end with the guest off; a separate task or the HA manager then starts it.</summary>
@@ -220,33 +292,14 @@ internal sealed class ProxmoxTaskRunner(
         }
     }
 
-    // A successful task does not prove the resulting state: a guest can crash right after it starts.
-    private async Task VerifyStatusAsync(
+    private async Task<Jarvis.Proxmox.Wire.GuestStatus> PublishStatusAsync(
         GuestHandle handle,
-        string operation,
-        string expectedStatus,
         CancellationToken cancellationToken
     )
     {
-        try
-        {
-            var current = await handle.Client.GetGuestStatusNowAsync(
-                handle.Guest.Node,
-                handle.Type,
-                handle.Vmid,
-                cancellationToken
-            );
-            if (current.Status != expectedStatus)
-            {
-                throw new TaskFailedException($"{operation}: the task succeeded, but the guest is {current.Status}.");
-            }
-
-            await refresher.PublishAsync(handle.Cluster, handle.Client, current);
-        }
-        catch (ProxmoxException)
-        {
-            // The status cannot be read, so trust the task's result.
-        }
+        var current = await handle.ReadStatusAsync(cancellationToken);
+        await refresher.PublishAsync(handle.Cluster, handle.Client, current);
+        return current;
     }
 
     // For an HA resource, the task only queues the request with the HA manager, which may start the guest on another
@@ -279,6 +332,7 @@ internal sealed class ProxmoxTaskRunner(
             );
             if (current.Status == expectedStatus)
             {
+                run.Report(ReadBacks.CheckPowerState(handle, current, expectedStatus));
                 await refresher.PublishAsync(handle.Cluster, handle.Client, current);
                 return;
             }
@@ -457,7 +511,7 @@ internal sealed class ProxmoxTaskRunner(
 
     /// <summary>Power, HA and rollback tasks publish the guest's status once they have verified it.</summary>
     private Task RefreshAfterAsync(LiveCluster cluster, ProxmoxClient client, Upid task) =>
-        VerifiedTaskTypes.Contains(task.Type)
+        StatusTaskTypes.Contains(task.Type)
             ? refresher.PublishAsync(cluster, client)
             : refresher.RefreshAsync(cluster, client, new(task.Node, ParseVmid(task.Id)));
 

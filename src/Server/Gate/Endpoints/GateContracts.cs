@@ -19,6 +19,9 @@ public sealed record ToolView(
     JsonElement Schema
 )
 {
+    /// <summary>What the tool reads back after a change, or why it cannot. Null for GREEN and BLACK tools.</summary>
+    public ReadBackDeclaration? ReadBack { get; init; }
+
     internal static ToolView From(Tool tool) =>
         new(
             tool.Name,
@@ -30,7 +33,10 @@ public sealed record ToolView(
             tool.HasPlan,
             tool.Timeout.TotalSeconds,
             tool.Schema
-        );
+        )
+        {
+            ReadBack = tool.ReadBack,
+        };
 }
 
 /// <summary>The status of a call.</summary>
@@ -60,6 +66,9 @@ public sealed record ToolCallResponse
 
     /// <summary>The name of the snapshot taken before the call. It is also set if the call then failed.</summary>
     public string? Snapshot { get; init; }
+
+    /// <summary>Whether a read-back shows the change. A change that the read-back contradicts has the outcome <c>failed</c>.</summary>
+    public Verification? Verification { get; init; }
 
     /// <summary>The reason why the call failed, needs approval or has an unknown outcome.</summary>
     [JsonPropertyName("why")]
@@ -121,6 +130,7 @@ public sealed record ToolCallResponse
             Outcome = status,
             Verdict = outcome.Verdict.Name,
             AuditId = outcome.AuditId,
+            Verification = outcome.Verification,
         };
 }
 

@@ -37,6 +37,9 @@ internal sealed class FileTransferService(
     private const long ReservedBytes = 128L << 20;
     private const int MaxNameSuffix = 20;
 
+    /// <summary>A larger file is hashed only once, before it is renamed into place.</summary>
+    private const long MaxRehashBytes = 16L << 20;
+
     /// <summary>
     /// Prints one line per file that starts with its SHA-256. OpenSSL is preferred, because Debian 12's sha256sum does
     /// not use the CPU's SHA instructions and takes as long as the upload.
@@ -357,6 +360,35 @@ internal sealed class FileTransferService(
         );
         return destination;
     }
+
+    /// <summary>Compares the file at its final path with what was written.</summary>
+    public async Task<Verification> ReadBackAsync(
+        SshHost host,
+        WrittenFile written,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await StatAsync(host, written.Path, cancellationToken) is not { IsFile: true } file)
+        {
+            return Verification.Contradicted($"{host.Node} has no file {written.Path}");
+        }
+
+        var matches =
+            file.Size == written.Size
+            && (
+                file.Size > MaxRehashBytes
+                || (await GetHashesAsync(host, [file.Path], cancellationToken))[0] == written.Sha256
+            );
+        return matches
+            ? Verification.Verified($"the file on {host.Node} has the expected size and hash")
+            : Verification.Contradicted($"{written.Path} on {host.Node} has other content");
+    }
+
+    /// <summary>Returns the entry at exactly this path, or null.</summary>
+    public Task<RemoteFileInfo?> StatAsync(SshHost host, string path, CancellationToken cancellationToken) =>
+        RemotePathResolver.StatNoFollowAsync(path, arguments =>
+            files.RunLookupAsync(host, arguments, cancellationToken)
+        );
 
     private string CheckPolicy(string path, bool allowExisting) =>
         allowExisting ? policy.ToChange(path) : policy.ToWrite(path);

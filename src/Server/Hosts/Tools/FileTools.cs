@@ -213,6 +213,7 @@ internal sealed class FileTools(
         "duplicate the config file on {node}",
         "cp a file to another folder on {node}"
     )]
+    [ReadBack("the file's size and hash on the node")]
     public Task<FileWritten> CopyFileAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         RemotePath path,
@@ -238,6 +239,7 @@ internal sealed class FileTools(
         "transfer /root/notes.txt to the other node",
         "send the ISO file from {node} over to {node}"
     )]
+    [ReadBack("the file's size and hash on the node")]
     public Task<FileWritten> TransferFileAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         RemotePath path,
@@ -267,6 +269,7 @@ internal sealed class FileTools(
         "save the script from this link on {node}",
         "curl a tarball to a folder on {node}"
     )]
+    [ReadBack("the file's size and hash on the node")]
     public async Task<FileWritten> DownloadFileAsync(
         PublicUrl url,
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
@@ -280,6 +283,7 @@ internal sealed class FileTools(
         var shell = shellService.GetShell(node, cluster);
         await using var file = await web.OpenAsync(url, cancellationToken);
         return await FinishWriteAsync(
+            run,
             shell,
             await transfers.ReceiveAsync(
                 shell.Host,
@@ -300,16 +304,19 @@ internal sealed class FileTools(
         "save these lines as a script on {node}",
         "overwrite the file with new content"
     )]
+    [ReadBack("the file's size and hash on the node")]
     public async Task<FileWritten> WriteFileAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         RemotePath path,
         [Length(0, MaxContentLength)] string content,
+        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var shell = shellService.GetShell(node, cluster);
         return await FinishWriteAsync(
+            run,
             shell,
             await transfers.WriteAsync(shell.Host, path.Value, content, cancellationToken)
         );
@@ -326,6 +333,7 @@ internal sealed class FileTools(
         "copy a script from my laptop to the host",
         "upload from my browser"
     )]
+    [ReadBack("the file's size and hash on the node")]
     public async Task<FileWritten> UploadFileAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         RemotePath path,
@@ -338,6 +346,7 @@ internal sealed class FileTools(
     {
         var shell = shellService.GetShell(node, cluster);
         return await FinishWriteAsync(
+            run,
             shell,
             await uploadBroker.ReceiveAsync(
                 run.Caller.Person ?? "",
@@ -363,15 +372,22 @@ internal sealed class FileTools(
         "rm a file on {node}",
         "erase the empty folder on {node}"
     )]
+    [ReadBack("the path on the node")]
     public async Task<FileDeleted> DeleteFileAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         RemotePath path,
+        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var shell = shellService.GetShell(node, cluster);
         var deleted = await transfers.DeleteAsync(shell.Host, path.Value, cancellationToken);
+        await run.VerifyAsync(async token =>
+            await transfers.StatAsync(shell.Host, deleted.Path, token) is null
+                ? Verification.Verified($"the path no longer exists on {shell.Node}")
+                : Verification.Contradicted($"{deleted.Path} still exists on {shell.Node}")
+        );
         await shellService.RefreshAsync(shell);
         return new(shell.Cluster.Key, shell.Node, deleted.Path);
     }
@@ -542,6 +558,7 @@ internal sealed class FileTools(
         CancellationToken cancellationToken
     ) =>
         await FinishWriteAsync(
+            run,
             to,
             await transfers.CopyAsync(
                 from.Host,
@@ -553,8 +570,9 @@ internal sealed class FileTools(
             )
         );
 
-    private async Task<FileWritten> FinishWriteAsync(NodeShell shell, WrittenFile writtenFile)
+    private async Task<FileWritten> FinishWriteAsync(ToolRun run, NodeShell shell, WrittenFile writtenFile)
     {
+        await run.VerifyAsync(token => transfers.ReadBackAsync(shell.Host, writtenFile, token));
         await shellService.RefreshAsync(shell);
         return new(shell.Cluster.Key, shell.Node, writtenFile.Path, writtenFile.Size, writtenFile.Sha256);
     }

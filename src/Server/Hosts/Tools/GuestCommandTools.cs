@@ -41,6 +41,7 @@ internal sealed class GuestCommandTools(
         "is nginx active inside {guest}",
         "what is using the CPU within {guest}"
     )]
+    [ChangesNothing]
     public async Task<CommandOutput> InspectGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ReadCommand command,
@@ -74,6 +75,7 @@ internal sealed class GuestCommandTools(
         "pct exec in {guest}",
         "run a PowerShell command in {guest}"
     )]
+    [NoReadBack("Jarvis does not know what the command is meant to change")]
     public Task<CommandOutput> ExecuteInGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Length(1, 10_000)] string command,

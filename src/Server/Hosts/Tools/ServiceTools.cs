@@ -61,21 +61,15 @@ internal sealed class ServiceTools(NodeShellService shellService)
         "kick the pvedaemon service",
         "reload the Proxmox web interface daemon"
     )]
-    public async Task<ServiceReport> RestartServiceAsync(
+    [ReadBack("the service's state and invocation")]
+    public Task<ServiceReport> RestartServiceAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         [Target(Kind.Service, Effect = Effect.Interrupts)] ServiceUnit service,
+        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    )
-    {
-        var shell = shellService.GetShell(node, cluster);
-        var after = await RunSystemctlAsync(shell, ServiceAction.Restart, service, cancellationToken);
-        return after.ActiveState == "active"
-            ? after
-            : throw new ShellFailedException(
-                $"Restarted {service} on {shell.Node}, but it is now {after.ActiveState}. Check get_journal for the cause."
-            );
-    }
+    ) =>
+        RunSystemctlAsync(shellService.GetShell(node, cluster), ServiceAction.Restart, service, run, cancellationToken);
 
     [Tool(
         Tier.Orange,
@@ -92,13 +86,15 @@ internal sealed class ServiceTools(NodeShellService shellService)
         "start the SSH daemon on {node}",
         "systemctl stop postfix on {node}"
     )]
+    [ReadBack("the service's state and invocation")]
     public Task<ServiceReport> ManageServiceAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         [Target(Kind.Service, Effect = Effect.Adds)] ServiceUnit service,
         ServiceAction action,
+        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => RunSystemctlAsync(shellService.GetShell(node, cluster), action, service, cancellationToken);
+    ) => RunSystemctlAsync(shellService.GetShell(node, cluster), action, service, run, cancellationToken);
 
     private static Raised? RaiseRestartService(ServiceUnit service) =>
         RaiseManageService(service)
@@ -178,20 +174,85 @@ internal sealed class ServiceTools(NodeShellService shellService)
         NodeShell shell,
         ServiceAction action,
         ServiceUnit service,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
+        var before = await ReadPropertiesAsync(shell, service, cancellationToken);
         await shellService.RunCheckedAsync(
             shell,
             new("systemctl", GetVerb(action), service.Value) { AsRoot = true, Timeout = TimeSpan.FromMinutes(2) },
             cancellationToken
         );
         await shellService.RefreshAsync(shell);
-        return await ReadStateAsync(shell, service, cancellationToken);
+        Dictionary<string, string> after = [];
+        await run.VerifyAsync(async token =>
+        {
+            after = await ReadPropertiesAsync(shell, service, token);
+            return CheckState(action, $"{service} on {shell.Node}", before, after);
+        });
+        return ToReport(shell, service, after);
     }
 
-    /// <exception cref="WrongStateException">The node has no such service.</exception>
+    private static Verification CheckState(
+        ServiceAction action,
+        string service,
+        Dictionary<string, string> before,
+        Dictionary<string, string> after
+    )
+    {
+        var active = after.GetValueOrDefault("ActiveState") ?? "unknown";
+        var unit = after.GetValueOrDefault("UnitFileState") ?? "unknown";
+        var isSameInvocation =
+            after.GetValueOrDefault("InvocationID") is { Length: > 0 } id
+            && id == before.GetValueOrDefault("InvocationID");
+        var hasRunOnce =
+            active == "inactive"
+            && after.GetValueOrDefault("Type") == "oneshot"
+            && after.GetValueOrDefault("Result") == "success";
+        return action switch
+        {
+            ServiceAction.Enable => Verification.FromRead(
+                unit is "enabled" or "alias" or "indirect",
+                $"{service} is {unit}"
+            ),
+            ServiceAction.Disable => Verification.FromRead(
+                unit is "disabled" or "masked" or "indirect",
+                $"{service} is {unit}"
+            ),
+            ServiceAction.Stop => Verification.FromRead(active is "inactive" or "failed", $"{service} is {active}"),
+            _ when hasRunOnce => Verification.Verified($"{service} ran once and exited without an error"),
+            _ when active != "active" => Verification.Contradicted(
+                $"{service} is {active}. Check its journal for the cause"
+            ),
+            ServiceAction.Restart when isSameInvocation => Verification.Contradicted(
+                $"{service} has been running since before the request"
+            ),
+            _ => Verification.Verified($"{service} is active"),
+        };
+    }
+
+    private static ServiceReport ToReport(
+        NodeShell shell,
+        ServiceUnit service,
+        Dictionary<string, string> properties
+    ) =>
+        new(
+            shell.Cluster.Key,
+            shell.Node,
+            service.Value,
+            properties.GetValueOrDefault("ActiveState") ?? "unknown",
+            properties.GetValueOrDefault("UnitFileState") ?? "unknown"
+        );
+
     private async Task<ServiceReport> ReadStateAsync(
+        NodeShell shell,
+        ServiceUnit service,
+        CancellationToken cancellationToken
+    ) => ToReport(shell, service, await ReadPropertiesAsync(shell, service, cancellationToken));
+
+    /// <exception cref="WrongStateException">The node has no such service.</exception>
+    private async Task<Dictionary<string, string>> ReadPropertiesAsync(
         NodeShell shell,
         ServiceUnit service,
         CancellationToken cancellationToken
@@ -199,7 +260,12 @@ internal sealed class ServiceTools(NodeShellService shellService)
     {
         var result = await shellService.RunCheckedAsync(
             shell,
-            new("systemctl", "show", "--property=LoadState,ActiveState,UnitFileState", service.Value),
+            new(
+                "systemctl",
+                "show",
+                "--property=LoadState,ActiveState,UnitFileState,InvocationID,Type,Result",
+                service.Value
+            ),
             cancellationToken
         );
         var states = result
@@ -212,13 +278,7 @@ internal sealed class ServiceTools(NodeShellService shellService)
                 $"{shell.Node} has no service {service}. get_services lists the Proxmox services; "
                     + $"execute_ssh with systemctl list-units lists all."
             )
-            : new(
-                shell.Cluster.Key,
-                shell.Node,
-                service.Value,
-                states.GetValueOrDefault("ActiveState") ?? "unknown",
-                states.GetValueOrDefault("UnitFileState") ?? "unknown"
-            );
+            : states;
     }
 
     private static string GetVerb(ServiceAction action) => action.ToString().ToLowerInvariant();

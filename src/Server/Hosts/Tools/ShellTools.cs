@@ -24,6 +24,7 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
         "show the output of top on {node}",
         "list the PCI devices of {node}"
     )]
+    [ChangesNothing]
     public async Task<CommandOutput> ExecuteSshAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         ReadCommand command,
@@ -58,6 +59,7 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
         "start a zpool scrub on {node}",
         "run a bash one-liner on the host"
     )]
+    [NoReadBack("Jarvis does not know what the command is meant to change")]
     public async Task<CommandOutput> ExecuteCommandAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         [Length(1, 10_000)] string command,

@@ -12,7 +12,7 @@ internal static class IncidentSummaries
     public static string Verifying(string name, string tool, string outcome) =>
         outcome is RemediationAttempt.Completed
             ? $"{name}: ran “{ToolTitles.Format(tool)}”; checking whether it fixed the problem."
-            : $"{name}: it is unknown whether “{ToolTitles.Format(tool)}” ran; checking whether the problem persists.";
+            : $"{name}: it is unknown whether “{ToolTitles.Format(tool)}” took effect; checking whether the problem persists.";
 
     /// <param name="name">The name of the incident's target.</param>
     /// <param name="resolution">How the incident ended, such as "Recovered".</param>

@@ -152,6 +152,7 @@ internal sealed class IncidentTools(
         "acknowledge incident {number}",
         "I know about the problem with {guest}, ack it"
     )]
+    [ReadBack("the stored alert or incident")]
     public async Task<AcknowledgeResult> AcknowledgeIncidentAsync(
         [Length(1, 64), Description("from get_problems or get_incidents")] string id,
         ToolRun run,
@@ -160,9 +161,17 @@ internal sealed class IncidentTools(
     )
     {
         var user = run.Caller.Person ?? run.Caller.Actor;
-        return await actions.AcknowledgeAsync(id, user, reason, cancellationToken) && FindSubject(id) is { } subject
-            ? new(id, subject.Name, subject.AcknowledgedBy ?? user)
-            : throw new ReadFailedException($"No open incident has the ID {id}.");
+        if (!await actions.AcknowledgeAsync(id, user, reason, cancellationToken) || FindSubject(id) is not { } subject)
+        {
+            throw new ReadFailedException($"No open incident has the ID {id}.");
+        }
+
+        run.Report(
+            subject.AcknowledgedBy is null
+                ? Verification.Contradicted("the problem is not acknowledged")
+                : Verification.Verified("the problem is acknowledged")
+        );
+        return new(id, subject.Name, subject.AcknowledgedBy ?? user);
     }
 
     [
@@ -179,6 +188,7 @@ internal sealed class IncidentTools(
         "quiet the {storage} alert",
         "snooze the memory alert of {guest} for a day"
     )]
+    [ReadBack("the stored alert or incident")]
     public async Task<SilenceResult> SilenceAlertAsync(
         [Length(1, 64), Description("from get_problems or get_alerts")] string id,
         [Range(1, 43_200)] int minutes,
@@ -188,11 +198,24 @@ internal sealed class IncidentTools(
     )
     {
         var until = time.GetUtcNow().AddMinutes(minutes);
-        return
-            FindSubject(id) is { } subject
-            && await actions.SilenceAsync(id, until, run.Caller.Person ?? run.Caller.Actor, reason, cancellationToken)
-            ? new(id, subject.Name, until)
-            : throw new ReadFailedException($"No active alert has the ID {id}.");
+        if (
+            FindSubject(id) is not { } subject
+            || !await actions.SilenceAsync(id, until, run.Caller.Person ?? run.Caller.Actor, reason, cancellationToken)
+        )
+        {
+            throw new ReadFailedException($"No active alert has the ID {id}.");
+        }
+
+        run.Report(
+            FindSubject(id) switch
+            {
+                null => Verification.NotConfirmed("the problem has ended in the meantime"),
+                { SilencedUntil: { } end } when (end - until).Duration() < TimeSpan.FromSeconds(1) =>
+                    Verification.Verified("the problem is silenced"),
+                _ => Verification.Contradicted("the problem is not silenced for that time"),
+            }
+        );
+        return new(id, subject.Name, until);
     }
 
     private Plan PlanAcknowledgeIncident(string id) =>
@@ -210,16 +233,16 @@ internal sealed class IncidentTools(
             : throw new WrongStateException($"No active alert has the ID {id}.");
 
     /// <summary>Finds the alert or incident with this ID, or the first one of the problem with this ID.</summary>
-    private (string Name, string Summary, string? AcknowledgedBy)? FindSubject(string id)
+    private (string Name, string Summary, string? AcknowledgedBy, DateTimeOffset? SilencedUntil)? FindSubject(string id)
     {
         var group = problems.FindOpenGroup(id);
         if ((alerts.FindActive(id) ?? group?.Alerts.FirstOrDefault()) is { } alert)
         {
-            return (alert.Name, alert.Summary, alert.AcknowledgedBy);
+            return (alert.Name, alert.Summary, alert.AcknowledgedBy, alert.SilencedUntil);
         }
 
         return group?.Incidents is [var incident, ..]
-            ? (incident.Name, incident.Summary, incident.AcknowledgedBy)
+            ? (incident.Name, incident.Summary, incident.AcknowledgedBy, incident.SilencedUntil)
             : null;
     }
 }

@@ -446,6 +446,9 @@ internal sealed class RemediationEngine(
         outcome switch
         {
             ToolOutcome.Running => RecordRunningAsync(incident, attempt, outcome.AuditId, cancellationToken),
+            // As with an unknown outcome, no further step runs, and the alert shows whether the fix worked.
+            ToolOutcome.Completed { Verification: { State: VerificationState.NotConfirmed } verification } =>
+                BeginVerificationAsync(incident, attempt, outcome.AuditId, verification.Describe(), cancellationToken),
             ToolOutcome.Completed => BeginVerificationAsync(
                 incident,
                 attempt,

@@ -47,6 +47,7 @@ internal sealed class EvacuationTools(
         "migrate everything away from {node}",
         "clear all VMs from {node} to the other hosts"
     )]
+    [ReadBack("each guest's node", MayChangeNothing = true)]
     public async Task<EvacuationReport> EvacuateNodeAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         ToolRun run,
@@ -121,6 +122,7 @@ internal sealed class EvacuationTools(
         "put everything back on {node}",
         "migrate the drained guests home"
     )]
+    [ReadBack("each guest's node", MayChangeNothing = true)]
     public async Task<EvacuationReport> ReturnGuestsAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Description("VMIDs or exact names"), MaxLength(100)] IReadOnlyList<GuestRef> guests,

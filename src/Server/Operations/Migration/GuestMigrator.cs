@@ -257,6 +257,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
             await WaitForHaMigrationAsync(migration, run, cancellationToken);
         }
 
+        await run.RequireOnNodeAsync(handle, migration.Target);
         return report;
     }
 

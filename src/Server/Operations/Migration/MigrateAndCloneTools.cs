@@ -38,6 +38,7 @@ internal sealed class MigrateAndCloneTools(
         "{guest} should run on {node} instead",
         "get {guest} off {node}"
     )]
+    [ReadBack("the guest's node")]
     public async Task<TaskReport> MigrateGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName targetNode,
@@ -80,6 +81,7 @@ internal sealed class MigrateAndCloneTools(
         "I want a second {guest} for testing",
         "linked clone of {guest}"
     )]
+    [ReadBack("the new guest's node and configuration")]
     public Task<CloneReport> CloneGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         [Length(1, 63)] string name,

@@ -45,6 +45,7 @@ internal sealed class MaintenanceTools(
         "move the guests away, upgrade {node} and bring them back",
         "full maintenance cycle for {node}"
     )]
+    [ReadBack("each guest's node, the remaining updates and the node's boot time", MayChangeNothing = true)]
     public async Task<MaintenanceReport> MaintainNodeAsync(
         [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
         ToolRun run,

@@ -57,6 +57,7 @@ internal sealed class RebootTools(
         "{node} needs a reboot for the new kernel",
         "reboot the hypervisor"
     )]
+    [ReadBack("the node's boot time and the status of its guests")]
     public async Task<RebootReport> RebootNodeAsync(
         [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
         ToolRun run,
@@ -268,6 +269,11 @@ internal sealed class RebootTools(
         }
 
         var missing = GetGuestsNotRunning();
+        run.Report(
+            missing.Count == 0
+                ? Verification.Verified($"{node} has booted since the request and is online")
+                : Verification.Contradicted($"not running after the reboot of {node}: {string.Join(", ", missing)}")
+        );
         return missing.Count == 0
             ? new(
                 node,

@@ -42,6 +42,7 @@ internal sealed class WakeTools(
         "WOL {node}",
         "boot the sleeping server {node}"
     )]
+    [ReadBack("the node's status")]
     public async Task<WakeReport> WakeNodeAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         ToolRun run,
@@ -62,11 +63,17 @@ internal sealed class WakeTools(
                 var waited = time.GetUtcNow() - sentAt;
                 if (waitS == 0)
                 {
+                    run.Report(
+                        Verification.Unverifiable(
+                            "the packet is never acknowledged, and the call did not wait for the node"
+                        )
+                    );
                     return new(node.Value, mac, sentBy, IsOnline: false, 0);
                 }
 
                 if (waited.TotalSeconds >= waitS)
                 {
+                    run.Report(Verification.Contradicted($"{node} is not online after {waitS} s"));
                     throw new TaskFailedException(
                         $"Sent the Wake-on-LAN packet for {node} ({mac}) from {sentBy}, but the node is not online after "
                             + $"{waitS} s. It may still be booting. Otherwise, check that Wake-on-LAN is enabled in its "
@@ -85,6 +92,7 @@ internal sealed class WakeTools(
             );
         }
 
+        run.Report(Verification.Verified($"{node} is online"));
         await taskRunner.RefreshClusterAsync(liveCluster, client);
         return new(node.Value, mac, sentBy, IsOnline: true, Math.Round((time.GetUtcNow() - sentAt).TotalSeconds));
     }

@@ -41,6 +41,7 @@ internal sealed class PackageTools(TargetResolver resolver, ProxmoxTaskRunner ta
         "reload the apt index of {node}",
         "rescan for updates"
     )]
+    [NoReadBack("Proxmox does not report when the package lists were refreshed")]
     public Task<TaskReport> RefreshUpdatesAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         ToolRun run,
@@ -72,9 +73,11 @@ internal sealed class PackageTools(TargetResolver resolver, ProxmoxTaskRunner ta
         "I need iperf3 on the host",
         "add a Debian package to {node}"
     )]
+    [ReadBack("what apt would still install")]
     public async Task<PackageReport> InstallPackageAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         [Length(1, 20)] PackageName[] packages,
+        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -89,6 +92,15 @@ internal sealed class PackageTools(TargetResolver resolver, ProxmoxTaskRunner ta
             },
             cancellationToken
         );
+        await run.VerifyAsync(async token =>
+        {
+            var dryRun = await shellService.RunCheckedAsync(
+                shell,
+                new([.. InstallCommand, "--simulate", .. packages.Select(p => p.Value)]),
+                token
+            );
+            return PackageReadBacks.CheckInstalled(shell.Node, PackageUpgrader.ParseSimulation(dryRun.Output));
+        });
         return new(
             shell.Cluster.Key,
             shell.Node,

@@ -205,6 +205,9 @@ internal sealed partial class PackageUpgrader(NodeShellService shellService)
             );
         }
 
+        await run.RequireAsync(async token =>
+            PackageReadBacks.CheckUpgraded(host.DisplayName, pending, await SimulateAsync(host, token))
+        );
         var statusOutput = await ReadStatusAsync(host, cancellationToken);
         var status = (statusOutput ?? "")
             .Split('\n')

@@ -40,6 +40,7 @@ internal sealed class UpgradeTools(
         "any outdated CTs",
         "which containers need patching"
     )]
+    [ChangesNothing]
     public async Task<ContainerUpdates> GetContainerUpdatesAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         ClusterKey? cluster = null,
@@ -81,6 +82,7 @@ internal sealed class UpgradeTools(
         "check for new packages inside {guest}",
         "reload the apt index in the container"
     )]
+    [NoReadBack("package lists that were already current look the same after a refresh")]
     public async Task<ContainerUpdate> RefreshContainerUpdatesAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ClusterKey? cluster = null,
@@ -119,6 +121,7 @@ internal sealed class UpgradeTools(
         "update Proxmox on {node} and reboot if needed",
         "apply the security fixes to {node}"
     )]
+    [ReadBack("the remaining updates, and after a reboot the node's boot time")]
     public async Task<UpgradeReport> UpgradeNodeAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         ToolRun run,
@@ -163,6 +166,7 @@ internal sealed class UpgradeTools(
         "install the pending updates in {guest}",
         "patch the LXC {guest}"
     )]
+    [ReadBack("the remaining updates")]
     public async Task<UpgradeReport> UpgradeContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,

@@ -32,6 +32,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "turn on {guest}",
         "get {guest} running"
     )]
+    [ReadBack("the guest's status on its node")]
     public Task<TaskReport> StartVmAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ToolRun run,
@@ -59,6 +60,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "turn on {guest}",
         "get {guest} running"
     )]
+    [ReadBack("the guest's status on its node")]
     public Task<TaskReport> StartContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ToolRun run,
@@ -85,6 +87,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "send an ACPI shutdown to {guest}",
         "take {guest} offline"
     )]
+    [ReadBack("the guest's status on its node")]
     public Task<TaskReport> ShutdownVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
@@ -113,6 +116,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "halt the CT {guest} cleanly",
         "take {guest} offline"
     )]
+    [ReadBack("the guest's status on its node")]
     public Task<TaskReport> ShutdownContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
@@ -140,6 +144,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "pull the plug on {guest}",
         "{guest} hangs, force it off"
     )]
+    [ReadBack("the guest's status on its node")]
     public Task<TaskReport> StopVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
@@ -165,6 +170,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "pull the plug on {guest}",
         "{guest} hangs, force it off"
     )]
+    [ReadBack("the guest's status on its node")]
     public Task<TaskReport> StopContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
@@ -190,6 +196,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "give {guest} a kick",
         "power cycle {guest}"
     )]
+    [ReadBack("the guest's status and uptime")]
     public Task<TaskReport> RestartVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
@@ -215,6 +222,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "give {guest} a kick",
         "power cycle the CT {guest}"
     )]
+    [ReadBack("the guest's status and uptime")]
     public Task<TaskReport> RestartContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
@@ -239,7 +247,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "put {guest} to sleep",
         "hibernate {guest}"
     )]
-    public Task<TaskReport> SuspendVmAsync(
+    [ReadBack("the guest's status on its node")]
+    public async Task<TaskReport> SuspendVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
         ClusterKey? cluster = null,
@@ -247,13 +256,15 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        return taskRunner.RunAsync(
+        var report = await taskRunner.RunAsync(
             handle,
             $"Pausing {handle.DisplayName}",
             token => handle.Client.SuspendVmAsync(handle.Guest.Node, handle.Vmid, toDisk: false, token),
             run,
             cancellationToken
         );
+        await run.RequirePowerStateAsync(handle, PowerTransition.Suspend.To);
+        return report;
     }
 
     [
@@ -273,7 +284,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "wake {guest} from suspend",
         "let the paused VM continue"
     )]
-    public Task<TaskReport> ResumeVmAsync(
+    [ReadBack("the guest's status on its node")]
+    public async Task<TaskReport> ResumeVmAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ToolRun run,
         ClusterKey? cluster = null,
@@ -281,13 +293,15 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        return taskRunner.RunAsync(
+        var report = await taskRunner.RunAsync(
             handle,
             $"Resuming {handle.DisplayName}",
             token => handle.Client.ResumeVmAsync(handle.Guest.Node, handle.Vmid, token),
             run,
             cancellationToken
         );
+        await run.RequirePowerStateAsync(handle, PowerTransition.Resume.To);
+        return report;
     }
 
     private Task<Plan> PlanStartVmAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>

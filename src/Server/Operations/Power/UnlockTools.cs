@@ -37,6 +37,7 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
         "{guest} is stuck in a locked state, release it",
         "pct unlock {guest}"
     )]
+    [ReadBack("the guest's lock")]
     public async Task<UnlockReport> UnlockGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,
@@ -62,6 +63,11 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
             },
             run,
             cancellationToken
+        );
+        await run.RequireAsync(async token =>
+            (await handle.ReadStatusAsync(token)).Lock == lockName
+                ? Verification.Contradicted($"{handle.Guest.DisplayName} is still locked")
+                : Verification.Verified($"the lock of {handle.Guest.DisplayName} is gone")
         );
         return new(lockName);
     }

@@ -26,6 +26,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         "set up an Alpine lxc for {name}",
         "deploy a fresh container with {number} cores"
     )]
+    [ReadBack("the new guest's node, configuration and status")]
     public Task<CreateReport> CreateContainerAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Length(1, 63)] string name,
@@ -85,6 +86,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         "I need a fresh Ubuntu VM",
         "set up a KVM guest from a cloud image"
     )]
+    [ReadBack("the new guest's node, configuration and status")]
     public Task<CreateReport> CreateVmAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Length(1, 63)] string name,
@@ -151,6 +153,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
             run,
             cancellationToken
         );
+        await run.RequireNewGuestAsync(client, node, vmid);
         var guest = new NewGuest(liveCluster, client, node, spec.Type, vmid) { Start = spec.Start };
         if (spec.Source.IsCloudImage)
         {

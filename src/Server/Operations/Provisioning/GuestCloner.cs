@@ -45,6 +45,7 @@ internal static class GuestCloner
             run,
             cancellationToken
         );
+        await run.RequireNewGuestAsync(handle.Client, request.Target ?? handle.Guest.Node, vmid);
         return new(vmid, report);
     }
 

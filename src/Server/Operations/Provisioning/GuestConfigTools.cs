@@ -38,6 +38,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         "change the notes of {guest}",
         "{guest} needs more CPU, bump the vCPUs"
     )]
+    [ReadBack("the guest's configuration and pending changes")]
     public async Task<UpdateReport> UpdateGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,
@@ -88,7 +89,17 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             run,
             cancellationToken
         );
-        return new(settings.Keys, await PendingChanges.ReadKeysAsync(handle, cancellationToken), Snapshot: null)
+        var pending = await PendingChanges.ReadKeysAsync(handle, cancellationToken);
+        await run.RequireAsync(async token =>
+        {
+            var remaining = new SettingChanges(handle, await handle.ReadConfigAsync(token), change, unset ?? []);
+            return ConfigReadBacks.Create(
+                handle.Guest.DisplayName,
+                remaining.DifferingKeys,
+                pending?.Intersect(settings.Keys).ToList()
+            );
+        });
+        return new(settings.Keys, pending, Snapshot: null)
         {
             Previous = settings.Previous,
             Undo = settings.CreateUndo(),
@@ -113,6 +124,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         "increase the storage size of {guest} to {number} GB",
         "add {number} GB to the existing disk of {guest}"
     )]
+    [ReadBack("the disk's size")]
     public async Task<TaskReport> ResizeDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("config key, e.g. scsi0 or rootfs"), Length(3, 12)] string disk,
@@ -123,6 +135,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
+        var before = await handle.ReadConfigAsync(cancellationToken);
         var report = await taskRunner.RunAsync(
             handle.Cluster,
             handle.Client,
@@ -130,6 +143,9 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             token => handle.Client.GrowDiskAsync(handle.Guest.Node, handle.Type, handle.Vmid, disk, addGib, token),
             run,
             cancellationToken
+        );
+        await run.RequireAsync(async token =>
+            ConfigReadBacks.CheckGrown(handle.Guest.DisplayName, disk, before, await handle.ReadConfigAsync(token))
         );
         // Proxmox only logs this failure, and ends the task with OK.
         return

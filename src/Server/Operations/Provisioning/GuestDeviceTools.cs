@@ -27,6 +27,7 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
         "give {guest} an extra data volume",
         "create a new hard disk for {guest}"
     )]
+    [ReadBack("the guest's configuration and pending changes")]
     public async Task<DeviceReport> AddDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Range(1, 16_384)] int sizeGib,
@@ -66,6 +67,7 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
         "switch {guest} to DHCP",
         "enable the firewall on the interface of {guest}"
     )]
+    [ReadBack("the guest's configuration and pending changes")]
     public async Task<DeviceReport> SetNetworkInterfaceAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,
@@ -109,6 +111,7 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
         "detach a network adapter from {guest}",
         "{guest} no longer needs that network interface"
     )]
+    [ReadBack("the guest's configuration and pending changes")]
     public async Task<DeviceReport> RemoveNetworkInterfaceAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         [Description("e.g. net1"), Length(4, 5)] string device,
@@ -213,6 +216,13 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
             cancellationToken
         );
         var pending = await PendingChanges.ReadKeysAsync(handle, cancellationToken);
+        await run.RequireAsync(async token =>
+            ConfigReadBacks.Create(
+                handle.Guest.DisplayName,
+                ConfigReadBacks.FindDiffering(change.Settings, config, await handle.ReadConfigAsync(token)),
+                pending?.Where(key => key == change.Device || change.Settings.ContainsKey(key)).ToList()
+            )
+        );
         return new(change.Device, pending?.Contains(change.Device, StringComparer.Ordinal))
         {
             Previous = change.Plan.Changes[0].Before,

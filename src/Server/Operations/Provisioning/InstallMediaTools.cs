@@ -35,6 +35,7 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
         "clean up installer images on {storage}",
         "delete the vztmpl I downloaded"
     )]
+    [ReadBack("the storage's content")]
     public async Task<TaskReport> DeleteInstallMediaAsync(
         [Target(Kind.Storage, Effect = Effect.Changes)] StorageId storage,
         [Length(1, 255), Description("file name, e.g. debian-….iso")] string file,
@@ -46,7 +47,7 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
         var (viaNode, volume) = await FindAsync(liveCluster, client, storage, file, node, cancellationToken);
-        return await taskRunner.RunAsync(
+        var report = await taskRunner.RunAsync(
             liveCluster,
             client,
             $"Deleting {volume.VolId}",
@@ -54,6 +55,8 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
             run,
             cancellationToken
         );
+        await run.RequireVolumeAsync(client, viaNode, volume.VolId, volume.Content, exists: false);
+        return report;
     }
 
     private async Task<Plan> PlanDeleteInstallMediaAsync(

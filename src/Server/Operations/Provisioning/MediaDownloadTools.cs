@@ -32,6 +32,7 @@ internal sealed class MediaDownloadTools(
         "fetch a CT template for {node}",
         "grab the latest appliance template"
     )]
+    [ReadBack("the storage's content")]
     public async Task<MediaDownloadReport> DownloadTemplateAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Target(Kind.Storage, Effect = Effect.Adds)] StorageId storage,
@@ -50,7 +51,9 @@ internal sealed class MediaDownloadTools(
             run,
             cancellationToken
         );
-        return new($"{storage}:vztmpl/{template}", report);
+        var volume = $"{storage}:vztmpl/{template}";
+        await run.RequireVolumeAsync(client, node.Value, volume, "vztmpl", exists: true);
+        return new(volume, report);
     }
 
     [Tool(
@@ -70,6 +73,7 @@ internal sealed class MediaDownloadTools(
         "grab the virtio drivers iso",
         "add a qcow2 image from a link"
     )]
+    [ReadBack("the storage's content")]
     public async Task<MediaDownloadReport> DownloadImageAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Target(Kind.Storage, Effect = Effect.Adds)] StorageId storage,
@@ -93,7 +97,9 @@ internal sealed class MediaDownloadTools(
             run,
             cancellationToken
         );
-        return new($"{storage}:{request.Content}/{request.FileName}", report);
+        var volume = $"{storage}:{request.Content}/{request.FileName}";
+        await run.RequireVolumeAsync(client, node.Value, volume, request.Content, exists: true);
+        return new(volume, report);
     }
 
     private async Task<Plan> PlanDownloadTemplateAsync(

@@ -69,6 +69,15 @@ internal sealed class NewGuestFinisher(ProxmoxTaskRunner taskRunner)
                 run,
                 cancellationToken
             );
+            await run.RequireAsync(async token =>
+            {
+                var after = await client.GetGuestConfigNowAsync(node, type, vmid, token);
+                return ConfigReadBacks.Create(
+                    guest.DisplayName,
+                    ConfigReadBacks.FindDiffering(settings, config, after),
+                    []
+                );
+            });
         }
 
         if (
@@ -85,29 +94,49 @@ internal sealed class NewGuestFinisher(ProxmoxTaskRunner taskRunner)
                 run,
                 cancellationToken
             );
+            await run.RequireAsync(async token =>
+                ConfigReadBacks.CheckGrown(
+                    guest.DisplayName,
+                    disk.Slot,
+                    config,
+                    await client.GetGuestConfigNowAsync(node, type, vmid, token)
+                )
+            );
         }
     }
 
     // Proxmox's own start option runs a second task after the creation has reported success, which hides its failure.
-    private Task<TaskReport> StartAsync(NewGuest guest, ToolRun run, CancellationToken cancellationToken)
+    private async Task StartAsync(NewGuest guest, ToolRun run, CancellationToken cancellationToken)
     {
         var (cluster, client, node, type, vmid) = guest;
         var operation = $"Starting {guest.DisplayName}";
-        return cluster.Current.Guest(vmid) is { Missing: false } view && view.Node == node
-            ? taskRunner.RunAsync(
+        if (cluster.Current.Guest(vmid) is { Missing: false } view && view.Node == node)
+        {
+            await taskRunner.RunAsync(
                 new GuestHandle(cluster, view, client),
                 operation,
                 token => client.StartGuestAsync(node, type, vmid, token),
                 run,
                 cancellationToken
-            )
-            : taskRunner.RunAsync(
-                cluster,
-                client,
-                operation,
-                async token => await client.StartGuestAsync(node, type, vmid, token),
-                run,
-                cancellationToken
             );
+            return;
+        }
+
+        await taskRunner.RunAsync(
+            cluster,
+            client,
+            operation,
+            async token => await client.StartGuestAsync(node, type, vmid, token),
+            run,
+            cancellationToken
+        );
+        await run.RequireAsync(async token =>
+        {
+            var isRunning = (await client.GetGuestStatusNowAsync(node, type, vmid, token)).Status == "running";
+            return Verification.FromRead(
+                isRunning,
+                $"{guest.DisplayName} is {(isRunning ? "running" : "not running")}"
+            );
+        });
     }
 }

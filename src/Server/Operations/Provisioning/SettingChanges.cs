@@ -78,6 +78,17 @@ internal sealed class SettingChanges
     /// <summary>The configuration keys that the request sets or removes.</summary>
     public IReadOnlyList<string> Keys => [.. _rows.Select(row => row.Key)];
 
+    /// <summary>The keys whose value is not the requested one. Proxmox does not keep the white space of notes exactly.</summary>
+    public IReadOnlyList<string> DifferingKeys =>
+        [
+            .. ChangedRows
+                .Where(row =>
+                    row.After is null
+                    || RemoveWhiteSpace(row.Format(row.Before)) != RemoveWhiteSpace(row.Format(row.After))
+                )
+                .Select(row => row.Key),
+        ];
+
     public IReadOnlyList<string> DeletedKeys => [.. _rows.Where(row => row.After is null).Select(row => row.Key)];
 
     public IReadOnlyList<Change> Changes =>
@@ -130,6 +141,9 @@ internal sealed class SettingChanges
     }
 
     private static JsonArray ToArray(IEnumerable<string> tags) => [.. tags.Select(tag => (JsonNode)tag)];
+
+    private static string RemoveWhiteSpace(string? text) =>
+        string.Concat((text ?? "").Where(c => !char.IsWhiteSpace(c)));
 
     private static string? Redact(string? text) => text is null ? null : SecretRedactor.Default.RedactNotes(text);
 

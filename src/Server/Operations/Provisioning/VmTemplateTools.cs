@@ -33,6 +33,7 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
         "provision a machine from template with a static IP",
         "use the Debian template for a new VM"
     )]
+    [ReadBack("the new guest's node, configuration and status")]
     public async Task<CreateReport> CreateVmFromTemplateAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef template,
         [Length(1, 63)] string name,

@@ -74,6 +74,7 @@ internal sealed class ManagedSnapshotService(
             run,
             cancellationToken
         );
+        await run.RequireSnapshotAsync(handle, snapshot.Name, exists: false);
         try
         {
             await records.DeleteAsync(snapshot.Id, cancellationToken);

@@ -30,7 +30,8 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         "checkpoint {guest} including RAM",
         "save the current state of {guest} so I can go back"
     )]
-    public Task<TaskReport> CreateSnapshotAsync(
+    [ReadBack("the guest's snapshots")]
+    public async Task<TaskReport> CreateSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         SnapshotName name,
         ToolRun run,
@@ -41,7 +42,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        return taskRunner.RunAsync(
+        var report = await taskRunner.RunAsync(
             handle,
             $"Creating a snapshot of {handle.DisplayName}",
             token =>
@@ -57,6 +58,8 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
             run,
             cancellationToken
         );
+        await run.RequireSnapshotAsync(handle, name.Value, exists: true);
+        return report;
     }
 
     [
@@ -78,6 +81,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         "the update broke {guest}, roll it back to {name}",
         "rollback {guest}"
     )]
+    [ReadBack("the guest's current snapshot and uptime")]
     public Task<TaskReport> RollbackSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         SnapshotName name,
@@ -108,7 +112,8 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         "drop the pre-upgrade snapshot",
         "clean up the snapshots of {guest}"
     )]
-    public Task<TaskReport> DeleteSnapshotAsync(
+    [ReadBack("the guest's snapshots")]
+    public async Task<TaskReport> DeleteSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         SnapshotName name,
         ToolRun run,
@@ -117,13 +122,15 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        return taskRunner.RunAsync(
+        var report = await taskRunner.RunAsync(
             handle,
             $"Deleting snapshot {name} of {handle.DisplayName}",
             token => handle.Client.DeleteSnapshotAsync(handle.Guest.Node, handle.Type, handle.Vmid, name.Value, token),
             run,
             cancellationToken
         );
+        await run.RequireSnapshotAsync(handle, name.Value, exists: false);
+        return report;
     }
 
     private async Task<Plan> PlanCreateAsync(

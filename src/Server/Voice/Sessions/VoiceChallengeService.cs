@@ -165,6 +165,8 @@ internal sealed class VoiceChallengeService(SafetyKernel kernel, TimeProvider ti
         );
         return outcome switch
         {
+            ToolOutcome.Completed { Verification.State: VerificationState.NotConfirmed } =>
+                "Approved, but the change is not confirmed.",
             ToolOutcome.Completed => "Approved and completed.",
             ToolOutcome.Running => "Approved. It is running.",
             ToolOutcome.Refused => $"It was not run. {outcome.Verdict.Why}",

@@ -89,7 +89,10 @@ public sealed class BackgroundActionTests
 
         var lines = await FinishAsync(rig, answer);
 
-        Assert.Equal("Backed up cache (103).", GetText(lines[^2]));
+        Assert.Matches(
+            @"^Backed up cache \(103\)\. Verified: \S+ has a new backup of cache \(103\)\.$",
+            GetText(lines[^2])
+        );
         Assert.Equal(["awaitingApproval"], GetStatuses(lines[^1]));
         Assert.Equal(JsonValueKind.Null, lines[^1].GetProperty("details").GetProperty("unproven").ValueKind);
         var resumed = rig.Llm.Requests.ElementAt(1);

@@ -55,7 +55,10 @@ public sealed class InterruptedChatTests
             lines[1].GetProperty("tools").EnumerateArray().Select(t => t.GetProperty("status").GetString())
         );
         Assert.True(lines[1].GetProperty("details").GetProperty("stopped").GetBoolean());
-        Assert.Equal("Started spare (105).", lines[2].GetProperty("text").GetString());
+        Assert.Equal(
+            "Started spare (105). Verified: spare (105) is running.",
+            lines[2].GetProperty("text").GetString()
+        );
         // The next model request includes both calls, so neither is repeated.
         var sent = rig.Llm.Requests.Last().Text;
         Assert.Contains("The call may still be running", sent, StringComparison.Ordinal);

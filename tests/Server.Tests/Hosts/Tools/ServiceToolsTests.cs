@@ -46,7 +46,11 @@ public sealed class ServiceToolsTests
 
         var failed = await rig.RunAsync("restart_service", new { node = "pve1", service = "broken" });
         Assert.Equal("failed", failed.GetProperty("outcome").GetString());
-        Assert.Contains("it is now failed", failed.GetProperty("why").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "broken.service on pve1 is failed",
+            failed.GetProperty("why").GetString(),
+            StringComparison.Ordinal
+        );
 
         var (status, missing) = await rig.Tools.CallAsync(
             "restart_service",
@@ -136,7 +140,7 @@ public sealed class ServiceToolsTests
             $$"""
             case "$*" in
               *nowhere*) echo "E: Unable to locate package nowhere" >&2; exit 100;;
-              *--simulate*) echo "Inst libx1 [1.0] (1.1 Debian:13.2/stable [amd64])"; echo "Inst htop (3.4.1 Debian:13.2/stable [amd64])"; echo "Conf htop (3.4.1)";;
+              *--simulate*) [ ! -e {{log}} ] || exit 0; echo "Inst libx1 [1.0] (1.1 Debian:13.2/stable [amd64])"; echo "Inst htop (3.4.1 Debian:13.2/stable [amd64])"; echo "Conf htop (3.4.1)";;
               *) echo "$*" >> {{log}}; echo "Setting up htop";;
             esac
             """

@@ -6,7 +6,10 @@ public sealed class IncidentSummariesTests
 {
     [Theory]
     [InlineData("done", "db: ran “Start VM”; checking whether it fixed the problem.")]
-    [InlineData("No response.", "db: it is unknown whether “Start VM” ran; checking whether the problem persists.")]
+    [InlineData(
+        "No response.",
+        "db: it is unknown whether “Start VM” took effect; checking whether the problem persists."
+    )]
     public void Verification_says_that_a_tool_ran_only_if_its_call_completed(string outcome, string expected) =>
         Assert.Equal(expected, IncidentSummaries.Verifying("db", "start_vm", outcome));
 

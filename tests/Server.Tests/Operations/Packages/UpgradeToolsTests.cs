@@ -275,7 +275,7 @@ public sealed class UpgradeToolsTests
             "apt-get",
             $$"""
             case "$*" in
-              *--simulate*) echo "Inst alpha [1.0] (1.1 Debian:13.2/stable [all])";;
+              *--simulate*) [ -e {{startedFile}}.ended ] || echo "Inst alpha [1.0] (1.1 Debian:13.2/stable [all])";;
               *) echo working; touch {{startedFile}}; until [ -e {{releaseFile}} ] || [ ! -e {{startedFile}} ]; do sleep 0.05; done; echo all done; touch {{startedFile}}.ended;;
             esac
             """

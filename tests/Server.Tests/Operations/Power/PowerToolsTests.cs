@@ -44,7 +44,7 @@ public sealed class PowerToolsTests(SharedServers shared) : IClassFixture<Shared
         var (_, answer) = await rig.CallAsync("start_vm", new { guest = 105 }, respondAsync: true);
 
         Assert.Contains(
-            "the task succeeded, but the guest is stopped",
+            "Not confirmed: spare (105) is stopped.",
             (await rig.WaitForRunAsync(answer, TimeSpan.FromSeconds(1))).GetProperty("why").GetString(),
             StringComparison.Ordinal
         );

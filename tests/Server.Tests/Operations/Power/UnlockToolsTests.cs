@@ -41,7 +41,7 @@ public sealed class UnlockToolsTests
 
         foreach (var (vmid, command) in new[] { (102, "qm unlock 102"), (101, "pct unlock 101") })
         {
-            await LockAsync(rig.Tools, vmid, "migrate");
+            var fault = await LockAsync(rig.Tools, vmid, "migrate");
             var plan = (
                 await rig.Tools.CallAsync("unlock_guest", new { guest = vmid }, dryRun: true)
             ).Answer.GetProperty("plan");
@@ -50,7 +50,20 @@ public sealed class UnlockToolsTests
             );
             Assert.False(File.Exists(log) && File.ReadAllText(log).Contains(command, StringComparison.Ordinal));
 
-            var run = await rig.Tools.RunAsync("unlock_guest", new { guest = vmid }, confirmed: true);
+            var (_, started) = await rig.Tools.CallAsync(
+                "unlock_guest",
+                new { guest = vmid },
+                confirmed: true,
+                respondAsync: true
+            );
+            // The stub cannot reach the simulator, so the test removes the lock once the command has run.
+            while (!File.Exists(log) || !File.ReadAllText(log).Contains(command, StringComparison.Ordinal))
+            {
+                await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ToolRig.Cancellation);
+            }
+
+            await rig.Tools.Cluster.Simulators[0].RemoveFaultAsync(fault, ToolRig.Cancellation);
+            var run = await rig.Tools.WaitForSuccessAsync(started);
 
             Assert.Equal("migrate", run.GetProperty("result").GetProperty("lock").GetString());
             Assert.EndsWith(
@@ -141,9 +154,9 @@ public sealed class UnlockToolsTests
         Assert.Contains(expected, answer.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }
 
-    private static async Task LockAsync(ToolRig rig, int vmid, string lockName)
+    private static async Task<string> LockAsync(ToolRig rig, int vmid, string lockName)
     {
-        await rig
+        var fault = await rig
             .Cluster.Simulators[0]
             .AddFaultAsync(
                 "stale-lock",
@@ -154,5 +167,6 @@ public sealed class UnlockToolsTests
         await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, v =>
             v.Guests.Any(g => g.Vmid == vmid && g.Lock == lockName)
         );
+        return fault;
     }
 }

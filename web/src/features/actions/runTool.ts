@@ -89,7 +89,7 @@ async function readStatus(auditId: string, previous: RunStatus): Promise<RunStat
 
 function showStatus(
   run: ToolRun,
-  { outcome, auditId, why: reason, progress, result, snapshot, approval }: RunStatus,
+  { outcome, auditId, why: reason, progress, result, snapshot, approval, verification }: RunStatus,
 ): void {
   if (outcome === 'waiting' && approval?.twoPersons) {
     setToolRun({
@@ -102,7 +102,17 @@ function showStatus(
   }
   const { summary, hasWarning, steps, undo } = parseRunReport(result)
   const message = progress ? formatProgress(progress) : (reason ?? summary)
-  setToolRun({ ...run, outcome, auditId, message, hasWarning, steps, undo, snapshot: snapshot ?? null })
+  setToolRun({
+    ...run,
+    outcome,
+    auditId,
+    message,
+    hasWarning,
+    steps,
+    undo,
+    verification,
+    snapshot: snapshot ?? null,
+  })
   if (outcome === 'waiting' && approval) {
     openApprovalDialog(approval)
   }

@@ -1,4 +1,10 @@
-import type { ApprovalView, CallOutcome, DeniedAction, ShownPlan } from '../../contract/rest.gen.ts'
+import type {
+  ApprovalView,
+  CallOutcome,
+  DeniedAction,
+  ShownPlan,
+  Verification,
+} from '../../contract/rest.gen.ts'
 import { createStore } from '../../lib/createStore.ts'
 import type { GuestStep, UndoCall } from './runReport.ts'
 
@@ -25,6 +31,7 @@ export interface ToolRun {
   readonly message: string | null
   /** The run completed, but part of it was skipped or has not taken effect. */
   readonly hasWarning: boolean
+  readonly verification?: Verification | null | undefined
   /** The result for each guest of a bulk action. */
   readonly steps: readonly GuestStep[]
   /** The safety snapshot that was taken before the change. */

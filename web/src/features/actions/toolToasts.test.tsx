@@ -35,6 +35,17 @@ afterEach(() => {
   useToolRunStore.setState({ runs: new Map(), dialog: null })
 })
 
+it.each([
+  ['verified', 'Started web', 'Verified: a detail.', 'done'],
+  ['notConfirmed', 'Start web', 'Not confirmed: a detail.', 'warning'],
+  ['unverifiable', 'Started web', 'Cannot be verified: a detail.', 'done'],
+] as const)('shows a change that is %s', async (state, title, text, icon) => {
+  showRun({ title: 'Start web', verification: { state, detail: 'a detail' } })
+  const toast = (await screen.findByText(text)).closest('li')
+  expect(toast?.querySelector('[data-title]')?.textContent).toBe(title)
+  expect(toast?.querySelector(`[aria-label="${icon}"]`)).toBeTruthy()
+})
+
 it('lists the result for each guest of a bulk action', async () => {
   const step = { vmid: 7, name: 'db', outcome: 'done', told: 'UPID:x' }
   showRun({

@@ -8,6 +8,7 @@ import { buildPath } from '../../lib/urlPath.ts'
 import { useHasRole } from '../auth/store.ts'
 import { formatRequester } from '../safety/formatActor.ts'
 import { type ApprovalView, useGateStore } from '../safety/store.ts'
+import { formatCompletion, isUnconfirmed } from '../safety/verification.ts'
 import { formatRunTitle } from './actionTitles.ts'
 import { formatStepOutcome, type GuestStep, type UndoCall } from './runReport.ts'
 import { cancelToolRun, runTool } from './runTool.ts'
@@ -17,10 +18,9 @@ import './tool-toasts.css'
 const SHORT_DURATION_MS = 6_000
 const LONG_DURATION_MS = 30_000
 
-const outcomeTexts: Readonly<Record<ToolRun['outcome'], string>> = {
+const outcomeTexts: Readonly<Record<Exclude<ToolRun['outcome'], 'completed'>, string>> = {
   sent: 'Sending request…',
   running: 'Running…',
-  completed: 'Done.',
   failed: 'Failed.',
   refused: 'Refused.',
   unknown: 'The result is unknown.',
@@ -29,7 +29,8 @@ const outcomeTexts: Readonly<Record<ToolRun['outcome'], string>> = {
 }
 
 const isError = ({ outcome }: ToolRun) => outcome === 'failed' || outcome === 'refused'
-const isWarning = ({ outcome, hasWarning }: ToolRun) => outcome === 'unknown' || hasWarning
+const isWarning = ({ outcome, hasWarning, verification }: ToolRun) =>
+  outcome === 'unknown' || hasWarning || isUnconfirmed(verification)
 
 function getIcon(run: ToolRun) {
   if (isError(run)) {
@@ -119,12 +120,13 @@ function UndoOffer({ undo }: { readonly undo: UndoCall }) {
 }
 
 function RunDetails({ run }: { readonly run: ToolRun }) {
-  const { outcome, auditId, message, steps } = run
+  const { outcome, auditId, message, steps, verification } = run
+  const outcomeText = outcome === 'completed' ? formatCompletion(verification) : outcomeTexts[outcome]
   const isAdmin = useHasRole('admin')
   const { text, commands } = splitCommands(message ?? '')
   return (
     <>
-      <span>{[outcomeTexts[outcome], text].filter(Boolean).join(' ')}</span>
+      <span>{[outcomeText, text].filter(Boolean).join(' ')}</span>
       <CommandSnippet commands={commands} />
       {steps.length > 0 && (
         // Sonner measures a toast only when the toast is updated.
@@ -149,7 +151,9 @@ function RunDetails({ run }: { readonly run: ToolRun }) {
 }
 
 function showRun(run: ToolRun): void {
-  toast(formatRunTitle(run.title, run.outcome), {
+  // The past tense would claim the change.
+  const isInDoubt = run.outcome === 'completed' && isUnconfirmed(run.verification)
+  toast(isInDoubt ? run.title : formatRunTitle(run.title, run.outcome), {
     id: run.id,
     description: <RunDetails run={run} />,
     duration: getDuration(run),

@@ -17,6 +17,7 @@ import { TierBadge } from '../actions/TierBadge.tsx'
 import { useRunStatus } from '../actions/useRunStatus.ts'
 import { formatRequester } from '../safety/formatActor.ts'
 import { useGateStore } from '../safety/store.ts'
+import { formatCompletion } from '../safety/verification.ts'
 import { useSecondsLeft } from './useSecondsLeft.ts'
 import './approvals.css'
 
@@ -107,11 +108,11 @@ function RunResult({ auditId }: { readonly auditId: string }) {
   return error && `Cannot load the result: ${describeError(error).message}`
 }
 
-function describeRun({ outcome, why: reason, progress, result }: ToolCallResponse): string {
+function describeRun({ outcome, why: reason, progress, result, verification }: ToolCallResponse): string {
   const withDetail = (text: string, detail: string | null) => (detail ? `${text}: ${detail}` : `${text}.`)
   switch (outcome) {
     case 'completed':
-      return ['Done.', parseRunReport(result).summary].filter(Boolean).join(' ')
+      return [formatCompletion(verification), parseRunReport(result).summary].filter(Boolean).join(' ')
     case 'failed':
       return withDetail('Failed', reason)
     case 'running':

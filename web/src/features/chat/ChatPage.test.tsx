@@ -180,6 +180,7 @@ it('links to a pending plan, flags an unverified claim and confirms a proposal',
     auditId: 'a1',
     approvalId: 'p1',
     milliseconds: 12,
+    verification: null,
   }
   const details = {
     model: 'm',

@@ -50,6 +50,7 @@ const snapshot: ChatToolLine = {
   auditId: 'a1',
   approvalId: null,
   milliseconds: 12,
+  verification: null,
 }
 const setTranscript = (...lines: ChatLine[]) => act(() => setConversationState('s1', { lines, error: null }))
 const getInput = () => screen.getByLabelText<HTMLTextAreaElement>('Message')

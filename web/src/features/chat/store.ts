@@ -146,6 +146,7 @@ const reducers: EventReducers = {
         auditId: null,
         approvalId: null,
         milliseconds: null,
+        verification: null,
       },
     ],
   }),
@@ -156,8 +157,16 @@ const reducers: EventReducers = {
       [callId]: share === null ? text : `${formatPercent(share)}: ${text}`,
     },
   }),
-  toolFinished: (reply, { callId, status, verdict, isError, summary, auditId, milliseconds }) =>
-    updateTool(reply, callId, { status, verdict, isError, summary, auditId, milliseconds }),
+  toolFinished: (reply, { callId, status, verdict, isError, summary, auditId, milliseconds, verification }) =>
+    updateTool(reply, callId, {
+      status,
+      verdict,
+      isError,
+      summary,
+      auditId,
+      milliseconds,
+      verification: verification ?? null,
+    }),
   approvalNeeded: (reply, { callId, approvalId }) => updateTool(reply, callId, { approvalId }),
   proposed: (reply, { tool, args, dialogTitle }) => ({
     ...reply,

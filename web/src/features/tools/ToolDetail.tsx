@@ -25,6 +25,17 @@ const breadcrumb = [
 
 const yesOrNo = (value: boolean) => (value ? 'Yes' : 'No')
 
+function formatReadBack({ readBack }: ToolView): string {
+  switch (readBack?.kind) {
+    case 'readBack':
+      return `Reads ${readBack.description}`
+    case 'noReadBack':
+      return `Cannot be verified: ${readBack.description}`
+    default:
+      return 'Not needed'
+  }
+}
+
 /** A tool's properties and schema, and a form generated from the schema. */
 export function ToolDetail({ tool }: { readonly tool: ToolView }) {
   const isOperator = useHasRole('operator')
@@ -47,6 +58,7 @@ export function ToolDetail({ tool }: { readonly tool: ToolView }) {
               ['Name', tool.name],
               ['Takes a safety snapshot', yesOrNo(tool.snapshotFirst)],
               ['Supports dry run', yesOrNo(tool.hasPlan)],
+              ['Verification', formatReadBack(tool)],
               ['Timeout', formatDuration(tool.timeoutSeconds)],
             ]}
           />

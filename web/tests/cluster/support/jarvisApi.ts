@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { ToolCallResponse } from '../../../src/contract/rest.gen.ts'
+import type { ToolCallResponse, ToolView } from '../../../src/contract/rest.gen.ts'
 
 const REQUEST_TIMEOUT_MS = 120_000
+const EXPECTED_STATES = { readBack: 'verified', noReadBack: 'unverifiable', changesNothing: undefined }
 
 export interface JarvisConnection {
   readonly url: string
@@ -16,6 +17,7 @@ type Arguments = Readonly<Record<string, unknown>>
 export class JarvisApi {
   private readonly connection: JarvisConnection
   private accessToken: string | null = null
+  private tools: readonly ToolView[] | null = null
 
   constructor(connection: JarvisConnection) {
     this.connection = connection
@@ -73,10 +75,22 @@ export class JarvisApi {
     if (call.outcome !== 'completed') {
       throw new Error(`${tool} ended as ${call.outcome}: ${call.why}`)
     }
+    await this.assertVerifiedAsDeclared(tool, call)
     if (call.handle) {
       throw new Error(`The result of ${tool} is too large to compare. Use a smaller cluster.`)
     }
     return call.result as T
+  }
+
+  private async assertVerifiedAsDeclared(tool: string, { verification }: ToolCallResponse): Promise<void> {
+    this.tools ??= await this.request<readonly ToolView[]>('GET', '/api/tools')
+    const kind = this.tools.find(({ name }) => name === tool)?.readBack?.kind
+    const expected = kind && EXPECTED_STATES[kind]
+    // The rollback of a stopped guest to its current snapshot changes only its disks.
+    const isInvisible = tool === 'rollback_snapshot' && verification?.state === 'unverifiable'
+    if (verification?.state !== expected && !isInvisible) {
+      throw new Error(`${tool} must be ${expected}, but has ${JSON.stringify(verification)}`)
+    }
   }
 
   private async signIn(): Promise<string> {

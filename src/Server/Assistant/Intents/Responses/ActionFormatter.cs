@@ -22,11 +22,13 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
         var description = phrase.Imperative;
         return answer.Status switch
         {
+            ToolStatus.Completed when answer.IsUnconfirmed => $"Tried to {description}.{answer.VerificationNote}",
             ToolStatus.Completed when answer.Tool is "remember" or "forget" => MemoryFormatter.DescribeMemoryChange(
                 answer,
                 call
-            ),
-            ToolStatus.Completed => $"{DisplayFormat.Capitalize(phrase.Past)}.{DescribeDetails(answer, call)}",
+            ) + answer.VerificationNote,
+            ToolStatus.Completed =>
+                $"{DisplayFormat.Capitalize(phrase.Past)}.{DescribeDetails(answer, call)}{answer.VerificationNote}",
             ToolStatus.AwaitingApproval => DescribeApproval(answer.Approval!),
             ToolStatus.Running => $"In progress: {description}. I will report the result here.",
             ToolStatus.Queued => $"Queued: {description}.",
@@ -34,6 +36,7 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
                 $"Not run: {description}. {answer.Text}",
             ToolStatus.Refused when answer.Verdict is "DENY_STATE" => $"Cannot {description}: {answer.Text}",
             ToolStatus.Unknown => $"The outcome of “{description}” is unknown: {answer.Text}",
+            ToolStatus.Failed when answer.IsUnconfirmed => $"Failed to {description}. {answer.Text}",
             ToolStatus.Failed => $"Failed to {description}: {answer.Text}",
             _ => $"I was not allowed to {description}: {answer.Text}",
         };
@@ -75,11 +78,6 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
         if (answer.Tool is "create_snapshot" && answer.Result?.ReadString("name") is { } name)
         {
             return name == call?.Arguments["name"]?.ToString() ? "" : $" The snapshot is called {name}.";
-        }
-
-        if (answer.Tool is "update_guest" && answer.Result?.ReadRows("waitForNextStart").Count > 0)
-        {
-            return " Some settings take effect at its next start.";
         }
 
         return DescribeUpgrade(answer) ?? (answer.Text is { Length: > 0 and < 400 } text ? $" {text}" : "");

@@ -42,7 +42,7 @@ internal sealed class OwnRecordsReader(ProblemService problems, Lazy<AuditTrail>
             return
             [
                 .. from action in actions
-                let outcome = ToOutcome(action.Result)
+                let outcome = ToOutcome(action)
                 where outcome is not null && action.Targets.Any(label => IsTarget(label, name, reader.Cluster.Key))
                 select new ActionFacts(action.Tool, action.At, outcome.Value, action.Detail),
             ];
@@ -94,9 +94,11 @@ internal sealed class OwnRecordsReader(ProblemService problems, Lazy<AuditTrail>
     private static bool IsTarget(string label, string name, string cluster) =>
         label.StartsWith(name, StringComparison.Ordinal) && label.EndsWith($" {cluster}", StringComparison.Ordinal);
 
-    private static DiagnosisActionOutcome? ToOutcome(AuditActionResult result) =>
-        result switch
+    private static DiagnosisActionOutcome? ToOutcome(AuditAction action) =>
+        action.Result switch
         {
+            AuditActionResult.Succeeded when action.Verification?.State is VerificationState.NotConfirmed =>
+                DiagnosisActionOutcome.Unconfirmed,
             AuditActionResult.Succeeded => DiagnosisActionOutcome.Completed,
             AuditActionResult.Failed => DiagnosisActionOutcome.Failed,
             AuditActionResult.Running => DiagnosisActionOutcome.Running,

@@ -23,6 +23,7 @@ const buildAction = (seq: number): AuditAction => ({
   detail: 'Not now.',
   decidedBy: 'bob',
   upid: null,
+  verification: null,
 })
 const entries = (...seqs: number[]) => ({
   status: 200,

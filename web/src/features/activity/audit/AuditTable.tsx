@@ -4,6 +4,7 @@ import { type Column, DataTable } from '../../../components/DataTable.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import type { AuditAction, AuditActionPage } from '../../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../../lib/format.ts'
+import { formatVerification } from '../../safety/verification.ts'
 import { AuditCall } from './AuditCall.tsx'
 import { formatActor, formatChannel, formatToolName, formatVerdict } from './auditLabels.ts'
 import { getActionResult } from './auditRows.ts'
@@ -89,6 +90,9 @@ export function AuditTable({
               )}
             </p>
             {opened.detail && <p>{opened.detail}</p>}
+            {opened.result === 'succeeded' && opened.verification && (
+              <p>{formatVerification(opened.verification)}</p>
+            )}
             <AuditCall call={opened.id} />
           </div>
         </TitledDialog>

@@ -39,3 +39,13 @@ it('detects a truncated export by its last line', () => {
   expect(isExportTruncated('{"seq":2}\n{"seq":1}\n')).toBe(false)
   expect(isExportTruncated('')).toBe(false)
 })
+
+it.each([
+  ['succeeded', 'verified', 'Verified', 'ok'],
+  ['succeeded', 'notConfirmed', 'Not confirmed', 'warn'],
+  ['succeeded', 'unverifiable', 'Cannot be verified', 'neutral'],
+  ['failed', 'notConfirmed', 'Failed', 'bad'],
+] as const)('labels an action that %s and is %s', (result, state, label, tone) => {
+  const verification = { state, detail: 'a detail' }
+  expect(getActionResult({ result, verdict: 'ALLOW_LOGGED', verification })).toEqual({ label, tone })
+})

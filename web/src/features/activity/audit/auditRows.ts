@@ -1,5 +1,11 @@
 import type { BadgeTone } from '../../../components/Badge.tsx'
-import type { AuditAction, AuditActionResult, AuditRowView } from '../../../contract/rest.gen.ts'
+import type {
+  AuditAction,
+  AuditActionResult,
+  AuditRowView,
+  Verification,
+} from '../../../contract/rest.gen.ts'
+import { VERIFICATION_LABELS } from '../../safety/verification.ts'
 import { formatVerdict } from './auditLabels.ts'
 
 export interface AuditResult {
@@ -24,6 +30,26 @@ const OUTCOMES: Readonly<Record<string, AuditResult>> = {
   Unknown: ACTION_RESULTS.unknown,
 }
 
+const VERIFICATION_TONES: Readonly<Record<Verification['state'], BadgeTone>> = {
+  verified: 'ok',
+  notConfirmed: 'warn',
+  unverifiable: 'neutral',
+}
+
+/** The payload of an entry spells the states with a capital letter. */
+const STORED_STATES: Readonly<Record<string, Verification['state']>> = {
+  Verified: 'verified',
+  NotConfirmed: 'notConfirmed',
+  Unverifiable: 'unverifiable',
+}
+
+/** A completed change is labelled with its verification. Actions of earlier releases have none. */
+function withVerification(result: AuditResult, state: Verification['state'] | undefined): AuditResult {
+  return result === ACTION_RESULTS.succeeded && state
+    ? { label: VERIFICATION_LABELS[state], tone: VERIFICATION_TONES[state] }
+    : result
+}
+
 /** Returns an empty object if the payload was deleted or is not valid JSON. */
 function parsePayload({ text }: AuditRowView): Readonly<Record<string, unknown>> {
   try {
@@ -37,7 +63,9 @@ function parsePayload({ text }: AuditRowView): Readonly<Record<string, unknown>>
 export function getEntryResult(entry: AuditRowView): AuditResult {
   const { part, verdict } = entry
   if (part === 'outcome' || part === 'reconciled') {
-    return OUTCOMES[String(parsePayload(entry).outcome)] ?? { label: 'Ended', tone: 'neutral' }
+    const { outcome, verification } = parsePayload(entry)
+    const state = STORED_STATES[String((verification as { state?: unknown } | undefined)?.state)]
+    return withVerification(OUTCOMES[String(outcome)] ?? { label: 'Ended', tone: 'neutral' }, state)
   }
   const label = formatVerdict(verdict)
   if (verdict.startsWith('DENY')) {
@@ -47,9 +75,13 @@ export function getEntryResult(entry: AuditRowView): AuditResult {
 }
 
 /** A refusal is labelled with its cause. */
-export function getActionResult({ result, verdict }: Pick<AuditAction, 'result' | 'verdict'>): AuditResult {
+export function getActionResult({
+  result,
+  verdict,
+  verification,
+}: Pick<AuditAction, 'result' | 'verdict'> & Partial<AuditAction>): AuditResult {
   if (result === 'refused' && verdict.startsWith('DENY')) {
     return { label: formatVerdict(verdict), tone: 'bad' }
   }
-  return ACTION_RESULTS[result]
+  return withVerification(ACTION_RESULTS[result], verification?.state)
 }

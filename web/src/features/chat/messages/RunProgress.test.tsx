@@ -17,6 +17,7 @@ const backup = (overrides: Partial<ChatToolLine> = {}): ChatToolLine => ({
   auditId: 'a1',
   approvalId: null,
   milliseconds: 1_500,
+  verification: null,
   ...overrides,
 })
 const running = (text: string) => ({

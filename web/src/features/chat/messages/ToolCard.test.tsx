@@ -21,6 +21,7 @@ const buildCall = (overrides: Partial<ChatToolLine> = {}): ChatToolLine => ({
   auditId: 'a1',
   approvalId: 'one',
   milliseconds: 12,
+  verification: null,
   ...overrides,
 })
 const buildLine = (number: number, role: string, tool: ChatToolLine): ChatLine => ({

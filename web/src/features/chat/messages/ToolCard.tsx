@@ -7,6 +7,7 @@ import { buildPath } from '../../../lib/urlPath.ts'
 import { formatToolArguments, formatToolName } from '../../actions/formatTool.ts'
 import { openApprovalDialog } from '../../actions/store.ts'
 import { TierBadge } from '../../actions/TierBadge.tsx'
+import { VERIFICATION_LABELS } from '../../safety/verification.ts'
 import { RunProgress } from './RunProgress.tsx'
 import { type ApprovalStatus, useApprovalStatus } from './useApprovalStatus.ts'
 import './tool-card.css'
@@ -28,6 +29,12 @@ const callStatuses: Readonly<Record<string, StatusDisplay>> = {
   unknown: ['Result unknown', 'question', 'warn'],
 }
 
+const verificationStatuses: Readonly<Record<keyof typeof VERIFICATION_LABELS, StatusDisplay>> = {
+  verified: [VERIFICATION_LABELS.verified, 'disc', 'good'],
+  notConfirmed: [VERIFICATION_LABELS.notConfirmed, 'question', 'warn'],
+  unverifiable: [VERIFICATION_LABELS.unverifiable, 'ring', 'off'],
+}
+
 const approvalStatuses: Readonly<Record<NonNullable<ApprovalStatus['state']>, StatusDisplay>> = {
   requested: ['Awaiting approval', 'bars', 'warn'],
   approved: ['Approved', 'disc', 'good'],
@@ -39,12 +46,18 @@ const approvalStatuses: Readonly<Record<NonNullable<ApprovalStatus['state']>, St
   gone: ['No longer pending', 'ring', 'off'],
 }
 
-function getStatusDisplay({ status, verdict }: ChatToolLine, { state }: ApprovalStatus): StatusDisplay {
+function getStatusDisplay(
+  { status, verdict, verification }: ChatToolLine,
+  { state }: ApprovalStatus,
+): StatusDisplay {
   if (verdict === 'SKIPPED') {
     return ['Skipped', 'ring', 'off']
   }
   if (state !== null) {
     return approvalStatuses[state]
+  }
+  if (status === 'completed' && verification) {
+    return verificationStatuses[verification]
   }
   return callStatuses[status ?? ''] ?? ['Started', 'spin', 'info']
 }

@@ -26,6 +26,7 @@ const buildCall = (args: object, overrides: Partial<ChatToolLine> = {}): ChatToo
   auditId: 'a1',
   approvalId: null,
   milliseconds: 12,
+  verification: null,
   ...overrides,
 })
 

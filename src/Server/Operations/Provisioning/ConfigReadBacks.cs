@@ -1,0 +1,105 @@
+using System.Globalization;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Operations.Provisioning;
+
+/// <summary>Compares a guest's configuration with the settings that were sent. Details name only keys, never values.</summary>
+internal static class ConfigReadBacks
+{
+    /// <summary>Proxmox masks the password, and encodes the keys.</summary>
+    private static readonly string[] OpaqueKeys = ["cipassword", "sshkeys"];
+
+    /// <param name="guest">The guest's display name.</param>
+    /// <param name="differing">The keys that do not have the requested value.</param>
+    /// <param name="pending">The changed keys that wait for the next start, or null if that is unknown.</param>
+    public static Verification Create(string guest, IReadOnlyList<string> differing, IReadOnlyList<string>? pending)
+    {
+        if (differing.Count > 0)
+        {
+            return Verification.Contradicted(
+                $"the configuration of {guest} lacks the change to {string.Join(", ", differing)}"
+            );
+        }
+
+        var saved = $"the configuration of {guest} has the change";
+        return pending switch
+        {
+            null => Verification.Verified($"{saved}, but it may not apply until the next start"),
+            [] => Verification.Verified(saved),
+            _ => Verification.Verified($"{saved}, pending until the next start: {string.Join(", ", pending)}"),
+        };
+    }
+
+    /// <summary>Returns the keys of a request to <see cref="ProxmoxClient.ConfigureGuestAsync"/> that did not arrive.</summary>
+    public static IReadOnlyList<string> FindDiffering(
+        IReadOnlyDictionary<string, string> sent,
+        GuestConfig before,
+        GuestConfig after
+    ) =>
+        [
+            .. (sent.GetValueOrDefault("delete")?.Split(',') ?? []).Where(key => after[key] is not null),
+            .. sent.Keys.Where(key => key != "delete" && !Matches(key, sent[key], before[key], after[key])),
+        ];
+
+    /// <summary>Proxmox adds to the volume's real size, which can differ from the configured one.</summary>
+    public static Verification CheckGrown(string guest, string disk, GuestConfig before, GuestConfig after)
+    {
+        if (GetSizeGib(before, disk) is not { } oldSize || GetSizeGib(after, disk) is not { } size)
+        {
+            return Verification.NotConfirmed($"Proxmox reports no size for {disk} of {guest}");
+        }
+
+        return Verification.FromRead(
+            size > oldSize,
+            string.Create(CultureInfo.InvariantCulture, $"{disk} of {guest} has {size:0.##} GiB")
+        );
+    }
+
+    private static double? GetSizeGib(GuestConfig config, string disk)
+    {
+        var size = config.Disks.GetValueOrDefault(disk)?["size"];
+        return long.TryParse(size, NumberStyles.None, CultureInfo.InvariantCulture, out var bytes)
+            ? bytes / (double)(1L << 30)
+            : Sizes.ParseGib(size);
+    }
+
+    private static bool Matches(string key, string sent, string? before, string? actual)
+    {
+        if (actual is null)
+        {
+            return false;
+        }
+
+        // A new disk is requested as storage:size, and gets its volume name from Proxmox.
+        if (GuestVolume.IsSlot(key))
+        {
+            return GetStorage(sent) == GetStorage(actual);
+        }
+
+        if (OpaqueKeys.Contains(key, StringComparer.Ordinal))
+        {
+            return true;
+        }
+
+        // Proxmox reorders options, drops those that are off, and adds a MAC address as the value of the model.
+        var wanted = PropertyString.Parse(sent, "");
+        var found = PropertyString.Parse(actual, "");
+        var removed = PropertyString
+            .Parse(before ?? "", "")
+            .Parts.Keys.Where(option => option is not ("hwaddr" or "type"));
+        var hasBareValue =
+            wanted[""] is not { } bare || found[""] == bare || found["current"] == bare || found[bare] is not null;
+        return hasBareValue
+            && wanted
+                .Parts.Keys.Union(removed)
+                .Where(option => option.Length > 0 && option != wanted[""])
+                .All(option =>
+                    string.Equals(wanted[option] ?? "0", found[option] ?? "0", StringComparison.OrdinalIgnoreCase)
+                );
+
+        string? GetStorage(string value) => new GuestVolume(key, PropertyString.Parse(value, "volume")).Storage;
+    }
+}
