@@ -60,12 +60,25 @@ unpack_debian_program() {
     rm "$2"_*.deb)
 }
 
+# Glewlwyd needs its modules, its schema and some libraries, so it is unpacked with the libraries that are not installed.
+unpack_glewlwyd() {
+  local folder="$test_tools/glewlwyd" package libraries
+  if [[ -x $folder/bin/glewlwyd ]] || command -v glewlwyd >/dev/null; then return 0; fi
+  mapfile -t libraries < <(apt-get --simulate --no-install-recommends install glewlwyd | awk '$1 == "Inst" && $2 ~ /^lib/ && $2 !~ /^libjs|-perl$/ { print $2 }')
+  mkdir -p "$folder"
+  (cd "$folder" && timeout 600 apt-get download glewlwyd glewlwyd-common "${libraries[@]}") || return 1
+  for package in "$folder"/*.deb; do
+    dpkg-deb --fsys-tarfile "$package" | tar -x -C "$folder" --strip-components=2 ./usr && rm "$package" || return 1
+  done
+}
+
 install_debian_programs() {
   local promtool=prometheus
   if apt-cache show promtool >/dev/null 2>&1; then promtool='promtool'; fi
   unpack_debian_program prometheus "$promtool" /usr/bin/promtool || echo "Cannot install promtool; its test will be skipped."
   unpack_debian_program nginx nginx /usr/sbin/nginx || echo "Cannot install nginx; its tests will be skipped."
   unpack_debian_program caddy caddy /usr/bin/caddy || echo "Cannot install Caddy; its test will be skipped."
+  unpack_glewlwyd || echo "Cannot install Glewlwyd; its tests will be skipped."
 }
 
 install_test_tools() {

@@ -13,6 +13,13 @@ public sealed record HostDelegates
     public Func<string, CancellationToken, ValueTask<AccessScope?>> ScopeOf { get; init; } =
         static (_, _) => ValueTask.FromResult<AccessScope?>(null);
 
+    /// <summary>
+    /// Returns the ID of the account that has this name now, or null if there is none. A host that sets
+    /// <see cref="Caller.AccountId"/> must provide it.
+    /// </summary>
+    public Func<string, CancellationToken, ValueTask<Guid?>> AccountIdOf { get; init; } =
+        static (_, _) => ValueTask.FromResult<Guid?>(null);
+
     /// <summary>Whether callers with this scope can use the named tool. By default, they can use none.</summary>
     public Func<string, AccessScope, bool> AllowsScoped { get; init; } = static (_, _) => false;
 

@@ -37,6 +37,7 @@ public sealed class SafetyKernel : IDisposable
         var approvalExecutor = new ApprovalExecutor(_context, authorizer, approvalValidator);
         Invoker = new ToolInvoker(_context, authorizer, approvalExecutor);
         Approvals = new Approvals(_context, authorizer, approvalValidator, approvalExecutor);
+        DeletedAccounts = new DeletedAccounts(_context, Approvals);
         KillSwitch = new KillSwitch(_context);
         Keyword = new ApprovalKeyword(_context);
         Audit = new AuditTrail(_context);
@@ -47,6 +48,7 @@ public sealed class SafetyKernel : IDisposable
 
     public ToolInvoker Invoker { get; }
     public Approvals Approvals { get; }
+    public DeletedAccounts DeletedAccounts { get; }
     public KillSwitch KillSwitch { get; }
     public ApprovalKeyword Keyword { get; }
     public AuditTrail Audit { get; }

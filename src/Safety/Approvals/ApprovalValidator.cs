@@ -144,6 +144,11 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
         try
         {
             context.InjectFault(FaultPoint.Redeem);
+            if (await DeletedAccounts.CheckAsync(caller, context.Host, cancellationToken) is { } deleted)
+            {
+                return (null, deleted);
+            }
+
             var call = await context.Preparer.PrepareAsync(
                 tool,
                 Encoding.UTF8.GetBytes(approval.Arguments),

@@ -237,20 +237,21 @@ public sealed class Approvals
     /// <summary>
     /// Closes the open requests that have a target in a removed cluster, so that none runs on a later cluster with its key.
     /// </summary>
-    public void WithdrawForCluster(string cluster)
+    public void WithdrawForCluster(string cluster) =>
+        WithdrawWhere(
+            approval =>
+                JsonSerializer
+                    .Deserialize(approval.Targets, SafetyJson.Default.ListTarget)!
+                    .Any(target => target.Cluster == cluster),
+            "the cluster was removed"
+        );
+
+    internal void WithdrawWhere(Func<Approval, bool> predicate, string reason)
     {
-        const string reason = "the cluster was removed";
         var withdrawn = _context.Store.Write(transaction =>
         {
             transaction.Approvals.Expire(_context.Clock.Now);
-            var approvals = transaction
-                .Approvals.List(openOnly: true, int.MaxValue)
-                .Where(approval =>
-                    JsonSerializer
-                        .Deserialize(approval.Targets, SafetyJson.Default.ListTarget)!
-                        .Any(target => target.Cluster == cluster)
-                )
-                .ToList();
+            var approvals = transaction.Approvals.List(openOnly: true, int.MaxValue).Where(predicate).ToList();
             foreach (var approval in approvals)
             {
                 var requester = JsonSerializer.Deserialize(approval.Caller, SafetyJson.Default.Caller)!;

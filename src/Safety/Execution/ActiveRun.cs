@@ -7,7 +7,7 @@ internal sealed class ActiveRun(string id, string actor, bool writes) : IDisposa
 
     public string Id => id;
 
-    public string Actor => actor;
+    public string Actor { get; set; } = actor;
 
     public bool Writes => writes;
 

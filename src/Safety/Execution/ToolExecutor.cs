@@ -13,7 +13,7 @@ internal sealed class ToolExecutor(KernelContext context)
     private readonly ConcurrentDictionary<string, ActiveRun> _active = new(StringComparer.Ordinal);
 
     /// <summary>The most recent read-only calls that finished after their callers had stopped waiting.</summary>
-    private readonly ConcurrentQueue<(string Actor, ToolOutcome Outcome)> _completedReads = new();
+    private readonly ConcurrentQueue<(ActiveRun Run, ToolOutcome Outcome)> _completedReads = new();
 
     public ActiveRun Register(string id, Caller caller, bool writes) =>
         _active[id] = new ActiveRun(id, caller.Actor, writes);
@@ -32,7 +32,17 @@ internal sealed class ToolExecutor(KernelContext context)
             return (activeRun.Actor, new ToolOutcome.Running(activeRun.Progress) { AuditId = id, Verdict = verdict });
         }
 
-        return _completedReads.FirstOrDefault(r => r.Outcome.AuditId == id) is { Outcome: not null } read ? read : null;
+        return _completedReads.FirstOrDefault(r => r.Outcome.AuditId == id) is { Outcome: not null } read
+            ? (read.Run.Actor, read.Outcome)
+            : null;
+    }
+
+    public void RenameActor(string actor, string newName)
+    {
+        foreach (var run in _active.Values.Concat(_completedReads.Select(r => r.Run)).Where(r => r.Actor == actor))
+        {
+            run.Actor = newName;
+        }
     }
 
     public void StopWrites(string reason)
@@ -233,7 +243,7 @@ internal sealed class ToolExecutor(KernelContext context)
         RecordOutcome(call, caller, turn, outcome, upid, context.Time.GetElapsedTime(startedAt), recorded);
         if (activeRun is { ReportedAsRunning: true, Writes: false })
         {
-            _completedReads.Enqueue((activeRun.Actor, outcome));
+            _completedReads.Enqueue((activeRun, outcome));
             if (_completedReads.Count > MaxCompletedReads)
             {
                 _completedReads.TryDequeue(out _);

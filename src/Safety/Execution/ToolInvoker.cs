@@ -282,6 +282,15 @@ public sealed class ToolInvoker
         try
         {
             _context.InjectFault(FaultPoint.Prepare);
+            // A queued step can start long after its request.
+            if (
+                tool.Tier is not Tier.Green
+                && await DeletedAccounts.CheckAsync(caller, _context.Host, cancellationToken) is { } deleted
+            )
+            {
+                return (null, deleted);
+            }
+
             var call = await _context.Preparer.PrepareAsync(tool, json, cancellationToken);
             return (await ScheduleRules.VerifyAsync(call, caller, _context.Host, cancellationToken), null);
         }

@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace Jarvis.Safety;
 
 /// <summary>
-/// Caches the 32 most recent truncated results for 15 minutes. Only the caller that received a handle can read its
-/// entry.
+/// Caches 32 truncated results for 15 minutes. Only the caller that received a handle can read its entry. The caller
+/// with the most entries loses one first, so that one caller cannot displace the results of all others.
 /// </summary>
 internal sealed class ToolOutputCache(TimeProvider time)
 {
@@ -12,7 +12,7 @@ internal sealed class ToolOutputCache(TimeProvider time)
     private const int MaxLength = 4 * 1024 * 1024;
     private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(15);
     private readonly Lock _lock = new();
-    private readonly Queue<Entry> _entries = new();
+    private readonly List<Entry> _entries = [];
 
     private sealed record Entry(string Handle, string Actor, string Text, long At);
 
@@ -26,14 +26,23 @@ internal sealed class ToolOutputCache(TimeProvider time)
         );
         lock (_lock)
         {
-            _entries.Enqueue(entry);
+            _entries.RemoveAll(e => time.GetElapsedTime(e.At) >= Lifetime);
+            _entries.Add(entry);
             if (_entries.Count > MaxEntries)
             {
-                _entries.Dequeue();
+                _entries.Remove(_entries.GroupBy(e => e.Actor, StringComparer.Ordinal).MaxBy(g => g.Count())!.First());
             }
         }
 
         return entry.Handle;
+    }
+
+    public void Remove(string actor)
+    {
+        lock (_lock)
+        {
+            _entries.RemoveAll(e => e.Actor == actor);
+        }
     }
 
     /// <summary>Returns part of a cached result, or null if it has expired or belongs to another caller.</summary>
@@ -41,7 +50,7 @@ internal sealed class ToolOutputCache(TimeProvider time)
     {
         lock (_lock)
         {
-            var entry = _entries.FirstOrDefault(k =>
+            var entry = _entries.Find(k =>
                 k.Handle == handle && k.Actor == actor && time.GetElapsedTime(k.At) < Lifetime
             );
             if (entry is null)

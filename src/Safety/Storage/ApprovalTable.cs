@@ -135,6 +135,15 @@ internal sealed class ApprovalTable(StatementCache sql)
         return ids;
     }
 
+    public void RenameUser(string user, string newName)
+    {
+        sql.Execute("UPDATE approvals SET person = $1 WHERE person = $0", user, newName);
+        sql.Execute("UPDATE approvals SET decided_by = $1 WHERE decided_by = $0", user, newName);
+    }
+
+    public void RenameActor(string actor, string newName) =>
+        sql.Execute("UPDATE approvals SET actor = $1 WHERE actor = $0", actor, newName);
+
     public int CountRequestsSince((string Direct, string Assisted) actors, DateTimeOffset since) =>
         (int)
             sql.QueryInt64(

@@ -73,6 +73,15 @@ internal sealed class LimitTables(StatementCache sql)
         );
     }
 
+    public void DeleteDenials(string prefix) => sql.Execute("DELETE FROM denials WHERE instr(digest, $0) = 1", prefix);
+
+    /// <summary>Deletes the actor's used budget and idempotency keys.</summary>
+    public void DeleteActor(string actor)
+    {
+        sql.Execute("DELETE FROM budget WHERE owner = $0", actor);
+        sql.Execute("DELETE FROM keys WHERE actor = $0", actor);
+    }
+
     private static long Cutoff(DateTimeOffset now, TimeSpan span) => ApprovalTable.ToUnixMilliseconds(now - span);
 }
 

@@ -108,6 +108,9 @@ internal sealed class RunTable(StatementCache sql)
             cluster
         ) > 0;
 
+    public void RenameActor(string actor, string newName) =>
+        sql.Execute("UPDATE runs SET actor = $1 WHERE actor = $0", actor, newName);
+
     public void DeleteBefore(DateTimeOffset cutoff) =>
         sql.Execute(
             "DELETE FROM runs WHERE state IN ($0, $1) AND at < $2",

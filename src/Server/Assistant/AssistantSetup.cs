@@ -44,7 +44,7 @@ internal static class AssistantSetup
             .AddSingleton<LlmSummarizer>()
             .AddSingleton<ImageAnalyzer>();
         builder
-            .Services.AddSingleton<ChatRunRegistry>()
+            .Services.AddAccountData<ChatRunRegistry>()
             .AddHostedService(s => s.GetRequiredService<ChatRunRegistry>())
             .AddWorker<MemoryExtractionWorker>()
             .AddWorker<IncidentMemoryWorker>();

@@ -50,6 +50,7 @@ internal static class AuthApi
 
     private static async Task<Results<Ok<SignInResponse>, ProblemHttpResult>> LoginAsync(
         LoginRequest request,
+        AccountStore accounts,
         SignInService inService,
         SessionService sessionService,
         DeviceCookieService cookieService,
@@ -58,7 +59,9 @@ internal static class AuthApi
         CancellationToken cancellationToken
     )
     {
-        var client = GetClientInfo(context, cookieService, cookies, Account.NormalizeName(request.User));
+        var name = Account.NormalizeName(request.User);
+        var account = await accounts.TryFindAccountAsync(name, cancellationToken);
+        var client = GetClientInfo(context, cookieService, cookies, name, account?.Id);
         var secondFactor = new SecondFactorInput(request.Code, request.Passkey, RelyingParty.From(context.Request));
         var result = await inService.SignInAsync(
             request.User,
@@ -78,7 +81,7 @@ internal static class AuthApi
             );
         }
 
-        cookies.SetDevice(context, cookieService.Create(session.User, client.DeviceId));
+        cookies.SetDevice(context, cookieService.Create(session, client.DeviceId));
         await EndPreviousSessionAsync(context, cookies, sessionService, session);
         return CompleteSignIn(context, cookies, sessionService, session);
     }
@@ -122,7 +125,7 @@ internal static class AuthApi
             user,
             request.Current,
             request.Next,
-            GetClientInfo(context, cookieService, cookies, user.Name),
+            GetClientInfo(context, cookieService, cookies, user.Name, user.AccountId),
             cancellationToken
         );
         return result switch
@@ -318,11 +321,12 @@ internal static class AuthApi
         HttpContext context,
         DeviceCookieService cookieService,
         AuthCookies cookies,
-        string account
+        string account,
+        Guid? accountId
     ) =>
         GetClientInfo(context) with
         {
-            DeviceId = cookieService.Read(context.Request.Cookies[cookies.DeviceName], account),
+            DeviceId = cookieService.Read(context.Request.Cookies[cookies.DeviceName], account, accountId),
         };
 
     private static string GetRemoteAddress(HttpContext context) =>
@@ -412,6 +416,9 @@ public sealed record SignInResponse(
     /// <summary>True if the session can do nothing but add the second factor that its role requires.</summary>
     public bool EnrollmentRequired { get; init; }
 
+    /// <summary>Why the session could not be stored, such as a full disk, or null.</summary>
+    public string? StorageError { get; init; }
+
     internal static SignInResponse For(ActiveSession session, SessionService sessionService) =>
         new(
             sessionService.CreateAccessToken(session),
@@ -424,6 +431,7 @@ public sealed record SignInResponse(
         {
             Scope = session.Scope,
             Sso = session.IsSso,
+            StorageError = session.StorageError,
             EnrollmentRequired = session.EnrollmentRequired is true,
         };
 }
@@ -456,4 +464,5 @@ public sealed record CurrentUserResponse(
 [JsonSerializable(typeof(IReadOnlyList<WallTokenView>))]
 [JsonSerializable(typeof(CreateWallTokenRequest))]
 [JsonSerializable(typeof(NewWallToken))]
+[JsonSerializable(typeof(SignInPolicy))]
 internal sealed partial class AuthJson : JsonSerializerContext;

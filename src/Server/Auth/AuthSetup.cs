@@ -42,6 +42,7 @@ public static class AuthSetup
         services
             .AddSingleton<AccountDataCleaner>()
             .AddSingleton<AccountStore>()
+            .AddSingleton<SignInPolicyStore>()
             .AddSingleton<SessionStore>()
             .AddSingleton<ApiKeyStore>()
             .AddSingleton<WallTokenStore>()
@@ -115,6 +116,7 @@ public static class AuthSetup
         app.MapOidc();
         app.MapSecondFactorsApi();
         app.MapSecondFactorPolicyApi();
+        app.MapSignInPolicyApi();
         app.MapUsersApi();
         app.MapWallTokensApi();
         return app;

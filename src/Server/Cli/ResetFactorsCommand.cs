@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.SecondFactors;
+using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Cli;
 
@@ -45,7 +46,7 @@ internal static class ResetFactorsCommand
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or DbException)
         {
-            return await FailAsync(e.Message);
+            return await FailAsync(StorageFailure.Describe(e) ?? e.Message);
         }
 
         async Task<int> FailAsync(string reason)

@@ -66,7 +66,7 @@ internal static class ResetPasswordCommand
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or DbException)
         {
-            return await FailAsync(e.Message);
+            return await FailAsync(StorageFailure.Describe(e) ?? e.Message);
         }
 
         async Task<int> FailAsync(string reason)

@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using System.Text.RegularExpressions;
+using Jarvis.Server.Platform.Callers;
 
 namespace Jarvis.Server.Events;
 
@@ -32,6 +33,9 @@ public sealed partial record EventAudience(string? User, bool IsOperator, bool I
     /// <summary>The audience of text that all viewers can read, such as an incident's evidence.</summary>
     public static EventAudience Everyone { get; } = new(null, IsOperator: false, IsAdmin: false);
 
+    /// <summary>When the user's account was created. Earlier events with its name belong to a deleted account.</summary>
+    public DateTimeOffset UserSince { get; init; } = DateTimeOffset.UnixEpoch;
+
     /// <summary>The first parts of the event types that are hidden, unless the user is the event's actor.</summary>
     internal IReadOnlyList<string> HiddenFamilies =>
         this switch
@@ -48,13 +52,17 @@ public sealed partial record EventAudience(string? User, bool IsOperator, bool I
                 principal.Identity?.Name,
                 principal.IsInRole("operator") || principal.IsInRole("admin"),
                 principal.IsInRole("admin")
-            );
+            )
+            {
+                UserSince = AccountClaims.GetCreatedAt(principal) ?? DateTimeOffset.UnixEpoch,
+            };
 
     /// <summary>Returns the event as this audience may see it, or null if it is hidden.</summary>
     public EventRow? Filter(EventRow row)
     {
         var family = row.Event.Type.Split('.', 2)[0];
-        if (HiddenFamilies.Contains(family, StringComparer.Ordinal) && (User is null || row.Event.Actor != User))
+        var isOwn = User is not null && row.Event.Actor == User && row.At >= UserSince;
+        if (HiddenFamilies.Contains(family, StringComparer.Ordinal) && !isOwn)
         {
             return null;
         }

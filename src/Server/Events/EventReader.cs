@@ -123,7 +123,9 @@ internal sealed class EventReader(SqliteFile file)
         if (query.Audience is { HiddenFamilies.Count: > 0 } audience)
         {
             var families = string.Join(',', audience.HiddenFamilies.Select(AddParameter));
-            var isOwn = audience.User is { } user ? $" OR +actor = {AddParameter(user)}" : "";
+            var isOwn = audience.User is { } user
+                ? $" OR (+actor = {AddParameter(user)} AND +at >= {AddParameter(audience.UserSince.ToUnixTimeMilliseconds())})"
+                : "";
             where.Add($"(substr(type, 1, instr(type || '.', '.') - 1) NOT IN ({families}){isOwn})");
         }
 

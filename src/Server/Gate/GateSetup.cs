@@ -25,6 +25,7 @@ internal static class GateSetup
             .AddSingleton<ICallerResolver, CallerResolver>()
             .AddSingleton<TargetStateProvider>()
             .AddClusterData<ClusterApprovalCleanup>()
+            .AddAccountData<AccountRequestCleanup>()
             .AddSingleton<ImpactAnalyzer>()
             .AddSingleton<SafetyEventPublisher>()
             .AddSingleton<ProposedFixSource>()
@@ -59,6 +60,7 @@ internal static class GateSetup
                     Find = targets.FindAsync,
                     RoleOf = callers.GetCurrentRoleAsync,
                     ScopeOf = callers.GetCurrentScopeAsync,
+                    AccountIdOf = callers.GetAccountIdAsync,
                     AllowsScoped = (tool, scope) => catalog.Find(tool)?.Scope.Allows(scope) is true,
                     Foresee = services.GetRequiredService<ImpactAnalyzer>().AnalyzeAsync,
                     Snapshot = targets.SnapshotAsync,

@@ -20,6 +20,7 @@ internal static class RemediationSetup
 
         builder
             .Services.AddClusterData<RemediationRuleStore>()
+            .AddAccountData<RemediationRuleStore>()
             .AddCustomRunbooks()
             .AddSingleton<RunbookToolInvoker>()
             .AddSingleton<RunbookResolver>()

@@ -2,6 +2,7 @@ using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Notifications;
@@ -26,7 +27,7 @@ internal static class NotificationsSetup
             .AddSingleton<ChannelSender>()
             .AddSingleton<Heartbeat>()
             .AddSingleton<SimulatedSources>()
-            .AddSingleton<ReminderStore>()
+            .AddAccountData<ReminderStore>()
             .AddSingleton<WeeklyReportMailer>()
             .AddSingleton<NotificationConfigService>();
         builder

@@ -1,6 +1,7 @@
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
+using DeletedAccounts = Jarvis.Safety.DeletedAccounts;
 
 namespace Jarvis.Server.Notifications;
 
@@ -8,16 +9,21 @@ namespace Jarvis.Server.Notifications;
 public sealed record Reminder(long Id, DateTimeOffset At, string Text, string By);
 
 /// <summary>Stores reminders and publishes each as an event when it is due.</summary>
-internal sealed class ReminderStore(AppDb db, EventLog events, TimeProvider time)
+internal sealed class ReminderStore(AppDb db, EventLog events, TimeProvider time) : IAccountData
 {
     internal const int MaxReminders = 200;
+    internal const int MaxRemindersPerUser = 100;
 
-    /// <summary>Returns null if the limit of reminders has been reached.</summary>
+    /// <summary>Returns null if a limit of reminders has been reached.</summary>
     public Task<Reminder?> AddAsync(string text, DateTimeOffset at, string user, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
             {
-                if (context.Set<ReminderEntity>().Count() >= MaxReminders)
+                var reminders = context.Set<ReminderEntity>();
+                if (
+                    reminders.Count() >= MaxReminders
+                    || reminders.Count(e => e.CreatedBy == user) >= MaxRemindersPerUser
+                )
                 {
                     return null;
                 }
@@ -52,6 +58,16 @@ internal sealed class ReminderStore(AppDb db, EventLog events, TimeProvider time
             context => context.Set<ReminderEntity>().Where(e => e.Id == id).ExecuteDelete(),
             cancellationToken
         );
+
+    /// <summary>The reminders of a deleted account are kept, because they are sent to the shared channels.</summary>
+    public void DeleteRows(AppDbContext context, string userName)
+    {
+        var deletedName = DeletedAccounts.FormatName(userName);
+        context
+            .Set<ReminderEntity>()
+            .Where(e => e.CreatedBy == userName)
+            .ExecuteUpdate(s => s.SetProperty(e => e.CreatedBy, deletedName));
+    }
 
     /// <summary>
     /// Publishes the due reminders at least once: a server stop in between causes a duplicate, not a loss.

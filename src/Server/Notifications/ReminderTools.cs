@@ -37,7 +37,8 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
             cancellationToken
         )
             ?? throw new WrongStateException(
-                $"The limit of {ReminderStore.MaxReminders} reminders has been reached. Cancel some first."
+                $"The limit of {ReminderStore.MaxRemindersPerUser} reminders per user, or {ReminderStore.MaxReminders} in total, "
+                    + "has been reached. Cancel some first."
             );
         await VerifyPendingAsync(run, reminder.Id, expected: true);
         return reminder;

@@ -77,7 +77,7 @@ internal static class SetupApi
             persist: true,
             cancellationToken
         );
-        cookies.SetDevice(context, cookieService.Create(session.User, null));
+        cookies.SetDevice(context, cookieService.Create(session, null));
         return AuthApi.CompleteSignIn(context, cookies, sessionService, session);
     }
 

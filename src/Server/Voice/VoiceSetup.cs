@@ -1,5 +1,6 @@
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Voice.Recognition;
 using Jarvis.Server.Voice.Sessions;
 using Jarvis.Server.Voice.Synthesis;
@@ -22,7 +23,7 @@ internal static class VoiceSetup
                 s.GetRequiredService<HomeDeviceDirectory>().GetNames,
                 s.GetRequiredService<TimeProvider>()
             ))
-            .AddSingleton<VoiceChallengeService>()
+            .AddAccountData<VoiceChallengeService>()
             .AddSingleton<PhraseCache>()
             .AddSingleton<VoiceService>();
         SpeechServerClient.AddHttpClient(builder.Services);

@@ -9,6 +9,7 @@ import { useTrendStore } from '../features/clusters/trendStore.ts'
 import { useEventStore } from '../features/events/store.ts'
 import { useGateStore } from '../features/safety/store.ts'
 import { useSpendingStore } from '../features/spending/store.ts'
+import { endIdentityConfirmation } from '../lib/identityConfirmation.ts'
 import { queryClient } from '../lib/queryClient.ts'
 import { advanceSessionEpoch } from '../lib/sessionEpoch.ts'
 import { useAssistantStore, useOverlayStore } from './overlayStore.ts'
@@ -20,6 +21,7 @@ function reset<T>(store: StoreApi<T>): void {
 /** Clears everything that the next user of this browser must not see, including responses that are still in flight. */
 export function resetStores(): void {
   advanceSessionEpoch()
+  endIdentityConfirmation(false)
   queryClient.clear()
   reset(useClusterStore)
   reset(useClusterListStore)

@@ -11,6 +11,11 @@ interface Props {
   readonly children: ReactNode
 }
 
+let dialogCount = 0
+
+/** The numbers of the open dialogs. Base UI knows which dialog is on top only if it is a child of the other. */
+const openDialogs = new Set<number>()
+
 /** A modal dialog that is open while it is mounted. Escape or a click outside calls `onClose`. */
 export function Dialog({ label, className = '', light = false, onClose, children }: Props) {
   const popup = useRef<HTMLDivElement>(null)
@@ -24,8 +29,18 @@ export function Dialog({ label, className = '', light = false, onClose, children
     },
     [opener],
   )
+  const [number] = useState(() => ++dialogCount)
+  useEffect(() => {
+    openDialogs.add(number)
+    return () => void openDialogs.delete(number)
+  }, [number])
+  const closeIfOnTop = (open: boolean) => {
+    if (!open && number >= Math.max(...openDialogs)) {
+      onClose()
+    }
+  }
   return (
-    <BaseDialog.Root open modal={light ? 'trap-focus' : true} onOpenChange={(open) => open || onClose()}>
+    <BaseDialog.Root open modal={light ? 'trap-focus' : true} onOpenChange={closeIfOnTop}>
       <BaseDialog.Portal>
         <BaseDialog.Backdrop className="dialog-backdrop" forceRender />
         <BaseDialog.Popup

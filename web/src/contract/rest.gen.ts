@@ -1807,6 +1807,66 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/auth/sign-in-policy": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Returns whether changes to access need a recent sign-in. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["SignInPolicy"];
+                    };
+                };
+            };
+        };
+        /** Sets whether changes to access need a recent sign-in. */
+        readonly put: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["SignInPolicy"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["SignInPolicy"];
+                    };
+                };
+            };
+        };
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/users": {
         readonly parameters: {
             readonly query?: never;
@@ -10975,6 +11035,7 @@ export interface components {
             readonly startedAt: string;
             readonly state: components["schemas"]["GuestUpdateState"];
             readonly step: null | components["schemas"]["GuestUpdateStep"];
+            /** @description The safety snapshot. Null if none was created, or if it was deleted after a verified update. */
             readonly snapshot: null | string;
             /**
              * Format: int32
@@ -10990,7 +11051,7 @@ export interface components {
         /** @enum {string} */
         readonly GuestUpdateState: "pending" | "running" | "updated" | "upToDate" | "notVerified" | "skipped" | "blocked" | "rolledBack" | "failed" | "unknown" | "interrupted";
         /** @enum {string} */
-        readonly GuestUpdateStep: "check" | "snapshot" | "upgrade" | "reboot" | "verify" | "rollback";
+        readonly GuestUpdateStep: "check" | "snapshot" | "upgrade" | "reboot" | "verify" | "rollback" | "deleteSnapshot";
         readonly HealthCheckView: {
             readonly name: string;
             readonly status: components["schemas"]["HealthStatus"];
@@ -11616,6 +11677,8 @@ export interface components {
             /** Format: double */
             readonly cpu: null | number;
             readonly warnings: readonly string[];
+            /** @description The snapshots of Jarvis whose deletion would make this node available. */
+            readonly blockingSnapshots: readonly string[];
         };
         /** @description The other nodes of a guest's cluster: available ones first, then by free memory. */
         readonly MigrationTargets: {
@@ -12079,7 +12142,7 @@ export interface components {
              * @description The number of signing keys that the provider publishes.
              */
             readonly signingKeys: number;
-            /** @description Settings that the provider does not list as supported. */
+            /** @description Settings that the provider does not list as supported, or that could not be checked. */
             readonly warnings: readonly string[];
         };
         /** @description The access that the members of a group receive. */
@@ -12107,9 +12170,14 @@ export interface components {
             /** @description The issuer URL, exactly as in the provider's discovery document. */
             readonly issuer: string;
             readonly clientId: string;
+            /**
+             * @description How the client secret is sent: `client_secret_basic` or `client_secret_post`. Null selects Basic, unless
+             *     the provider lists only the other method.
+             */
+            readonly clientAuthentication: null | string;
             /** @description The OAuth scopes to request, separated by spaces. Must include `openid`. */
             readonly scopes: string;
-            /** @description The claim that lists the user's groups. */
+            /** @description The claim that lists the user's groups. Dots select a nested claim: `realm_access.roles`. */
             readonly groupsClaim: string;
             /**
              * Format: int32
@@ -12128,9 +12196,14 @@ export interface components {
             /** @description The issuer URL, exactly as in the provider's discovery document. */
             readonly issuer: string;
             readonly clientId: string;
+            /**
+             * @description How the client secret is sent: `client_secret_basic` or `client_secret_post`. Null selects Basic, unless
+             *     the provider lists only the other method.
+             */
+            readonly clientAuthentication?: null | string;
             /** @description The OAuth scopes to request, separated by spaces. Must include `openid`. */
             readonly scopes: string;
-            /** @description The claim that lists the user's groups. */
+            /** @description The claim that lists the user's groups. Dots select a nested claim: `realm_access.roles`. */
             readonly groupsClaim: string;
             /**
              * Format: int32
@@ -12164,6 +12237,8 @@ export interface components {
             readonly mapping: null | components["schemas"]["OidcGroupMapping"];
             /** @description Whether the provider reported a fresh sign-in, which terminals require. */
             readonly canReauthenticate: boolean;
+            /** @description The claims that the provider sent as lists of text, which could be the groups claim. */
+            readonly listClaims: readonly string[];
         };
         /** @description Tells the sign-in page whether to offer single sign-on. */
         readonly OidcStatus: {
@@ -12748,6 +12823,11 @@ export interface components {
             readonly state: components["schemas"]["RollingUpdateState"];
             /** @description The user who requested the latest run. */
             readonly requestedBy: null | string;
+            /**
+             * Format: uuid
+             * @description The ID of that user's account. Null in the records of earlier releases.
+             */
+            readonly requesterId: null | string;
             /** Format: date-time */
             readonly startedAt: string;
             /** Format: date-time */
@@ -12765,6 +12845,7 @@ export interface components {
             readonly upgrade: boolean;
             readonly onlyIfNeeded: boolean;
             readonly allowShutdown: boolean;
+            readonly deleteSnapshots: boolean;
         };
         /** @description Rolling updates, newest first. */
         readonly RollingUpdateList: {
@@ -13275,6 +13356,11 @@ export interface components {
             readonly effect: components["schemas"]["Effect"];
             readonly holds: readonly string[];
         };
+        /** @description The rule for requests that grant or change access that outlives the session. */
+        readonly SignInPolicy: {
+            /** @description Whether they need a recent sign-in. Recommended. It is off after an upgrade until it is turned on. */
+            readonly requireRecentSignIn: boolean;
+        };
         /** @description A new or renewed session. The refresh token is sent as a cookie. */
         readonly SignInResponse: {
             /** @description The token for `Authorization: Bearer`. Keep it in memory only. */
@@ -13297,6 +13383,8 @@ export interface components {
             readonly sso: boolean;
             /** @description True if the session can do nothing but add the second factor that its role requires. */
             readonly enrollmentRequired: boolean;
+            /** @description Why the session could not be stored, such as a full disk, or null. */
+            readonly storageError: null | string;
         };
         /** @description How long to suppress notifications. Null ends the silence. The reason is shown with the problem. */
         readonly SilenceRequest: {
@@ -14546,6 +14634,7 @@ export type SetupStepView = components['schemas']['SetupStepView'];
 export type Severity = components['schemas']['Severity'];
 export type ShownPlan = components['schemas']['ShownPlan'];
 export type ShownTarget = components['schemas']['ShownTarget'];
+export type SignInPolicy = components['schemas']['SignInPolicy'];
 export type SignInResponse = components['schemas']['SignInResponse'];
 export type SilenceRequest = components['schemas']['SilenceRequest'];
 export type SnapshotView = components['schemas']['SnapshotView'];

@@ -43,6 +43,9 @@ internal sealed class ChatRun(string id, string session, string userName, TimePr
 
     public string UserName => userName;
 
+    /// <summary>Whether the account was deleted. A later account with its name cannot read the answer.</summary>
+    public bool IsOwnerDeleted { get; set; }
+
     /// <summary>Whether the final event has been published. The run ends once the answer is stored.</summary>
     public bool HasFinalEvent { get; private set; }
 

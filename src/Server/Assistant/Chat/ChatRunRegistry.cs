@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Assistant.Chat;
 
@@ -17,7 +18,9 @@ public enum ChatChangeKind
 public sealed record ChatChange(ChatChangeKind Kind, string SessionId, string? RunId);
 
 /// <summary>Tracks running and recently finished answers. A conversation has at most one running answer.</summary>
-internal sealed partial class ChatRunRegistry(TimeProvider time, ILogger<ChatRunRegistry> log) : IHostedService
+internal sealed partial class ChatRunRegistry(TimeProvider time, ILogger<ChatRunRegistry> log)
+    : IHostedService,
+        IAccountData
 {
     /// <summary>The finish reason of an answer that the user stopped.</summary>
     public const string Stopped = "stopped";
@@ -50,7 +53,7 @@ internal sealed partial class ChatRunRegistry(TimeProvider time, ILogger<ChatRun
     public event Action<string, ChatChange>? Changed;
 
     public ChatRun? Find(string id, string userName) =>
-        _all.GetValueOrDefault(id) is { } run && run.UserName == userName ? run : null;
+        _all.GetValueOrDefault(id) is { IsOwnerDeleted: false } run && run.UserName == userName ? run : null;
 
     /// <summary>Returns the running answer of a conversation, if any.</summary>
     public ChatRun? FindActive(string session) => _running.GetValueOrDefault(session);
@@ -100,6 +103,21 @@ internal sealed partial class ChatRunRegistry(TimeProvider time, ILogger<ChatRun
         NotifyChanged(userName, new(ChatChangeKind.Started, session, run.Id));
         run.Completion = Task.Run(() => ExecuteRunAsync(run, answer));
         return run;
+    }
+
+    /// <summary>Stops the account's answers and makes them unreadable.</summary>
+    public Task OnDeletedAsync(string userName)
+    {
+        foreach (var run in _all.Values.Where(r => r.UserName == userName))
+        {
+            run.IsOwnerDeleted = true;
+            if (!run.HasEnded)
+            {
+                run.Cancel();
+            }
+        }
+
+        return Task.CompletedTask;
     }
 
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;

@@ -19,6 +19,19 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
             cancellationToken
         );
 
+    /// <summary>Unlike the other methods, returns null while the database is unavailable.</summary>
+    public async Task<Account?> TryFindAccountAsync(string name, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await FindAccountAsync(name, cancellationToken);
+        }
+        catch (DbException)
+        {
+            return null;
+        }
+    }
+
     public Task<IReadOnlyList<Account>> ListAccountsAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<Account>>(
             context => context.Set<AccountEntity>().OrderBy(e => e.Name).ToList().ConvertAll(ToAccount),

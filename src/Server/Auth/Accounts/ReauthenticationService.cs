@@ -33,7 +33,7 @@ public sealed class ReauthenticationService(
 
         var client = AuthApi.GetClientInfo(context) with
         {
-            DeviceId = deviceCookies.Read(context.Request.Cookies[cookies.DeviceName], user.Name),
+            DeviceId = deviceCookies.Read(context.Request.Cookies[cookies.DeviceName], user.Name, user.AccountId),
         };
         var failure = await inService.ConfirmAsync(user, password, client, cancellationToken);
         if (failure is null && await sessionService.FindAsync(user.Session, cancellationToken) is { } session)

@@ -22,9 +22,9 @@ internal static class UsersApi
             async (CurrentUser currentUser, UserService userService, CancellationToken cancellationToken) =>
                 TypedResults.Ok(await userService.ListAsync(currentUser, cancellationToken))
         );
-        users.MapPost("/", AddAsync).ProducesProblem(409);
-        users.MapPatch("/{name}", UpdateAsync).ProducesProblem(404).ProducesProblem(409);
-        users.MapDelete("/{name}", RemoveAsync).ProducesProblem(404).ProducesProblem(409);
+        users.MapPost("/", AddAsync).RequireRecentSignIn().ProducesProblem(409);
+        users.MapPatch("/{name}", UpdateAsync).RequireRecentSignIn().ProducesProblem(404).ProducesProblem(409);
+        users.MapDelete("/{name}", RemoveAsync).RequireRecentSignIn().ProducesProblem(404).ProducesProblem(409);
     }
 
     private static async Task<Results<Created<UserView>, ProblemHttpResult>> AddAsync(

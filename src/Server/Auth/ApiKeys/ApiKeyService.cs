@@ -90,7 +90,7 @@ public sealed class ApiKeyService(ApiKeyStore store, EventLog events, TimeProvid
             if (!_lastUsedUpdates.TryGetValue(key.Id, out var lastUpdate) || now - lastUpdate >= LastUsedUpdateInterval)
             {
                 _lastUsedUpdates[key.Id] = now;
-                await store.SetKeyLastUsedAsync(key.Id, now, cancellationToken);
+                await TrySetLastUsedAsync(key.Id, now, cancellationToken);
             }
 
             return key;
@@ -99,6 +99,18 @@ public sealed class ApiKeyService(ApiKeyStore store, EventLog events, TimeProvid
         {
             // Keys cannot be verified without the database. Users can still use emergency sign-in.
             return null;
+        }
+    }
+
+    private async Task TrySetLastUsedAsync(Guid id, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await store.SetKeyLastUsedAsync(id, now, cancellationToken);
+        }
+        catch (DbException)
+        {
+            // A full disk must not make a valid key fail. The time is only displayed.
         }
     }
 

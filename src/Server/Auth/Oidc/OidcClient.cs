@@ -11,6 +11,8 @@ namespace Jarvis.Server.Auth.Oidc;
 internal sealed class OidcClient(IHttpClientFactory clients)
 {
     public const string HttpClientName = "oidc";
+    private const string CheckClientAdvice =
+        "Check the client ID, the client secret, the client authentication and the redirect URI.";
     private const int MaxResponseBytes = 1024 * 1024;
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
 
@@ -23,13 +25,18 @@ internal sealed class OidcClient(IHttpClientFactory clients)
     )
     {
         var configuration = await DiscoverAsync(settings, cancellationToken);
-        await CheckClientAsync(configuration, settings.ClientId, secret, redirectUri, cancellationToken);
+        var random = RandomNumberGenerator.GetHexString(64);
+        var clientWarning = await CheckClientAsync(
+            configuration,
+            new(settings, secret, random, random, redirectUri),
+            cancellationToken
+        );
         var warnings = settings
             .Scopes.Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .Where(scope => configuration.ScopesSupported.Count > 0 && !configuration.ScopesSupported.Contains(scope))
             .Select(scope => $"The provider does not list the scope {scope}.")
             .ToList();
-        return new(configuration.SigningKeys.Count, warnings);
+        return new(configuration.SigningKeys.Count, clientWarning is null ? warnings : [clientWarning, .. warnings]);
     }
 
     /// <summary>
@@ -87,13 +94,25 @@ internal sealed class OidcClient(IHttpClientFactory clients)
         CancellationToken cancellationToken
     )
     {
-        var (status, body) = await RequestTokensAsync(configuration, grant, cancellationToken);
-        if (status is not HttpStatusCode.OK)
+        var method = SelectMethod(configuration, grant);
+        var response = await RequestTokensAsync(configuration, grant, method, cancellationToken);
+        if (response.RejectsClient)
         {
-            var error = OidcException.SanitizeErrorCode(OidcClaims.GetString(body, "error"));
+            throw ClientRejected(method, response.Summarize(), CheckClientAdvice);
+        }
+
+        if (response.IsRefusal)
+        {
+            var error = OidcException.SanitizeErrorCode(response.Error);
             throw OidcException.Refused("OIDC_REFUSED", $"The provider rejected the sign-in ({error}). Try again.");
         }
 
+        if (response.Status is not HttpStatusCode.OK)
+        {
+            throw OidcException.ProviderFailed($"The provider's token endpoint returned {response.Summarize()}.");
+        }
+
+        var body = response.Body;
         if (
             OidcClaims.GetString(body, "id_token") is not { Length: > 0 } idToken
             || OidcClaims.GetString(body, "access_token") is not { Length: > 0 } accessToken
@@ -104,23 +123,6 @@ internal sealed class OidcClient(IHttpClientFactory clients)
         }
 
         return new() { IdToken = idToken, AccessToken = accessToken };
-    }
-
-    /// <summary>Checks the client credentials with a random code. Most providers authenticate the client first.</summary>
-    public async Task CheckClientAsync(
-        OpenIdConnectConfiguration configuration,
-        string clientId,
-        string? clientSecret,
-        string redirectUri,
-        CancellationToken cancellationToken
-    )
-    {
-        var random = RandomNumberGenerator.GetHexString(64);
-        await RequestTokensAsync(
-            configuration,
-            new(clientId, clientSecret, random, random, redirectUri),
-            cancellationToken
-        );
     }
 
     public async Task<JsonElement> GetUserInfoAsync(
@@ -149,69 +151,112 @@ internal sealed class OidcClient(IHttpClientFactory clients)
         return new(method, address) { Headers = { Accept = { new("application/json") } } };
     }
 
-    private static JsonElement ParseObject(string text, string description)
+    private static JsonElement ParseObject(string text, string description) =>
+        TryParseObject(text)
+        ?? throw OidcException.ProviderFailed($"The provider's {description} did not return a JSON object.");
+
+    private static JsonElement? TryParseObject(string text)
     {
         try
         {
-            using var document = JsonDocument.Parse(text);
-            return document.RootElement.ValueKind is JsonValueKind.Object
-                ? document.RootElement.Clone()
-                : throw new JsonException();
+            return JsonElement.Parse(text) is { ValueKind: JsonValueKind.Object } value ? value : null;
         }
         catch (JsonException)
         {
-            throw OidcException.ProviderFailed($"The provider's {description} did not return a JSON object.");
+            return null;
         }
     }
 
-    private async Task<(HttpStatusCode Status, JsonElement Body)> RequestTokensAsync(
+    /// <summary>Returns the method of client authentication, or null for a public client.</summary>
+    private static string? SelectMethod(OpenIdConnectConfiguration configuration, OidcCodeGrant grant)
+    {
+        if (grant.ClientSecret is null)
+        {
+            return null;
+        }
+
+        var listed = configuration.TokenEndpointAuthMethodsSupported;
+        var listsOnlyPost = listed.Contains(OidcSettings.SecretPost) && !listed.Contains(OidcSettings.SecretBasic);
+        return grant.Settings.ClientAuthentication
+            ?? (listsOnlyPost ? OidcSettings.SecretPost : OidcSettings.SecretBasic);
+    }
+
+    private static OidcException ClientRejected(string? method, string error, string advice) =>
+        OidcException.ProviderFailed(
+            $"The provider rejected the client {(method is null ? "without a secret" : $"with {method}")} ({error}). {advice}"
+        );
+
+    /// <summary>
+    /// Checks the client credentials with a random code. Most providers authenticate the client first. Returns a warning
+    /// if the response does not show whether they are correct.
+    /// </summary>
+    private async Task<string?> CheckClientAsync(
         OpenIdConnectConfiguration configuration,
         OidcCodeGrant grant,
         CancellationToken cancellationToken
     )
     {
+        var method = SelectMethod(configuration, grant);
+        var response = await RequestTokensAsync(configuration, grant, method, cancellationToken);
+        if (response.RejectsCode)
+        {
+            return null;
+        }
+
+        if (response.RejectsClient)
+        {
+            var other = method is OidcSettings.SecretBasic ? OidcSettings.SecretPost : OidcSettings.SecretBasic;
+            var acceptsOther =
+                method is not null
+                && (await RequestTokensAsync(configuration, grant, other, cancellationToken)).RejectsCode;
+            var advice = acceptsOther
+                ? $"It accepts {other}. Select that under Client authentication."
+                : CheckClientAdvice;
+            throw ClientRejected(method, response.Quote(grant), advice);
+        }
+
+        return response.IsRefusal || response.Status is HttpStatusCode.OK
+            ? $"The client secret could not be checked ({response.Quote(grant)}). Save the settings and use Test sign-in."
+            : throw OidcException.ProviderFailed($"The provider's token endpoint returned {response.Quote(grant)}.");
+    }
+
+    private async Task<OidcTokenResponse> RequestTokensAsync(
+        OpenIdConnectConfiguration configuration,
+        OidcCodeGrant grant,
+        string? method,
+        CancellationToken cancellationToken
+    )
+    {
         using var request = CreateRequest(HttpMethod.Post, configuration.TokenEndpoint, "token endpoint");
-        Dictionary<string, string> form = new()
+        Dictionary<string, string?> form = new()
         {
             ["grant_type"] = "authorization_code",
-            ["client_id"] = grant.ClientId,
             ["code"] = grant.Code,
             ["code_verifier"] = grant.CodeVerifier,
             ["redirect_uri"] = grant.RedirectUri,
         };
-        if (grant.ClientSecret is { } secret)
+        // Some providers ignore the header if the body names the client.
+        if (method is OidcSettings.SecretBasic)
         {
-            var methods = configuration.TokenEndpointAuthMethodsSupported;
-            if (methods.Contains("client_secret_post") && !methods.Contains("client_secret_basic"))
-            {
-                form["client_secret"] = secret;
-            }
-            else
-            {
-                var credentials = $"{Uri.EscapeDataString(grant.ClientId)}:{Uri.EscapeDataString(secret)}";
-                request.Headers.Authorization = new(
-                    "Basic",
-                    Convert.ToBase64String(Encoding.UTF8.GetBytes(credentials))
-                );
-            }
+            request.Headers.Authorization = new("Basic", grant.GetBasicCredentials());
+        }
+        else
+        {
+            form["client_id"] = grant.Settings.ClientId;
+        }
+
+        if (method is OidcSettings.SecretPost)
+        {
+            form["client_secret"] = grant.ClientSecret;
         }
 
         request.Content = new FormUrlEncodedContent(form);
         var (status, text) = await SendAsync(request, cancellationToken);
-        if (status is not (HttpStatusCode.OK or HttpStatusCode.BadRequest or HttpStatusCode.Unauthorized))
-        {
-            throw OidcException.ProviderFailed($"The provider's token endpoint returned HTTP {(int)status}.");
-        }
-
-        var body = ParseObject(text, "token endpoint");
-        if (OidcClaims.GetString(body, "error") is "invalid_client" or "unauthorized_client")
-        {
-            throw OidcException.ProviderFailed(
-                "The provider rejected the client. Check the client ID, the client secret and the redirect URI."
-            );
-        }
-
-        return (status, body);
+        var body =
+            status is HttpStatusCode.OK
+                ? ParseObject(text, "token endpoint")
+                : TryParseObject(text) ?? JsonElement.Parse("{}");
+        return new(status, body);
     }
 
     private async Task<string> GetTextAsync(HttpRequestMessage request, CancellationToken cancellationToken)
@@ -272,12 +317,20 @@ internal sealed class OidcClient(IHttpClientFactory clients)
 
 /// <summary>The parameters of a token request.</summary>
 internal sealed record OidcCodeGrant(
-    string ClientId,
+    OidcSettings Settings,
     string? ClientSecret,
     string Code,
     string CodeVerifier,
     string RedirectUri
 )
 {
+    /// <summary>Both parts are URL-encoded first (RFC 6749, section 2.3.1).</summary>
+    public string GetBasicCredentials() =>
+        Convert.ToBase64String(
+            Encoding.UTF8.GetBytes(
+                $"{Uri.EscapeDataString(Settings.ClientId)}:{Uri.EscapeDataString(ClientSecret ?? "")}"
+            )
+        );
+
     public override string ToString() => nameof(OidcCodeGrant);
 }

@@ -60,7 +60,7 @@ public sealed record OidcSettingsRequest
 
 /// <summary>A successful connection test.</summary>
 /// <param name="SigningKeys">The number of signing keys that the provider publishes.</param>
-/// <param name="Warnings">Settings that the provider does not list as supported.</param>
+/// <param name="Warnings">Settings that the provider does not list as supported, or that could not be checked.</param>
 public sealed record OidcConnectionTest(int SigningKeys, IReadOnlyList<string> Warnings);
 
 /// <summary>The result of a test sign-in, which creates no account or session.</summary>
@@ -75,7 +75,11 @@ public sealed record OidcSignInTest(
     IReadOnlyList<string> Groups,
     OidcGroupMapping? Mapping,
     bool CanReauthenticate
-);
+)
+{
+    /// <summary>The claims that the provider sent as lists of text, which could be the groups claim.</summary>
+    public IReadOnlyList<string> ListClaims { get; init; } = [];
+}
 
 [JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(OidcStatus))]

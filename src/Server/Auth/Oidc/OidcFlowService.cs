@@ -77,7 +77,7 @@ internal sealed class OidcFlowService(
         var configuration = await client.DiscoverAsync(settings, cancellationToken);
         var tokens = await client.RedeemCodeAsync(
             configuration,
-            new(settings.ClientId, secret, callback.Code, flow.CodeVerifier, context.RedirectUri),
+            new(settings, secret, callback.Code, flow.CodeVerifier, context.RedirectUri),
             cancellationToken
         );
         var claims = await validator.ValidateAsync(tokens, settings, configuration.SigningKeys, flow.Nonce);
@@ -125,6 +125,7 @@ internal sealed class OidcFlowService(
             );
         }
 
+        var listClaims = OidcClaims.GetListPaths(claims);
         // Authelia, among others, returns these claims only from the UserInfo endpoint.
         if ((groups is null || userName is null) && !string.IsNullOrEmpty(configuration.UserInfoEndpoint))
         {
@@ -136,8 +137,9 @@ internal sealed class OidcFlowService(
 
             userName ??= OidcClaims.GetString(userInfo, UserNameClaim);
             groups ??= OidcClaims.GetGroups(userInfo, settings.GroupsClaim);
+            listClaims = listClaims.Union(OidcClaims.GetListPaths(userInfo), StringComparer.Ordinal);
         }
 
-        return new(settings.Issuer, subject, userName, groups ?? [], authenticatedAt);
+        return new(settings.Issuer, subject, userName, groups ?? [], authenticatedAt) { ListClaims = [.. listClaims] };
     }
 }

@@ -12,4 +12,8 @@ internal sealed record OidcIdentity(
     string? UserName,
     IReadOnlyList<string> Groups,
     DateTimeOffset? AuthenticatedAt
-);
+)
+{
+    /// <summary>The paths of the claims that could hold the groups.</summary>
+    public IReadOnlyList<string> ListClaims { get; init; } = [];
+}

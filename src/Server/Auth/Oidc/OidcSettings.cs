@@ -8,6 +8,8 @@ namespace Jarvis.Server.Auth.Oidc;
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record OidcSettings
 {
+    internal const string SecretBasic = "client_secret_basic";
+    internal const string SecretPost = "client_secret_post";
     internal const int MaxMappings = 100;
     internal const int MaxTextLength = 512;
     internal const int MaxNameLength = 40;
@@ -23,10 +25,16 @@ public sealed record OidcSettings
     public required string Issuer { get; init; }
     public required string ClientId { get; init; }
 
+    /// <summary>
+    /// How the client secret is sent: <c>client_secret_basic</c> or <c>client_secret_post</c>. Null selects Basic, unless
+    /// the provider lists only the other method.
+    /// </summary>
+    public string? ClientAuthentication { get; init; }
+
     /// <summary>The OAuth scopes to request, separated by spaces. Must include <c>openid</c>.</summary>
     public required string Scopes { get; init; }
 
-    /// <summary>The claim that lists the user's groups.</summary>
+    /// <summary>The claim that lists the user's groups. Dots select a nested claim: <c>realm_access.roles</c>.</summary>
     public required string GroupsClaim { get; init; }
 
     /// <summary>Hours after which a session ends, so that the provider is asked for the groups again.</summary>
@@ -69,6 +77,11 @@ public sealed record OidcSettings
         if (!Scopes.Split(' ').Contains("openid", StringComparer.Ordinal))
         {
             return "The scopes must include openid and be separated by spaces.";
+        }
+
+        if (ClientAuthentication is not (null or SecretBasic or SecretPost))
+        {
+            return $"The client authentication must be {SecretBasic}, {SecretPost}, or null to choose automatically.";
         }
 
         if (SessionHours is < 1 or > MaxSessionHours)

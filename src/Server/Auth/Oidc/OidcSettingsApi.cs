@@ -23,9 +23,12 @@ internal static class OidcSettingsApi
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
         oidc.MapGet("", GetAsync).WithSummary("Returns the single sign-on settings.");
         oidc.MapPut("", SaveAsync)
+            .RequireRecentSignIn()
             .ProducesProblem(400)
             .WithSummary("Saves the single sign-on settings and applies the mappings to existing accounts.");
-        oidc.MapDelete("", RemoveAsync).WithSummary("Removes the provider. Its accounts lose all access.");
+        oidc.MapDelete("", RemoveAsync)
+            .RequireRecentSignIn()
+            .WithSummary("Removes the provider. Its accounts lose all access.");
         oidc.MapPost("/test", TestConnectionAsync)
             .ProducesProblem(400)
             .ProducesProblem(502)
@@ -121,6 +124,9 @@ internal static class OidcSettingsApi
         var mapping = provider.Settings.FindMapping(identity.Groups);
         return TypedResults.Ok(
             new OidcSignInTest(identity.Subject, identity.UserName, identity.Groups, mapping, isFresh)
+            {
+                ListClaims = identity.ListClaims,
+            }
         );
     }
 

@@ -57,9 +57,11 @@ internal sealed class OidcStore(AppDb db, AccountDataCleaner cleaner)
                 var row = context
                     .Set<OidcLinkEntity>()
                     .SingleOrDefault(e => e.Issuer == identity.Issuer && e.Subject == identity.Subject);
-                if (row is not null)
+                var groups = SerializeGroups(identity);
+                // Unchanged groups need no write, so a full disk does not prevent the sign-in.
+                if (row is not null && row.Groups != groups)
                 {
-                    row.Groups = SerializeGroups(identity);
+                    row.Groups = groups;
                     context.Save(row);
                 }
 

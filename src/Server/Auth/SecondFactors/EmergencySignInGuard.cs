@@ -30,13 +30,7 @@ public sealed partial class EmergencySignInGuard(
         {
             if (hasSecondFactor)
             {
-                var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
-                if (!OperatingSystem.IsWindows())
-                {
-                    options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-                }
-
-                using var file = new FileStream(folder.File(FileName), options);
+                EmptyFile.Create(folder.File(FileName));
             }
             else
             {

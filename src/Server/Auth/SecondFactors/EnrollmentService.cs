@@ -8,6 +8,7 @@ namespace Jarvis.Server.Auth.SecondFactors;
 /// <summary>Adds and removes the signed-in user's second factors. The caller verifies the password first.</summary>
 internal sealed class EnrollmentService(
     SecondFactorStore store,
+    UnsavedCodeAttempts unsavedAttempts,
     ChallengeCache challenges,
     SecretProtector protector,
     SessionService sessionService,
@@ -22,6 +23,11 @@ internal sealed class EnrollmentService(
     public async Task<SecondFactorsView> GetAsync(CurrentUser user, CancellationToken cancellationToken)
     {
         var account = await store.FindAsync(user.Name, cancellationToken);
+        if (account is not null)
+        {
+            unsavedAttempts.Apply(account.Row);
+        }
+
         var policy = await store.GetPolicyAsync(cancellationToken);
         return new(
             account is { HasTotp: true },

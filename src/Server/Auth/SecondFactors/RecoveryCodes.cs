@@ -19,6 +19,9 @@ internal static class RecoveryCodes
         return (codes, string.Join(' ', codes.Select(code => Hash(user, code))));
     }
 
+    public static List<string> GetHashes(SecondFactorEntity row) =>
+        [.. row.RecoveryCodeHashes.Split(' ', StringSplitOptions.RemoveEmptyEntries)];
+
     public static int CountUnused(SecondFactorEntity row) => GetHashes(row).Count;
 
     /// <summary>Removes the code from <paramref name="row"/> if it is valid. Ignores case, hyphens and spaces.</summary>
@@ -42,9 +45,6 @@ internal static class RecoveryCodes
             '-',
             RandomNumberGenerator.GetString(Alphabet, Length).Chunk(GroupLength).Select(group => new string(group))
         );
-
-    private static List<string> GetHashes(SecondFactorEntity row) =>
-        [.. row.RecoveryCodeHashes.Split(' ', StringSplitOptions.RemoveEmptyEntries)];
 
     private static string Hash(string user, string code)
     {

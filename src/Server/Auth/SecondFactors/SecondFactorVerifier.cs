@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Auth.SecondFactors;
@@ -6,13 +7,22 @@ namespace Jarvis.Server.Auth.SecondFactors;
 /// <summary>Checks the second factor of a sign-in whose password is correct.</summary>
 public sealed partial class SecondFactorVerifier(
     SecondFactorStore store,
+    UnsavedCodeAttempts unsavedAttempts,
     PasskeyAuthenticator passkeys,
     SecretProtector protector,
     EmergencySignInGuard emergencyGuard,
     TimeProvider time,
     ILogger<SecondFactorVerifier> log
-)
+) : IDisposable
 {
+    // Without a transaction, only this lock keeps concurrent requests from using one code twice.
+    private readonly SemaphoreSlim _codeLock = new(1, 1);
+
+    private static SecondFactorResult FactorsWereReset =>
+        new SecondFactorResult.Refused("The account's second factors were reset. Sign in again.");
+
+    public void Dispose() => _codeLock.Dispose();
+
     internal async Task<SecondFactorResult> VerifyAsync(
         string user,
         SecondFactorInput? input,
@@ -36,8 +46,7 @@ public sealed partial class SecondFactorVerifier(
 
             if (input is { Code: { Length: > 0 } code })
             {
-                return await store.UpdateAsync(user, row => VerifyCode(row, code), cancellationToken)
-                    ?? new SecondFactorResult.Refused("The account's second factors were reset. Sign in again.");
+                return await UseCodeAsync(account.Row, code, cancellationToken);
             }
 
             return new SecondFactorResult.Missing(
@@ -51,7 +60,9 @@ public sealed partial class SecondFactorVerifier(
         catch (DbException e)
         {
             LogNotChecked(user, e.Message);
-            return new SecondFactorResult.Unavailable("The database is unavailable. See the server log for the cause.");
+            return new SecondFactorResult.Unavailable(
+                StorageFailure.Describe(e) ?? "The database is unavailable. See the server log for the cause."
+            );
         }
         catch (SecretUnavailableException e)
         {
@@ -59,6 +70,47 @@ public sealed partial class SecondFactorVerifier(
             return new SecondFactorResult.Unavailable(
                 "The server cannot decrypt the authenticator app's secret. Use a passkey or a recovery code."
             );
+        }
+    }
+
+    private async Task<SecondFactorResult> UseCodeAsync(
+        SecondFactorEntity account,
+        string code,
+        CancellationToken cancellationToken
+    )
+    {
+        await _codeLock.WaitAsync(cancellationToken);
+        try
+        {
+            var result = await store.UpdateAsync(
+                account.UserName,
+                row =>
+                {
+                    unsavedAttempts.Apply(row);
+                    return VerifyCode(row, code);
+                },
+                cancellationToken
+            );
+            unsavedAttempts.Delete(account);
+            return result ?? FactorsWereReset;
+        }
+        catch (DbException e) when (StorageFailure.Describe(e) is { } cause)
+        {
+            LogNotSaved(account.UserName, e.Message);
+            if (await store.FindAsync(account.UserName, cancellationToken) is not { } current)
+            {
+                return FactorsWereReset;
+            }
+
+            return unsavedAttempts.Record(current.Row, row => VerifyCode(row, code))
+                ?? new SecondFactorResult.Unavailable(
+                    $"Cannot record that this code was used. {cause} "
+                        + "Until then, use a passkey, or a new code from the authenticator app in a minute."
+                );
+        }
+        finally
+        {
+            _codeLock.Release();
         }
     }
 
@@ -72,6 +124,9 @@ public sealed partial class SecondFactorVerifier(
         var secret = protector.Unprotect(TotpCodes.GetSecretPurpose(row.UserName), row.TotpSecret);
         return TotpCodes.Verify(row, secret, code, time.GetUtcNow());
     }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "A sign-in code of {User} could not be saved as used: {Reason}")]
+    private partial void LogNotSaved(string user, string reason);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The second factor of {User} could not be checked: {Reason}")]
     private partial void LogNotChecked(string user, string reason);

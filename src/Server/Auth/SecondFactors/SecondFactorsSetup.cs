@@ -8,6 +8,7 @@ internal static class SecondFactorsSetup
             .AddSingleton<ChallengeCache>()
             .AddSingleton<PasskeyAuthenticator>()
             .AddSingleton<EmergencySignInGuard>()
+            .AddSingleton<UnsavedCodeAttempts>()
             .AddSingleton<SecondFactorVerifier>()
             .AddSingleton<EnrollmentRequirement>()
             .AddSingleton<EnrollmentService>()

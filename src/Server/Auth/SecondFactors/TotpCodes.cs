@@ -8,6 +8,7 @@ internal static class TotpCodes
 {
     internal const int FreeAttempts = 5;
     private const int Digits = 6;
+    private const int StepSeconds = 30;
     private const int SecretBytes = 20;
     private const int MaxDoublings = 10;
     private static readonly TimeSpan FirstDelay = TimeSpan.FromSeconds(30);
@@ -34,6 +35,9 @@ internal static class TotpCodes
         )
             ? step
             : null;
+
+    /// <summary>Returns the latest time step that <see cref="FindStep"/> accepts at this time.</summary>
+    public static long GetLastValidStep(DateTimeOffset now) => (now.ToUnixTimeSeconds() / StepSeconds) + 1;
 
     /// <summary>
     /// Verifies a code and records the attempt in <paramref name="row"/>. Failures count per account, whatever the

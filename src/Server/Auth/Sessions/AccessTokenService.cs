@@ -7,6 +7,7 @@ namespace Jarvis.Server.Auth.Sessions;
 public sealed class AccessTokenService
 {
     private const string Issuer = "jarvis";
+    private const string SignInClaim = "sign_in";
     private readonly JsonWebTokenHandler _handler = new()
     {
         MapInboundClaims = false,
@@ -32,8 +33,14 @@ public sealed class AccessTokenService
         };
     }
 
-    public string Create(Guid session, TimeSpan lifetime)
+    public string Create(Guid session, TimeSpan lifetime, bool isFromSignIn = false)
     {
+        var claims = new Dictionary<string, object> { [CurrentUser.SessionClaim] = session.ToString("N") };
+        if (isFromSignIn)
+        {
+            claims[SignInClaim] = true;
+        }
+
         var now = _time.GetUtcNow().UtcDateTime;
         return _handler.CreateToken(
             new SecurityTokenDescriptor
@@ -42,11 +49,24 @@ public sealed class AccessTokenService
                 Audience = Issuer,
                 IssuedAt = now,
                 Expires = now + lifetime,
-                Claims = new Dictionary<string, object> { [CurrentUser.SessionClaim] = session.ToString("N") },
+                Claims = claims,
                 SigningCredentials = _signingCredentials,
             }
         );
     }
+
+    /// <summary>Returns the request's bearer token, or null.</summary>
+    internal static string? Read(HttpRequest request)
+    {
+        const string prefix = "Bearer ";
+        var header = request.Headers.Authorization.ToString();
+        return header.StartsWith(prefix, StringComparison.OrdinalIgnoreCase) ? header[prefix.Length..].Trim() : null;
+    }
+
+    /// <summary>Whether the token is valid and was issued by a sign-in, not by a refresh.</summary>
+    public async Task<bool> IsFromSignInAsync(string token) =>
+        await _handler.ValidateTokenAsync(token, _validationParameters) is { IsValid: true } result
+        && result.Claims.ContainsKey(SignInClaim);
 
     /// <summary>
     /// Returns the token's session ID, or null if the token was not issued by this server, was altered or has expired.

@@ -50,6 +50,9 @@ public sealed class ActiveSession : IDisposable
     /// <summary>False if the session exists only in memory.</summary>
     public bool IsPersisted { get; }
 
+    /// <summary>Why the session could not be stored, such as a full disk, or null.</summary>
+    public string? StorageError { get; init; }
+
     /// <summary>
     /// Whether the session started while the database was unavailable. It ends as soon as the database is available
     /// again.

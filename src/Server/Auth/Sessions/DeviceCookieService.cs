@@ -6,7 +6,7 @@ namespace Jarvis.Server.Auth.Sessions;
 
 /// <summary>
 /// Recognizes a browser in which an account has signed in before, by a cookie with a random ID and an HMAC over the ID
-/// and account name. The cookie grants no access. It only exempts the browser from lockouts caused by failed attempts
+/// and the account. The cookie grants no access. It only exempts the browser from lockouts caused by failed attempts
 /// elsewhere.
 /// </summary>
 public sealed class DeviceCookieService(SigningKey key)
@@ -17,14 +17,14 @@ public sealed class DeviceCookieService(SigningKey key)
     /// <summary>
     /// Creates the cookie value for the browser identified by <paramref name="deviceId"/>, or for a new browser.
     /// </summary>
-    internal string Create(string account, string? deviceId)
+    internal string Create(ActiveSession session, string? deviceId)
     {
         var id = deviceId is null ? RandomNumberGenerator.GetBytes(IdSize) : Convert.FromHexString(deviceId);
-        return Base64Url.EncodeToString([.. id, .. Mac(id, account)]);
+        return Base64Url.EncodeToString([.. id, .. Mac(id, session.User, session.AccountId)]);
     }
 
     /// <summary>Returns the device ID if this server issued the cookie for this account.</summary>
-    internal string? Read(string? cookie, string account)
+    internal string? Read(string? cookie, string account, Guid? accountId)
     {
         var bytes = new byte[Size];
         if (
@@ -38,10 +38,15 @@ public sealed class DeviceCookieService(SigningKey key)
             return null;
         }
 
-        return CryptographicOperations.FixedTimeEquals(Mac(bytes[..IdSize], account), bytes.AsSpan(IdSize))
-            ? Convert.ToHexString(bytes, 0, IdSize)
-            : null;
+        // Earlier releases and the emergency sign-in issue cookies without the account's ID.
+        return IsSignedFor(accountId) || IsSignedFor(null) ? Convert.ToHexString(bytes, 0, IdSize) : null;
+
+        bool IsSignedFor(Guid? signedId) =>
+            CryptographicOperations.FixedTimeEquals(Mac(bytes[..IdSize], account, signedId), bytes.AsSpan(IdSize));
     }
 
-    private byte[] Mac(byte[] id, string account) => key.Mac("device", [.. id, .. Encoding.UTF8.GetBytes(account)]);
+    private byte[] Mac(byte[] id, string account, Guid? accountId) =>
+        accountId is { } permanentId
+            ? key.Mac("account-device", [.. id, .. permanentId.ToByteArray()])
+            : key.Mac("device", [.. id, .. Encoding.UTF8.GetBytes(account)]);
 }

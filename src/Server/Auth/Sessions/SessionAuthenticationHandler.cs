@@ -29,11 +29,10 @@ public sealed class SessionAuthenticationHandler(
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
         var cancellationToken = Context.RequestAborted;
-        var header = Request.Headers.Authorization.ToString();
         ActiveSession? session;
-        if (header.StartsWith("Bearer ", StringComparison.OrdinalIgnoreCase))
+        if (AccessTokenService.Read(Request) is { } token)
         {
-            session = await sessionService.FindByAccessTokenAsync(header["Bearer ".Length..].Trim(), cancellationToken);
+            session = await sessionService.FindByAccessTokenAsync(token, cancellationToken);
         }
         else if (Request.Path.StartsWithSegments(AuthCookies.HubPath) && Request.Cookies[cookies.HubName] is { } cookie)
         {

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Security.Cryptography;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.Options;
 using AccessScope = Jarvis.Safety.AccessScope;
 
@@ -78,7 +79,9 @@ public sealed partial class SessionService(
         return [.. _active.Values.Where(s => s.ExpiresAt > now)];
     }
 
-    public string CreateAccessToken(ActiveSession session) => accessTokens.Create(session.Id, AccessTokenLifetime);
+    /// <summary>Every refresh raises the generation first, so only a sign-in gets a token of generation 0.</summary>
+    public string CreateAccessToken(ActiveSession session) =>
+        accessTokens.Create(session.Id, AccessTokenLifetime, isFromSignIn: session.Row.Generation == 0);
 
     /// <summary>Creates a token that is valid for the lifetime of the session and is accepted only by hubs.</summary>
     public string CreateHubToken(ActiveSession session) => cookieTokens.CreateHubToken(session.Row);
@@ -304,13 +307,11 @@ public sealed partial class SessionService(
             };
             // Read under the lock: a concurrent scope change is either visible here or ends this session afterwards.
             var hasAccount = persist && wall is null;
-            var account = hasAccount ? await TryFindAccountAsync(user, cancellationToken) : null;
-            var session = new ActiveSession(
-                row,
-                role,
-                persist && await TryStoreAsync(() => store.AddSessionAsync(row, cancellationToken))
-            )
+            var account = hasAccount ? await accountStore.TryFindAccountAsync(user, cancellationToken) : null;
+            var failure = persist ? await TryStoreAsync(() => store.AddSessionAsync(row, cancellationToken)) : null;
+            var session = new ActiveSession(row, role, persist && failure is null)
             {
+                StorageError = StorageFailure.Describe(failure),
                 IsEmergency = !persist,
                 Scope = hasAccount ? GetScope(account) : null,
                 AccountId = account?.Id,
@@ -372,6 +373,7 @@ public sealed partial class SessionService(
         if (
             _pendingDeletes.Count > 0
             && await TryStoreAsync(() => store.RemoveSessionsAsync([.. _pendingDeletes], CancellationToken.None))
+                is null
         )
         {
             _pendingDeletes.Clear();
@@ -404,33 +406,21 @@ public sealed partial class SessionService(
 
     private static AccessScope? GetScope(Account? account) => account is null ? AccessScope.Nothing : account.Scope;
 
-    private async Task<Account?> TryFindAccountAsync(string user, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await accountStore.FindAccountAsync(user, cancellationToken);
-        }
-        catch (DbException)
-        {
-            return null;
-        }
-    }
-
     private async Task<Dictionary<string, Account>> ReadAccountsAsync(CancellationToken cancellationToken) =>
         (await accountStore.ListAccountsAsync(cancellationToken)).ToDictionary(a => a.Name, StringComparer.Ordinal);
 
     // A full disk must not lock users out. A session that cannot be stored stays in memory until the process exits.
-    private async Task<bool> TryStoreAsync(Func<Task> write)
+    private async Task<DbException?> TryStoreAsync(Func<Task> write)
     {
         try
         {
             await write();
-            return true;
+            return null;
         }
         catch (DbException e)
         {
             LogNotStored(e.Message);
-            return false;
+            return e;
         }
     }
 

@@ -19,7 +19,7 @@ internal static class WallTokensApi
         wall.MapGet("/", async (WallTokenService tokens, CancellationToken cancellationToken) =>
             TypedResults.Ok(await tokens.ListAsync(cancellationToken))
         );
-        wall.MapPost("/", AddAsync).ProducesProblem(409);
+        wall.MapPost("/", AddAsync).RequireRecentSignIn().ProducesProblem(409);
         wall.MapDelete("/{id:guid}", RemoveAsync).ProducesProblem(404);
     }
 

@@ -28,7 +28,7 @@ internal sealed class GuestUpdateGuard(RollingUpdateGuard rules, CallerFactory c
         if (
             caller.Person is { } user
             && (
-                await callers.GetCurrentAccessAsync(user, cancellationToken) is not (>= Role.Operator, var scope)
+                await callers.GetCurrentAccessAsync(caller, cancellationToken) is not (>= Role.Operator, var scope)
                 || (scope is not null && !scope.Contains(caller.Access))
             )
         )

@@ -15,6 +15,9 @@ public sealed record RollingUpdate
 
     /// <summary>The user who requested the latest run.</summary>
     public required string? RequestedBy { get; init; }
+
+    /// <summary>The ID of that user's account. Null in the records of earlier releases.</summary>
+    public Guid? RequesterId { get; init; }
     public required DateTimeOffset StartedAt { get; init; }
     public required DateTimeOffset UpdatedAt { get; init; }
 

@@ -51,7 +51,7 @@ internal sealed class RollingUpdateGuard(
         }
 
         if (
-            await callers.GetCurrentAccessAsync(user, cancellationToken) is not (>= Role.Operator, var scope)
+            await callers.GetCurrentAccessAsync(caller, cancellationToken) is not (>= Role.Operator, var scope)
             || (scope is not null && !(scope.HasWholeClusters() && scope.IncludesCluster(cluster)))
         )
         {

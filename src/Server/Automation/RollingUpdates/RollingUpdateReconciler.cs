@@ -97,6 +97,7 @@ internal sealed class RollingUpdateReconciler(
         if (
             update.RequestedBy is null
             || await callers.ResolveByNameAsync(update.RequestedBy, cancellationToken) is not { } caller
+            || (update.RequesterId is { } requesterId && requesterId != caller.AccountId)
         )
         {
             return new(RunState.Failed, message);

@@ -38,6 +38,7 @@ internal sealed class RollingUpdateRunner(
                 {
                     State = RollingUpdateState.Running,
                     RequestedBy = run.Caller.Person,
+                    RequesterId = run.Caller.AccountId,
                     AuditIds = [.. planned.AuditIds, run.AuditId],
                     Message = null,
                 }

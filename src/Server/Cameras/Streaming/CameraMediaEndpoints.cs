@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
 using Jarvis.Server.Cameras.Frigate;
+using Jarvis.Server.Platform.Callers;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Cameras.Streaming;
@@ -24,8 +25,10 @@ internal sealed class CameraMediaEndpoints(
 {
     private const string Root = "/api/cameras";
     private const int StillHeight = 480;
+    private const int MaxLiveViewsPerUser = 100;
     private static readonly TimeSpan MaxStillAge = TimeSpan.FromSeconds(2);
     private static readonly byte[] Boundary = Encoding.ASCII.GetBytes("\r\n--frame\r\n");
+    private readonly UserSlots _liveViews = new(MaxLiveViewsPerUser);
     private readonly ConcurrentDictionary<string, (long At, Task<byte[]> Picture)> _stills = new(
         StringComparer.Ordinal
     );
@@ -259,6 +262,14 @@ internal sealed class CameraMediaEndpoints(
             lifetime.ApplicationStopping,
             await viewers.GetSessionEndTokenAsync(http.User, http.RequestAborted)
         );
+        var user = http.User.Identity?.Name ?? "";
+        if (!_liveViews.TryAcquire(user))
+        {
+            var message =
+                $"You have reached the limit of {MaxLiveViewsPerUser} open live views. Close one and try again.";
+            return CamerasApi.ToProblem(new NvrException(message, HttpStatusCode.TooManyRequests));
+        }
+
         try
         {
             await send(cancellation.Token);
@@ -271,6 +282,10 @@ internal sealed class CameraMediaEndpoints(
         {
             // The client left or lost access. A response that has started can only be aborted.
             http.Abort();
+        }
+        finally
+        {
+            _liveViews.Release(user);
         }
 
         return TypedResults.Empty;

@@ -31,6 +31,7 @@ internal static class ApiKeysApi
             .WithMetadata(new RequestSizeLimitAttribute(256 * 1024));
         keys.MapGet("", ListAsync).WithSummary("Lists all API keys, without their secrets.");
         keys.MapPost("", AddAsync)
+            .RequireRecentSignIn()
             .ProducesProblem(400)
             .ProducesProblem(409)
             .WithSummary("Creates an API key. Its secret is returned only in this response.");

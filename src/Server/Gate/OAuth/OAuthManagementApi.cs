@@ -26,6 +26,7 @@ internal static class OAuthManagementApi
             .WithSummary("Validates and describes the OAuth authorization request in the query string.");
         consent
             .MapPost("", ApproveAsync)
+            .RequireRecentSignIn()
             .ProducesProblem(400)
             .ProducesProblem(409)
             .WithSummary("Approves the OAuth authorization request in the query string with the given permissions.");
@@ -43,6 +44,7 @@ internal static class OAuthManagementApi
         clients.MapGet("", ListClientsAsync).WithSummary("Lists all OAuth clients, without their secrets.");
         clients
             .MapPost("", AddClientAsync)
+            .RequireRecentSignIn()
             .ProducesProblem(400)
             .ProducesProblem(409)
             .WithSummary("Adds an OAuth client. Its secret is returned only in this response.");

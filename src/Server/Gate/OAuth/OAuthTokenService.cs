@@ -66,7 +66,7 @@ internal sealed class OAuthTokenService(OAuthGrantStore grants, OAuthRevocationS
 
             if (grant.LastUsedAt is not { } lastUsed || now - lastUsed >= LastUsedUpdateInterval)
             {
-                await grants.SetLastUsedAsync(grant.Id, now, cancellationToken);
+                await TrySetLastUsedAsync(grant.Id, now, cancellationToken);
             }
 
             return grant.ToApiKey();
@@ -75,6 +75,18 @@ internal sealed class OAuthTokenService(OAuthGrantStore grants, OAuthRevocationS
         {
             // Tokens cannot be verified without the database.
             return null;
+        }
+    }
+
+    private async Task TrySetLastUsedAsync(Guid id, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await grants.SetLastUsedAsync(id, now, cancellationToken);
+        }
+        catch (DbException)
+        {
+            // A full disk must not make a valid token fail. The time is only displayed.
         }
     }
 

@@ -66,6 +66,8 @@ internal sealed class TerminalSession(
 
     public string UserName => user.Name;
 
+    public bool IsOwnedBy(CurrentUser other) => (user.Name, user.AccountId) == (other.Name, other.AccountId);
+
     /// <summary>The sign-in session in which the terminal was opened.</summary>
     public Guid AuthSessionId => user.Session;
 

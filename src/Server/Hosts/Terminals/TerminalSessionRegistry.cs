@@ -112,7 +112,7 @@ internal sealed class TerminalSessionRegistry(
 
     /// <summary>Finds one of the user's open or recently ended terminals.</summary>
     public TerminalSession? Find(string id, CurrentUser user) =>
-        _terminals.GetValueOrDefault(id) is { } terminal && terminal.UserName == user.Name ? terminal : null;
+        _terminals.GetValueOrDefault(id) is { } terminal && terminal.IsOwnedBy(user) ? terminal : null;
 
     public static bool IsValidSize(int columns, int rows) =>
         columns is > 0 and <= MaxColumns && rows is > 0 and <= MaxColumns;

@@ -82,7 +82,8 @@ internal static class InvestigationApi
             return ApiError
                 .Conflict(
                     "INVESTIGATION_BUSY",
-                    $"{InvestigationWorker.MaxQueued} investigations are already waiting. Try again in a few minutes."
+                    $"The limit of {InvestigationWorker.MaxPerUser} investigations per user, or {InvestigationWorker.MaxQueued} "
+                        + "waiting in total, has been reached. Try again in a few minutes."
                 )
                 .ToProblem();
         }

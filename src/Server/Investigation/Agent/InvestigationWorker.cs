@@ -25,6 +25,7 @@ internal sealed partial class InvestigationWorker(
 ) : Worker(supervisor, "investigations"), IIncidentInvestigator
 {
     public const int MaxQueued = 16;
+    public const int MaxPerUser = 8;
     private const int MaxConcurrent = 4;
 
     private readonly Channel<InvestigationRun> _queue = Channel.CreateBounded<InvestigationRun>(MaxQueued);
@@ -41,7 +42,7 @@ internal sealed partial class InvestigationWorker(
         }
     }
 
-    /// <summary>Starts an investigation, or joins the one that is running. Returns null if the queue is full.</summary>
+    /// <summary>Starts an investigation, or joins the one that is running. Returns null if a limit is reached.</summary>
     public InvestigationResult? Start(Incident incident, string? user)
     {
         var symptom = Symptoms.FromAlertKind(incident.Kind) ?? Symptom.Unspecified;
@@ -56,7 +57,8 @@ internal sealed partial class InvestigationWorker(
         };
         run.Update(r => r with { StartedBy = user });
         var active = _active.GetOrAdd(incident.Id, run);
-        if (active != run || _queue.Writer.TryWrite(run))
+        var isOverUserLimit = user is not null && _active.Values.Count(r => r.Result.StartedBy == user) > MaxPerUser;
+        if (active != run || (!isOverUserLimit && _queue.Writer.TryWrite(run)))
         {
             return active.Result;
         }

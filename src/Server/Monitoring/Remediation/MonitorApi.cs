@@ -294,7 +294,8 @@ internal static partial class MonitorApi
             ? ApiError
                 .Conflict(
                     "WINDOW_MANY",
-                    $"The limit of {RemediationRuleStore.MaxWindows} maintenance windows has been reached. End some of them first."
+                    $"The limit of {RemediationRuleStore.MaxWindowsPerUser} maintenance windows per user, or "
+                        + $"{RemediationRuleStore.MaxWindows} in total, has been reached. End some of them first."
                 )
                 .ToProblem()
             : TypedResults.Created($"/api/monitor/windows/{window.Id}", window);

@@ -6,13 +6,15 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
+using DeletedAccounts = Jarvis.Safety.DeletedAccounts;
 
 namespace Jarvis.Server.Monitoring.Remediation;
 
 /// <summary>Stores autonomy rules and maintenance windows. Each change is also posted as an event.</summary>
-internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvider time) : IClusterData
+internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvider time) : IClusterData, IAccountData
 {
     internal const int MaxWindows = 500;
+    internal const int MaxWindowsPerUser = 250;
 
     /// <summary>Ended windows are kept for a while, so that users can look up why an alert was suppressed.</summary>
     private static readonly TimeSpan EndedWindowRetention = TimeSpan.FromDays(30);
@@ -79,18 +81,28 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
         }
     }
 
-    /// <summary>Adds a window. Returns null if there are too many.</summary>
+    /// <summary>Adds a window. Returns null if too many have not ended, in total or of this user.</summary>
     /// <exception cref="DbException">The database cannot be written.</exception>
     public async Task<MaintenanceWindow?> AddWindowAsync(MaintenanceWindow window, CancellationToken cancellationToken)
     {
         var added = await db.WriteAsync(
             context =>
             {
-                var cutoff = time.GetUtcNow() - EndedWindowRetention;
+                var now = time.GetUtcNow();
+                var cutoff = now - EndedWindowRetention;
                 context.Set<MaintenanceWindowEntity>().Where(e => e.Until < cutoff).ExecuteDelete();
-                if (context.Set<MaintenanceWindowEntity>().Count() >= MaxWindows)
+                var windows = ReadWindows(context).ToList();
+                var open = windows.FindAll(w => !(w.Until <= now));
+                if (open.Count >= MaxWindows || open.Count(w => w.By == window.By) >= MaxWindowsPerUser)
                 {
                     return false;
+                }
+
+                // Ended windows make room, so that one user's history does not block the others.
+                if (windows.Count >= MaxWindows)
+                {
+                    var oldestId = windows.Where(w => w.Until <= now).MinBy(w => w.Until)!.Id;
+                    context.Set<MaintenanceWindowEntity>().Where(e => e.Id == oldestId).ExecuteDelete();
                 }
 
                 SaveWindow(context, window);
@@ -148,6 +160,15 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
         context.Set<AutonomyRulesEntity>().Where(e => e.Cluster == key).ExecuteDelete();
         var windowIds = ReadWindows(context).Where(w => w.Cluster == key).Select(w => w.Id).ToList();
         context.Set<MaintenanceWindowEntity>().Where(e => windowIds.Contains(e.Id)).ExecuteDelete();
+    }
+
+    /// <summary>The windows of a deleted account stay in effect.</summary>
+    void IAccountData.DeleteRows(AppDbContext context, string userName)
+    {
+        foreach (var window in ReadWindows(context).Where(w => w.By == userName).ToList())
+        {
+            SaveWindow(context, window with { By = DeletedAccounts.FormatName(userName) });
+        }
     }
 
     private static IEnumerable<MaintenanceWindow> ReadWindows(AppDbContext context) =>

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Voice.Sessions;
 
@@ -10,7 +11,7 @@ public sealed record Challenge(string ApprovalId, string Words, DateTimeOffset E
 /// <summary>
 /// Manages spoken approval challenges. Each user has at most one, and it is valid only for their next utterance.
 /// </summary>
-internal sealed class VoiceChallengeService(SafetyKernel kernel, TimeProvider time)
+internal sealed class VoiceChallengeService(SafetyKernel kernel, TimeProvider time) : IAccountData
 {
     private static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(60);
 
@@ -101,6 +102,13 @@ internal sealed class VoiceChallengeService(SafetyKernel kernel, TimeProvider ti
     /// <summary>Whether the user may be about to say challenge words.</summary>
     public bool WasRecentlyShown(string userName) =>
         _lastShownAt.TryGetValue(userName, out var shownAt) && time.GetUtcNow() - shownAt < RecognitionWindow;
+
+    public Task OnDeletedAsync(string userName)
+    {
+        _open.TryRemove(userName, out _);
+        _lastShownAt.TryRemove(userName, out _);
+        return Task.CompletedTask;
+    }
 
     /// <summary>Creates a challenge. Returns null if the call cannot be approved by voice.</summary>
     public Challenge? Create(Caller.Operator caller, string approvalId)

@@ -28,6 +28,7 @@ internal sealed partial class VoiceService : IDisposable
     public const string Channel = "voice";
     private const int MaxDevices = 1_000;
     private const int MaxSessions = 32;
+    private const int MaxSessionsPerUser = 16;
     private readonly SpeechRecognizerPool _recognizers;
     private readonly PhraseCache _cache;
     private readonly ChatRequestHandler _chat;
@@ -39,7 +40,7 @@ internal sealed partial class VoiceService : IDisposable
     private readonly IReadOnlyList<ITextToSpeech> _engines;
     private readonly Lazy<SileroModel?> _vadModel;
     private readonly ConcurrentDictionary<string, string> _conversations = new(StringComparer.Ordinal);
-    private int _sessionCount;
+    private readonly UserSlots _sessionSlots = new(MaxSessionsPerUser, MaxSessions);
 
     public VoiceService(
         SpeechRecognizerPool recognizers,
@@ -154,16 +155,10 @@ internal sealed partial class VoiceService : IDisposable
             return null;
         }
 
-        if (Interlocked.Increment(ref _sessionCount) <= MaxSessions)
-        {
-            return new(this, new(principal, caller));
-        }
-
-        OnSessionClosed();
-        return null;
+        return _sessionSlots.TryAcquire(caller.User) ? new(this, new(principal, caller)) : null;
     }
 
-    public void OnSessionClosed() => Interlocked.Decrement(ref _sessionCount);
+    public void OnSessionClosed(VoiceUser user) => _sessionSlots.Release(user.Caller.User);
 
     /// <summary>Returns null if the voice activity model is unavailable. The model is loaded on first use.</summary>
     public VoiceActivityDetector? CreateActivityDetector() => _vadModel.Value is { } model ? new(model) : null;

@@ -122,7 +122,7 @@ internal sealed class VoiceSession : IAsyncDisposable
         await _closed.CancelAsync();
         await _running;
         _closed.Dispose();
-        _service.OnSessionClosed();
+        _service.OnSessionClosed(_user);
     }
 
     private async Task RunAsync()

@@ -79,6 +79,28 @@ internal sealed class OidcRig(ExternalProgram provider, TestServer server, strin
         return JsonElement.Parse(text.Length == 0 ? "null" : text);
     }
 
+    /// <summary>A provider uses the real clock.</summary>
+    public static void CatchUpWithRealTime(TestServer testServer)
+    {
+        var elapsed = TimeProvider.System.GetUtcNow() - testServer.Time.GetUtcNow();
+        if (elapsed > TimeSpan.Zero)
+        {
+            testServer.Time.Advance(elapsed);
+        }
+    }
+
+    public static OidcCallbackRequest ReadCallback(Uri address)
+    {
+        var query = QueryHelpers.ParseQuery(address.Query);
+        return new()
+        {
+            State = query["state"].ToString(),
+            Code = query.GetValueOrDefault("code"),
+            Iss = query.GetValueOrDefault("iss"),
+            Error = query.GetValueOrDefault("error"),
+        };
+    }
+
     /// <summary>Changes the provider's user or behavior. The script lists the fields.</summary>
     public async Task ControlAsync(object change)
     {
@@ -105,13 +127,7 @@ internal sealed class OidcRig(ExternalProgram provider, TestServer server, strin
             ? cookies.Single().Split(';')[0]
             : null;
         var callback = await FollowRedirectsAsync(new(authorization!.Url));
-        // The provider uses the real clock.
-        var elapsed = TimeProvider.System.GetUtcNow() - server.Time.GetUtcNow();
-        if (elapsed > TimeSpan.Zero)
-        {
-            server.Time.Advance(elapsed);
-        }
-
+        CatchUpWithRealTime(server);
         return (callback, cookie);
     }
 
@@ -170,13 +186,6 @@ internal sealed class OidcRig(ExternalProgram provider, TestServer server, strin
             address = new(address, response.Headers.Location);
         }
 
-        var query = QueryHelpers.ParseQuery(address.Query);
-        return new()
-        {
-            State = query["state"].ToString(),
-            Code = query.GetValueOrDefault("code"),
-            Iss = query.GetValueOrDefault("iss"),
-            Error = query.GetValueOrDefault("error"),
-        };
+        return ReadCallback(address);
     }
 }

@@ -3,12 +3,14 @@ import { lazy, type ReactNode, Suspense, useDeferredValue } from 'react'
 import { LoginPage } from '../../features/auth/LoginPage.tsx'
 import { ServerUnreachable, SplashScreen } from '../../features/auth/SplashScreen.tsx'
 import { useSessionStore } from '../../features/auth/store.ts'
+import { useIdentityConfirmationStore } from '../../lib/identityConfirmation.ts'
 import { FirstRunGuard, SignedInGuard } from '../boot/StartupGuards.tsx'
 import { Shell } from '../shell/Shell.tsx'
 import { PageRoute } from './PageRoute.tsx'
 import { wallPage } from './pages.ts'
 
 const EnrollmentPage = lazy(() => import('../../features/auth/second-factors/EnrollmentPage.tsx'))
+const ConfirmIdentityDialog = lazy(() => import('../../features/auth/ConfirmIdentityDialog.tsx'))
 
 export function RootLayout() {
   const status = useSessionStore((session) => session.status)
@@ -34,8 +36,14 @@ export function RootLayout() {
 
 function RequireSession({ children }: { readonly children: ReactNode }) {
   const signedIn = useSessionStore((session) => session.status === 'signedIn')
+  const isConfirming = useIdentityConfirmationStore(({ waiting }) => waiting.length > 0)
   if (signedIn) {
-    return children
+    return (
+      <>
+        {children}
+        <Suspense>{isConfirming && <ConfirmIdentityDialog />}</Suspense>
+      </>
+    )
   }
   return (
     <FirstRunGuard>

@@ -63,6 +63,14 @@ function ConnectionBanners() {
 
 function DatabaseBanner() {
   const emergency = useSessionStore((session) => session.emergency)
+  const storageError = useSessionStore((session) => session.storageError)
+  if (emergency && storageError) {
+    return (
+      <Banner tone="bad" title="Your session could not be saved.">
+        {storageError} Sign in again afterwards.
+      </Banner>
+    )
+  }
   return (
     emergency && (
       <Banner tone="bad" title="Database unavailable.">

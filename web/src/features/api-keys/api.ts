@@ -1,8 +1,9 @@
 import type { ApiKeyRequest, ApiKeyView, NewApiKey } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api, confirmingApi } from '../../lib/request.ts'
 
 export const getApiKeys = (): Promise<readonly ApiKeyView[]> => api.get('/api/keys')
 
-export const createApiKey = (key: ApiKeyRequest): Promise<NewApiKey> => api.post('/api/keys', { body: key })
+export const createApiKey = (key: ApiKeyRequest): Promise<NewApiKey> =>
+  confirmingApi('create an API key').post('/api/keys', { body: key })
 
 export const deleteApiKey = (id: string): Promise<void> => api.delete('/api/keys/{id}', { path: { id } })

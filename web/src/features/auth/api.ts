@@ -3,10 +3,11 @@ import type {
   NewWallToken,
   Role,
   SessionView,
+  SignInPolicy,
   UserView,
   WallTokenView,
 } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api, confirmingApi } from '../../lib/request.ts'
 
 export const getSessions = (all: boolean): Promise<readonly SessionView[]> =>
   api.get('/api/auth/sessions', { query: { all: all ? true : null } })
@@ -23,6 +24,11 @@ export const changePassword = (current: string, next: string): Promise<void> =>
 export const confirmPassword = (password: string): Promise<void> =>
   api.post('/api/auth/confirm', { body: { password } })
 
+export const getSignInPolicy = (): Promise<SignInPolicy> => api.get('/api/auth/sign-in-policy')
+
+export const setSignInPolicy = (body: SignInPolicy): Promise<SignInPolicy> =>
+  confirmingApi('change this setting').put('/api/auth/sign-in-policy', { body })
+
 export const getUsers = (): Promise<readonly UserView[]> => api.get('/api/users')
 
 export const createUser = (
@@ -30,18 +36,21 @@ export const createUser = (
   role: Role,
   password: string,
   scope: AccessScope | null,
-): Promise<UserView> => api.post('/api/users', { body: { name, role, password, ...(scope && { scope }) } })
+): Promise<UserView> =>
+  confirmingApi('add a user').post('/api/users', { body: { name, role, password, ...(scope && { scope }) } })
 
 export const updateUser = (
   name: string,
   change: { role?: Role; password?: string; scope?: AccessScope | null },
-): Promise<UserView> => api.patch('/api/users/{name}', { path: { name }, body: change })
+): Promise<UserView> =>
+  confirmingApi('change this account').patch('/api/users/{name}', { path: { name }, body: change })
 
-export const deleteUser = (name: string): Promise<void> => api.delete('/api/users/{name}', { path: { name } })
+export const deleteUser = (name: string): Promise<void> =>
+  confirmingApi('remove this account').delete('/api/users/{name}', { path: { name } })
 
 export const getWallTokens = (): Promise<readonly WallTokenView[]> => api.get('/api/wall')
 
 export const createWallToken = (name: string, days: number | null): Promise<NewWallToken> =>
-  api.post('/api/wall', { body: days === null ? { name } : { name, days } })
+  confirmingApi('create a wall token').post('/api/wall', { body: days === null ? { name } : { name, days } })
 
 export const deleteWallToken = (id: string): Promise<void> => api.delete('/api/wall/{id}', { path: { id } })

@@ -27,6 +27,7 @@ const signedIn: SignInResponse = {
   scope: null,
   sso: false,
   enrollmentRequired: false,
+  storageError: null,
 }
 const networkError = new ApiError(0, { detail: 'The server cannot be reached' })
 

@@ -63,6 +63,7 @@ function startSession(response: SignInResponse): void {
     role,
     scope,
     emergency,
+    storageError: response.storageError ?? null,
     wall,
     expired: false,
     signOutReason: null,

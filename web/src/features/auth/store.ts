@@ -12,6 +12,8 @@ export interface Session {
   readonly scope: AccessScope | null
   /** The database is unavailable, and the administrator signed in with the password file. */
   readonly emergency: boolean
+  /** Why the server could not store the session, such as a full disk. */
+  readonly storageError: string | null
   /** The session belongs to a read-only wall display. */
   readonly wall: boolean
   /** The session ended without the user signing out. */
@@ -28,6 +30,7 @@ export const useSessionStore = createStore<Session>('session', () => ({
   role: null,
   scope: null,
   emergency: false,
+  storageError: null,
   wall: false,
   expired: false,
   signOutReason: null,

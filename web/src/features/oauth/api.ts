@@ -7,14 +7,17 @@ import type {
   OAuthGrantView,
   OAuthRedirect,
 } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api, confirmingApi } from '../../lib/request.ts'
 
 /** `search` is the query string of the app's authorization request, with its `?`. It is passed on unchanged. */
 export const getConsent = (search: string): Promise<OAuthConsentView> =>
   api.get('/api/oauth/consent', { querySerializer: () => search })
 
 export const approveConsent = (search: string, consent: OAuthConsentRequest): Promise<OAuthRedirect> =>
-  api.post('/api/oauth/consent', { querySerializer: () => search, body: consent })
+  confirmingApi('connect this app').post('/api/oauth/consent', {
+    querySerializer: () => search,
+    body: consent,
+  })
 
 export const getGrants = (): Promise<readonly OAuthGrantView[]> => api.get('/api/oauth/grants')
 
@@ -24,7 +27,7 @@ export const revokeGrant = (id: string): Promise<void> =>
 export const getClients = (): Promise<readonly OAuthClientView[]> => api.get('/api/oauth/clients')
 
 export const addClient = (client: OAuthClientRequest): Promise<NewOAuthClient> =>
-  api.post('/api/oauth/clients', { body: client })
+  confirmingApi('add an OAuth client').post('/api/oauth/clients', { body: client })
 
 export const deleteClient = (id: string): Promise<void> =>
   api.delete('/api/oauth/clients/{id}', { path: { id } })

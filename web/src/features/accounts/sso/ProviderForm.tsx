@@ -3,6 +3,7 @@ import { type ChangeEvent, useState } from 'react'
 import { Checkbox } from '../../../components/Checkbox.tsx'
 import { Field } from '../../../components/Field.tsx'
 import { Form } from '../../../components/Form.tsx'
+import { Select } from '../../../components/Select.tsx'
 import { StatusIcon } from '../../../components/StatusIcon.tsx'
 import type { OidcSettings, OidcSettingsRequest, OidcSettingsView } from '../../../contract/rest.gen.ts'
 import { formatCount } from '../../../lib/format.ts'
@@ -14,11 +15,18 @@ const DEFAULT_SETTINGS: OidcSettings = {
   name: '',
   issuer: '',
   clientId: '',
+  clientAuthentication: null,
   scopes: 'openid profile',
   groupsClaim: 'groups',
   sessionHours: 12,
   mappings: [],
 }
+
+const CLIENT_AUTHENTICATION_OPTIONS = [
+  ['', 'Automatic'],
+  ['client_secret_basic', 'HTTP Basic (client_secret_basic)'],
+  ['client_secret_post', 'Request body (client_secret_post)'],
+] as const
 
 type TextSetting = 'name' | 'issuer' | 'clientId' | 'scopes' | 'groupsClaim'
 
@@ -116,8 +124,19 @@ export function ProviderForm({ view }: { readonly view: OidcSettingsView }) {
           update({})
         }}
       />
-      <Field label="OAuth scopes" hint="For Authelia, add groups." {...bindText('scopes')} />
-      <Field label="Groups claim" hint="For Entra ID app roles, enter roles." {...bindText('groupsClaim')} />
+      <Select
+        label="Client authentication"
+        hint="Must match the client at the provider. If the secret contains + / or =, try the request body."
+        value={settings.clientAuthentication ?? ''}
+        options={CLIENT_AUTHENTICATION_OPTIONS}
+        onChange={(method) => update({ clientAuthentication: method || null })}
+      />
+      <Field label="OAuth scopes" hint="For Authelia and Pocket ID, add groups." {...bindText('scopes')} />
+      <Field
+        label="Groups claim"
+        hint="Use dots for a nested claim, such as realm_access.roles. For Entra ID app roles, enter roles."
+        {...bindText('groupsClaim')}
+      />
       <Field
         label="Session length (hours)"
         hint="A group change at the provider takes effect within this time."
@@ -137,9 +156,9 @@ export function ProviderForm({ view }: { readonly view: OidcSettingsView }) {
       />
       {test.data && (
         <p role="status">
-          <StatusIcon shape="disc" tone="good" /> Connected. The provider publishes{' '}
-          {formatCount(test.data.signingKeys, 'signing key')} and did not reject the client.{' '}
-          <span className="text-warn">{test.data.warnings.join(' ')}</span>
+          <StatusIcon shape="disc" tone={test.data.warnings.length > 0 ? 'warn' : 'good'} /> Connected. The
+          provider publishes {formatCount(test.data.signingKeys, 'signing key')} and did not reject the
+          client. <span className="text-warn">{test.data.warnings.join(' ')}</span>
         </p>
       )}
       {save.isSuccess && (

@@ -7,6 +7,14 @@ import type { OidcSignInTest } from '../../../contract/rest.gen.ts'
 import { useSsoPopup } from '../../../hooks/useSsoPopup.ts'
 import { signInTestFlow } from './api.ts'
 
+function describeGroups({ groups, listClaims = [] }: OidcSignInTest): string {
+  if (groups.length > 0) {
+    return groups.join(', ')
+  }
+  const candidates = listClaims.length > 0 ? ` These claims contain lists: ${listClaims.join(', ')}.` : ''
+  return `None. Check the OAuth scopes and the groups claim.${candidates}`
+}
+
 export function SignInTest() {
   const [result, setResult] = useState<OidcSignInTest | null>(null)
   const popup = useSsoPopup(signInTestFlow, setResult)
@@ -36,7 +44,7 @@ export function SignInTest() {
               rows={[
                 ['User name', result.userName],
                 ['Subject', result.subject],
-                ['Groups', result.groups.join(', ') || 'None. Check the OAuth scopes and the groups claim.'],
+                ['Groups', describeGroups(result)],
                 ['Role', result.mapping?.role ?? 'None. This user cannot sign in.'],
                 ['Scope', result.mapping ? describeScope(result.mapping.scope) : 'Nothing'],
                 [

@@ -4,7 +4,7 @@ import type {
   OidcSettingsView,
   OidcSignInTest,
 } from '../../../contract/rest.gen.ts'
-import { api } from '../../../lib/request.ts'
+import { api, confirmingApi } from '../../../lib/request.ts'
 import { PROVIDER_TIMEOUT_MS, type SsoFlow } from '../../../lib/sso.ts'
 
 export const SSO_QUERY_KEY = ['sso']
@@ -12,9 +12,9 @@ export const SSO_QUERY_KEY = ['sso']
 export const getSsoSettings = (): Promise<OidcSettingsView> => api.get('/api/oidc')
 
 export const saveSsoSettings = (body: OidcSettingsRequest): Promise<OidcSettingsView> =>
-  api.put('/api/oidc', { body })
+  confirmingApi('change single sign-on').put('/api/oidc', { body })
 
-export const removeSsoSettings = (): Promise<void> => api.delete('/api/oidc')
+export const removeSsoSettings = (): Promise<void> => confirmingApi('remove the provider').delete('/api/oidc')
 
 export const testSsoConnection = (body: OidcSettingsRequest): Promise<OidcConnectionTest> =>
   api.post('/api/oidc/test', { body, timeoutMs: PROVIDER_TIMEOUT_MS })

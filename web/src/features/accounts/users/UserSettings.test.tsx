@@ -30,6 +30,7 @@ afterEach(() => {
 it('lists all sessions and can end each except the current one', async () => {
   const requests = mockFetch({
     'GET /api/auth/factor-policy': { status: 200, body: factorPolicy },
+    'GET /api/auth/sign-in-policy': { status: 200, body: { requireRecentSignIn: true } },
     'GET /api/users': { status: 200, body: [] },
     'GET /api/auth/sessions?all=true': [
       { status: 200, body: sessions },

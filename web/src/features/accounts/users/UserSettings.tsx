@@ -17,6 +17,7 @@ import { AddUserDialog } from './AddUserDialog.tsx'
 import { EditScopeDialog } from './EditScopeDialog.tsx'
 import { ResetPasswordDialog } from './ResetPasswordDialog.tsx'
 import { roleOptions } from './roles.ts'
+import { SignInPolicyPanel } from './SignInPolicyPanel.tsx'
 
 type UserDialog =
   | { readonly kind: 'add' }
@@ -67,6 +68,7 @@ export default function UserSettings() {
         </QueryBoundary>
         <ErrorMessage error={changeRole.error} />
       </Panel>
+      <SignInPolicyPanel />
       <FactorPolicyPanel />
       <SessionPanel allUsers />
       {dialog?.kind === 'add' && <AddUserDialog onClose={close} onDone={closeAndRefresh} />}
@@ -87,7 +89,8 @@ export default function UserSettings() {
           <p>
             The account will be deleted
             {dialog.user.sessions > 0 && `, and its ${formatCount(dialog.user.sessions, 'session')} will end`}
-            . Its audit entries are kept.
+            . Its API keys and chats will be deleted, its approval requests withdrawn and its schedules
+            paused. Its audit entries are kept.
           </p>
         </RemoveDialog>
       )}
