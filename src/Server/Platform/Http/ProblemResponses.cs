@@ -2,6 +2,8 @@ using System.Diagnostics;
 using System.Text.Json;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Mvc;
+using Microsoft.Extensions.Options;
+using HttpJsonOptions = Microsoft.AspNetCore.Http.Json.JsonOptions;
 
 namespace Jarvis.Server.Platform.Http;
 
@@ -50,8 +52,8 @@ internal static class ProblemResponses
 
     private static Task HandleAsync(HttpContext context)
     {
-        var exception = context.Features.Get<IExceptionHandlerFeature>()?.Error;
-        return exception switch
+        var failure = context.Features.Get<IExceptionHandlerFeature>();
+        return failure?.Error switch
         {
             BadHttpRequestException { InnerException: JsonException json }
                 when UnknownFields.Describe(json) is { } detail => WriteAsync(
@@ -64,13 +66,21 @@ internal static class ProblemResponses
                 context,
                 StatusCodes.Status400BadRequest,
                 "BAD_JSON",
-                $"The request body is not valid JSON for this endpoint{DescribeLocation(json)}."
+                InvalidValues.DescribeField(json, failure.Endpoint, GetJsonOptions(context))
+                    ?? $"The request body is not valid JSON for this endpoint{DescribeLocation(json)}."
             ),
             BadHttpRequestException badRequest => WriteAsync(context, badRequest.StatusCode),
             OperationCanceledException => WriteAsync(context, StatusCodes.Status499ClientClosedRequest),
             _ => WriteAsync(context, StatusCodes.Status500InternalServerError),
         };
     }
+
+    // The exception handler clears the request's endpoint.
+    private static Endpoint? GetEndpoint(HttpContext context) =>
+        context.Features.Get<IExceptionHandlerFeature>()?.Endpoint ?? context.GetEndpoint();
+
+    private static JsonSerializerOptions GetJsonOptions(HttpContext context) =>
+        context.RequestServices.GetRequiredService<IOptions<HttpJsonOptions>>().Value.SerializerOptions;
 
     private static string DescribeLocation(JsonException json) =>
         (json.Path, json.LineNumber) switch
@@ -83,6 +93,7 @@ internal static class ProblemResponses
     private static string? GetDefaultDetail(HttpContext context, int status) =>
         status switch
         {
+            400 => InvalidValues.DescribeQuery(context.Request, GetEndpoint(context), GetJsonOptions(context)),
             401 => "Sign in at /api/auth/login and send the token in an Authorization: Bearer header.",
             403 => "Your role does not allow this action.",
             404 => $"{context.Request.Path} was not found.",
