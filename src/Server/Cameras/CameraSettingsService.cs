@@ -180,6 +180,11 @@ internal sealed partial class CameraSettingsService(
             return null;
         }
 
+        if (NumericHost.GetError(broker.Address) is { } hostError)
+        {
+            return hostError;
+        }
+
         if (
             !Uri.TryCreate(broker.Address.Trim(), UriKind.Absolute, out var url)
             || url.Scheme is not ("mqtt" or "mqtts")

@@ -320,6 +320,46 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/scopes/preview": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        /** Counts the guests that a scope matches, and lists the names that it can use. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["AccessScopeInput"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["ScopePreview"];
+                    };
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/configuration/warnings": {
         readonly parameters: {
             readonly query?: never;
@@ -327,7 +367,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** Lists unknown settings and protections that match nothing. */
+        /** Lists lost secrets, unknown settings and protections that match nothing. */
         readonly get: {
             readonly parameters: {
                 readonly query?: never;
@@ -10557,6 +10597,16 @@ export interface components {
         readonly CustomRunbookStep: {
             readonly tool: string;
             readonly needsApproval: boolean;
+            /**
+             * Format: double
+             * @description The time to wait before the step.
+             */
+            readonly waitBeforeSeconds?: null | number;
+            /**
+             * Format: double
+             * @description The time to wait between the last step and the verification.
+             */
+            readonly waitAfterSeconds?: null | number;
         };
         /** @description A saved runbook. If it has errors, for example after an upgrade, it does not run. */
         readonly CustomRunbookView: {
@@ -10567,6 +10617,8 @@ export interface components {
             readonly updatedBy: string;
             /** Format: date-time */
             readonly updatedAt: string;
+            /** @description Likely mistakes that do not stop the runbook from running, such as a tag that no guest has. */
+            readonly warnings?: null | readonly components["schemas"]["RunbookError"][];
         };
         /** @description A decision on an approval request. `args` replaces the requested arguments. */
         readonly DecisionRequest: {
@@ -11842,6 +11894,8 @@ export interface components {
         readonly NewApiKey: {
             readonly key: components["schemas"]["ApiKeyView"];
             readonly secret: string;
+            /** @description The parts of the scope that match nothing. */
+            readonly warnings?: null | readonly string[];
         };
         /** @description A newly added OAuth client with its secret, which is shown only once. */
         readonly NewOAuthClient: {
@@ -12225,6 +12279,8 @@ export interface components {
             readonly hasClientSecret: boolean;
             /** @description The redirect URI to register at the provider, for the address of this request. */
             readonly redirectUri: string;
+            /** @description Only in the response to a change: the parts of the mappings' scopes that match nothing. */
+            readonly warnings?: null | readonly string[];
         };
         /** @description The result of a test sign-in, which creates no account or session. */
         readonly OidcSignInTest: {
@@ -12938,6 +12994,8 @@ export interface components {
              * @description The number of incidents that were searched, at most 500.
              */
             readonly incidentCount: number;
+            /** @description Likely mistakes that do not prevent saving, such as a tag that no guest has. */
+            readonly warnings?: null | readonly components["schemas"]["RunbookError"][];
         };
         /** @description An incident that matches a runbook's trigger, and whether the runbook's conditions were met. */
         readonly RunbookPreviewMatch: {
@@ -13064,6 +13122,18 @@ export interface components {
             readonly approvedBy: string;
             /** Format: date-time */
             readonly createdAt: string;
+        };
+        /** @description What a scope matches now, and the names that it can list. */
+        readonly ScopePreview: {
+            /**
+             * Format: int32
+             * @description The number of guests in the scope.
+             */
+            readonly guests: number;
+            /** @description The entries that match nothing, and the clusters that could not be searched. */
+            readonly warnings: readonly string[];
+            /** @description All clusters, and the nodes, pools and tags in the clusters that the scope lists. */
+            readonly names: components["schemas"]["AccessScope"];
         };
         /** @description A tool, page, settings section or manual section that matches a search. */
         readonly SearchResultView: {
@@ -13219,6 +13289,11 @@ export interface components {
              * @default true
              */
             readonly enabled: boolean;
+            /**
+             * @description HTTP: whether up to 5 redirects are followed, so that the last response is checked.
+             * @default false
+             */
+            readonly followRedirects: boolean;
         };
         readonly ServiceCheckSettingsInput: {
             /** @description Unique among the guest's checks. */
@@ -13277,6 +13352,11 @@ export interface components {
              * @default true
              */
             readonly enabled?: boolean;
+            /**
+             * @description HTTP: whether up to 5 redirects are followed, so that the last response is checked.
+             * @default false
+             */
+            readonly followRedirects?: boolean;
         };
         /** @enum {string} */
         readonly ServiceCheckStatus: "unknown" | "passing" | "failing";
@@ -14007,6 +14087,8 @@ export interface components {
             /** @description Whether the account has no password and signs in only through single sign-on. */
             readonly sso: boolean;
             readonly scope: null | components["schemas"]["AccessScope"];
+            /** @description Only in the response to a change: the parts of the scope that match nothing. */
+            readonly warnings?: null | readonly string[];
         };
         /** @description The result of reading a change back. `Detail` is a clause that says what was read, or why nothing could be. */
         readonly Verification: {
@@ -14614,6 +14696,7 @@ export type ScheduleRunStatus = components['schemas']['ScheduleRunStatus'];
 export type ScheduleRunView = components['schemas']['ScheduleRunView'];
 export type ScheduleUpdateRequest = components['schemas']['ScheduleUpdateRequest'];
 export type ScheduleView = components['schemas']['ScheduleView'];
+export type ScopePreview = components['schemas']['ScopePreview'];
 export type SearchResultView = components['schemas']['SearchResultView'];
 export type SecondFactorPolicyRequest = components['schemas']['SecondFactorPolicyRequest'];
 export type SecondFactorPolicyView = components['schemas']['SecondFactorPolicyView'];

@@ -6,6 +6,7 @@ using Jarvis.Server.Assistant.Providers.Middleware;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
 
@@ -390,6 +391,11 @@ internal sealed partial class ModelConfigService(
                         + $"Enter its price or a daily token cap, or choose one of {ClaudeModels.CurrentIds}."
                 )
                 : null;
+        }
+
+        if (NumericHost.GetError(model.Address?.OriginalString) is { } hostError)
+        {
+            return ApiError.BadRequest("MODEL_ADDRESS", hostError);
         }
 
         if (

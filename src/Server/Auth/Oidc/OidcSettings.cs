@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Inputs;
 using AccessScope = Jarvis.Safety.AccessScope;
 
 namespace Jarvis.Server.Auth.Oidc;
@@ -58,7 +59,8 @@ public sealed record OidcSettings
             ?? GetTextError("issuer URL", Issuer, MaxTextLength)
             ?? GetTextError("client ID", ClientId, MaxTextLength)
             ?? GetTextError("list of scopes", Scopes, MaxTextLength)
-            ?? GetTextError("groups claim", GroupsClaim, MaxTextLength);
+            ?? GetTextError("groups claim", GroupsClaim, MaxTextLength)
+            ?? NumericHost.GetError(Issuer);
         if (textError is not null)
         {
             return textError;

@@ -28,6 +28,11 @@ internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester)
 
     public async Task<ApiResult<Uri>> ResolveAsync(string text, CancellationToken cancellationToken)
     {
+        if (NumericHost.GetError(text) is { } hostError)
+        {
+            return ApiError.BadRequest("ADDRESS", hostError);
+        }
+
         if (ProxmoxAddress.Parse(text, PbsServerState.DefaultPort) is not { } address)
         {
             return ApiError.BadRequest(

@@ -48,6 +48,11 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
 
     public async Task<ApiResult<ProbeResponse>> ProbeAsync(string text, CancellationToken cancellationToken)
     {
+        if (NumericHost.GetError(text) is { } hostError)
+        {
+            return ApiError.BadRequest("ADDRESS", hostError);
+        }
+
         if (ProxmoxAddress.Parse(text) is not { } parsed)
         {
             return ApiError.BadRequest("ADDRESS", AddressFormatHint);
@@ -119,6 +124,11 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
         CancellationToken cancellationToken
     )
     {
+        if (NumericHost.GetError(text) is { } hostError)
+        {
+            return ApiError.BadRequest("ADDRESS", hostError);
+        }
+
         if (ProxmoxAddress.Parse(text) is not { } parsed)
         {
             return ApiError.BadRequest("ADDRESS", AddressFormatHint);

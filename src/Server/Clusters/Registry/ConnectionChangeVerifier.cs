@@ -18,6 +18,11 @@ internal sealed class ConnectionChangeVerifier(ClusterConnectionTester connectio
         CancellationToken cancellationToken
     )
     {
+        if (NumericHost.GetError(change.Address) is { } hostError)
+        {
+            return ApiError.BadRequest("ADDRESS", hostError);
+        }
+
         var address = stored.Address;
         if (change.Address is not null)
         {

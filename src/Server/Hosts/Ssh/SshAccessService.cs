@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Hosts.Ssh;
@@ -175,6 +176,11 @@ internal sealed partial class SshAccessService(
             if (!known.Contains((cluster, node)))
             {
                 return ApiError.BadRequest("NODE_UNKNOWN", $"{name} has no node named '{node}'.");
+            }
+
+            if (NumericHost.GetError(address) is { } hostError)
+            {
+                return ApiError.BadRequest("SSH_ADDRESS", hostError);
             }
 
             if (Uri.CheckHostName(address) is UriHostNameType.Unknown || address.StartsWith('['))

@@ -17,6 +17,7 @@ namespace Jarvis.Server.Monitoring.ServiceChecks;
 /// <param name="TimeoutSeconds">The time limit of one run.</param>
 /// <param name="FailureThreshold">The number of consecutive failures that raises an alert.</param>
 /// <param name="Enabled">False pauses the check.</param>
+/// <param name="FollowRedirects">HTTP: whether up to 5 redirects are followed, so that the last response is checked.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record ServiceCheckSettings(
     string Name,
@@ -32,7 +33,8 @@ public sealed record ServiceCheckSettings(
     int IntervalSeconds = 60,
     int TimeoutSeconds = 10,
     int FailureThreshold = 3,
-    bool Enabled = true
+    bool Enabled = true,
+    bool FollowRedirects = false
 )
 {
     internal bool RunsInGuest() => Kind is ServiceCheckKind.Systemd or ServiceCheckKind.Docker;

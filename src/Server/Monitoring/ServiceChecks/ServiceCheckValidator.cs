@@ -40,6 +40,9 @@ internal static partial class ServiceCheckValidator
                 "Only TCP and DNS checks have a port. For HTTP, put the port in the URL.",
             { ExpectedStatus: not null, Kind: not ServiceCheckKind.Http } =>
                 "Only HTTP checks have an expected status.",
+            { FollowRedirects: true, Kind: not ServiceCheckKind.Http } => "Only HTTP checks follow redirects.",
+            { FollowRedirects: true, ExpectedStatus: { } status } when HttpProbe.IsRedirect(status) =>
+                $"A check that follows redirects never ends with status {status}. Turn off following redirects.",
             { ExpectedText: not null, Kind: not (ServiceCheckKind.Http or ServiceCheckKind.Dns) } =>
                 "Only HTTP and DNS checks have an expected text.",
             { Kind: not ServiceCheckKind.Dns } when (settings.DnsName ?? settings.DnsRecordType) is not null =>
@@ -50,13 +53,16 @@ internal static partial class ServiceCheckValidator
     private static string? GetKindError(ServiceCheckSettings settings) =>
         settings.Kind switch
         {
-            ServiceCheckKind.Http => ExternalAddress.GetError(settings.Target, sendsSecret: false)
+            ServiceCheckKind.Http => ExternalAddress.GetError(RemoveFragment(settings.Target), sendsSecret: false)
                 ?? GetHostError(new Uri(settings.Target).Host),
             ServiceCheckKind.Tcp when settings.Port is null => "A TCP check needs a port.",
             ServiceCheckKind.Dns when !IsDnsName(settings.DnsName) =>
                 "A DNS check needs a valid name to look up, such as nas.home.arpa.",
             ServiceCheckKind.Dns when settings.DnsRecordType is { } type && !DnsProbe.RecordTypes.Contains(type) =>
                 $"The record type must be one of {string.Join(", ", DnsProbe.RecordTypes)}.",
+            ServiceCheckKind.Dns
+                when settings.DnsRecordType is null or "A"
+                    && NumericHost.GetError(settings.ExpectedText) is { } error => error,
             ServiceCheckKind.Tcp or ServiceCheckKind.Dns or ServiceCheckKind.Ping => GetHostError(settings.Target),
             ServiceCheckKind.Systemd when !UnitPattern().IsMatch(settings.Target) =>
                 "The target must be the name of one systemd unit, such as nginx.service.",
@@ -65,16 +71,19 @@ internal static partial class ServiceCheckValidator
             _ => null,
         };
 
+    // A URL that was copied from a browser often has a fragment, which is never sent to the server.
+    private static string RemoveFragment(string url) => url.Split('#')[0];
+
     private static string? GetHostError(string host)
     {
         // IPAddress also parses "[::1]:80", and would drop the port.
         if (!host.Contains("]:", StringComparison.Ordinal) && IPAddress.TryParse(host, out var address))
         {
-            return AddressGuard.IsAllowed(address) ? null : AddressGuard.Refusal;
+            return AddressGuard.IsAllowed(address) ? NumericHost.GetError(host) : AddressGuard.Refusal;
         }
 
         return IsDnsName(host)
-            ? null
+            ? NumericHost.GetError(host)
             : "The host must be an IP address or an ASCII host name, without a scheme, port or path.";
     }
 

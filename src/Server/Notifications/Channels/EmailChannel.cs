@@ -46,6 +46,11 @@ internal sealed class EmailChannel(TimeProvider time) : NotificationChannel
             return "The port must be a number from 1 to 65535, such as 587.";
         }
 
+        if (NumericHost.GetError(values["host"]) is { } hostError)
+        {
+            return hostError;
+        }
+
         if (Uri.CheckHostName(values["host"]) is UriHostNameType.Unknown)
         {
             return "The mail server must be only a host name or IP address, such as smtp.example.com.";

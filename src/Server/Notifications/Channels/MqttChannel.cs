@@ -33,6 +33,11 @@ internal sealed class MqttChannel : NotificationChannel
 
     public override string? Validate(ChannelValues values)
     {
+        if (NumericHost.GetError(values["url"]) is { } hostError)
+        {
+            return hostError;
+        }
+
         if (
             !Uri.TryCreate(values["url"], UriKind.Absolute, out var url)
             || url.Scheme is not ("mqtt" or TlsScheme)

@@ -133,6 +133,12 @@ internal sealed class SettingsValidator(IConfiguration configuration, Assembly a
 
         foreach (var entry in element is null ? [section] : section.GetChildren())
         {
+            if (NumericHost.GetOctalError(entry.Value) is { } octalError)
+            {
+                _errors.Add($"{entry.Path}{FormatValue(property, entry.Value)} is invalid. {octalError}");
+                continue;
+            }
+
             if (
                 property.IsDefined(typeof(ProxmoxAddressAttribute))
                 && ProxmoxAddress.Parse(entry.Value ?? "") is not null

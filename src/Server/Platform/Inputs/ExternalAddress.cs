@@ -18,14 +18,24 @@ internal static class ExternalAddress
     /// <summary>Returns the validation error of an HTTP URL, or null if it is valid.</summary>
     public static string? GetError(string text, bool sendsSecret)
     {
-        if (
-            !Uri.TryCreate(text, UriKind.Absolute, out var address)
-            || address.Scheme is not ("https" or "http")
-            || address.UserInfo.Length > 0
-            || address.Fragment.Length > 0
-        )
+        if (NumericHost.GetError(text) is { } hostError)
         {
-            return "The address must begin with https:// or http:// and must not contain a user name or password.";
+            return hostError;
+        }
+
+        if (!Uri.TryCreate(text, UriKind.Absolute, out var address) || address.Scheme is not ("https" or "http"))
+        {
+            return "The address must begin with https:// or http://, followed by a valid host and an optional port.";
+        }
+
+        if (address.UserInfo.Length > 0)
+        {
+            return "The address must not contain a user name or password.";
+        }
+
+        if (address.Fragment.Length > 0)
+        {
+            return "The address must not contain a fragment. Remove the # and everything after it.";
         }
 
         if (sendsSecret && address.Scheme is "http" && !IsPrivateHost(address.Host))

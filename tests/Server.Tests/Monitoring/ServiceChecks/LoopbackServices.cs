@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
@@ -90,6 +91,20 @@ internal sealed class LoopbackServices : IAsyncDisposable
             case [_, "padded", var length]:
                 await http.Response.WriteAsync(new string('x', int.Parse(length, null)) + "ready", http.RequestAborted);
                 break;
+            case [_, "redirect"]:
+                http.Response.Redirect(http.Request.Query["to"].ToString());
+                break;
+            case [_, "hops", var count]:
+                http.Response.Redirect(count is "1" ? "/" : $"/hops/{int.Parse(count, null) - 1}");
+                break;
+            case [_, "encoded", var encoding, var length]:
+                http.Response.Headers.ContentEncoding = encoding;
+                await http.Response.Body.WriteAsync(Compress(encoding, int.Parse(length, null)), http.RequestAborted);
+                break;
+            case [_, "mislabeled", var encoding]:
+                http.Response.Headers.ContentEncoding = encoding;
+                await http.Response.WriteAsync("This text is not compressed.", http.RequestAborted);
+                break;
             case [_, "abort"]:
                 http.Abort();
                 break;
@@ -102,6 +117,25 @@ internal sealed class LoopbackServices : IAsyncDisposable
                 await http.Response.WriteAsync("<h1>The app is ready</h1>", http.RequestAborted);
                 break;
         }
+    }
+
+    private static byte[] Compress(string encoding, int padding)
+    {
+        using var buffer = new MemoryStream();
+        using (
+            Stream stream = encoding switch
+            {
+                "gzip" => new GZipStream(buffer, CompressionLevel.Fastest),
+                "br" => new BrotliStream(buffer, CompressionLevel.Fastest),
+                _ => new ZLibStream(buffer, CompressionLevel.Fastest),
+            }
+        )
+        {
+            stream.Write(new byte[padding]);
+            stream.Write("ready"u8);
+        }
+
+        return buffer.ToArray();
     }
 
     // The message format is that of RFC 1035, section 4.

@@ -37,6 +37,7 @@ public sealed class ServiceCheckValidatorTests
     [Theory]
     [InlineData(ServiceCheckKind.Http, "https://localhost:8443/health?full=1")]
     [InlineData(ServiceCheckKind.Http, "http://[::1]/")]
+    [InlineData(ServiceCheckKind.Http, "http://localhost/#/login")]
     [InlineData(ServiceCheckKind.Ping, "localhost")]
     [InlineData(ServiceCheckKind.Systemd, "postgresql@17-main.service")]
     [InlineData(ServiceCheckKind.Docker, "immich_server")]
@@ -51,6 +52,9 @@ public sealed class ServiceCheckValidatorTests
     [InlineData(ServiceCheckKind.Http, "http://[fe80::1]/", "link-local")]
     [InlineData(ServiceCheckKind.Http, "http://localhost/\nmore", "one line")]
     [InlineData(ServiceCheckKind.Ping, "2851995905", "link-local")]
+    [InlineData(ServiceCheckKind.Ping, "127.0.0.010", "leading zero")]
+    [InlineData(ServiceCheckKind.Ping, "127.0.0.08", "leading zero")]
+    [InlineData(ServiceCheckKind.Http, "http://127.0.0.010:80/#/", "leading zero")]
     [InlineData(ServiceCheckKind.Ping, "localhost:80", "without a scheme")]
     [InlineData(ServiceCheckKind.Ping, " ", "one line")]
     [InlineData(ServiceCheckKind.Tcp, "localhost", "needs a port")]
@@ -75,6 +79,7 @@ public sealed class ServiceCheckValidatorTests
             (valid with { FailureThreshold = 0 }, "threshold"),
             (valid with { ExpectedStatus = 99 }, "status"),
             (valid with { ExpectedText = new('a', 201) }, "text"),
+            (valid with { FollowRedirects = true, ExpectedStatus = 302 }, "never ends with"),
             (valid with { Port = 80 }, "put the port in the URL"),
             (valid with { DnsRecordType = "A" }, "Only DNS"),
             (new("Unit", ServiceCheckKind.Systemd, "nginx", IntervalSeconds: 10), "at least 30"),

@@ -26,6 +26,20 @@ public sealed class ServiceProbeTests
     [InlineData("padded/8190", null, "ready", true, "HTTP status 200.")]
     [InlineData("padded/1048571", null, "ready", true, "HTTP status 200.")]
     [InlineData("padded/1048572", null, "ready", false, "HTTP status 200, but the expected text was not found.")]
+    [InlineData("#/login", null, "ready", true, "HTTP status 200.")]
+    [InlineData("encoded/gzip/10", null, "ready", true, "HTTP status 200.")]
+    [InlineData("encoded/deflate/10", null, "ready", true, "HTTP status 200.")]
+    [InlineData("encoded/br/10", null, "ready", true, "HTTP status 200.")]
+    [InlineData("encoded/gzip/1048572", null, "ready", false, "HTTP status 200, but the expected text was not found.")]
+    [InlineData("mislabeled/gzip", null, "ready", false, "HTTP status 200, but the compressed response is damaged.")]
+    [InlineData("mislabeled/br", null, "ready", false, "HTTP status 200, but the compressed response is damaged.")]
+    [InlineData(
+        "mislabeled/zstd",
+        null,
+        "ready",
+        false,
+        "HTTP status 200, but the response has another compression than gzip, deflate or Brotli."
+    )]
     [InlineData("abort", null, null, false, "The service closed the connection or sent an invalid HTTP response.")]
     public async Task Http_checks_the_status_and_text_with_one_request(
         string path,
@@ -47,6 +61,49 @@ public sealed class ServiceProbeTests
 
         Assert.Equal((ToStatus(passes), message), (result.Status, result.Message));
         Assert.Equal(1, services.HttpRequests);
+    }
+
+    [Theory]
+    [InlineData("hops/5", true, "HTTP status 200. Followed 5 redirects.", 6)]
+    [InlineData("hops/6", false, "The service redirects more than 5 times.", 6)]
+    [InlineData("redirect?to=/status/502", false, "HTTP status 502. Followed 1 redirect.", 2)]
+    [InlineData("redirect?to=/%23/login", true, "HTTP status 200. Followed 1 redirect.", 2)]
+    [InlineData("redirect?to=ftp://127.0.0.1:PORT/", false, "has no HTTP address", 1)]
+    [InlineData("redirect?to=http://user:password@127.0.0.1:PORT/", false, "has no HTTP address", 1)]
+    // Without the guard, this address would reach the test's own server.
+    [InlineData("redirect?to=http://0.0.0.0:PORT/", false, AddressGuard.Refusal, 1)]
+    public async Task Http_follows_redirects_within_the_limit_and_the_address_rules(
+        string path,
+        bool passes,
+        string message,
+        int requests
+    )
+    {
+        await using var services = await LoopbackServices.StartAsync(Expiry, Cancellation);
+        var url = $"{services.Http}{path}".Replace("PORT", $"{services.Http.Port}", StringComparison.Ordinal);
+
+        var result = await RunAsync(Http(url) with { FollowRedirects = true });
+
+        Assert.Contains(message, result.Message, StringComparison.Ordinal);
+        Assert.Equal((ToStatus(passes), requests), (result.Status, services.HttpRequests));
+    }
+
+    [Fact]
+    public async Task The_certificate_behind_a_redirect_is_verified()
+    {
+        await using var services = await LoopbackServices.StartAsync(Expiry, Cancellation);
+
+        var result = await RunAsync(
+            Http($"{services.Http}redirect?to={services.Https}") with
+            {
+                FollowRedirects = true,
+            }
+        );
+
+        Assert.Equal(
+            ("The certificate is not trusted. Followed 1 redirect.", Expiry),
+            (result.Message, result.CertificateExpiresAt)
+        );
     }
 
     [Fact]

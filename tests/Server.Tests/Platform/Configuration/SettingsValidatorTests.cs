@@ -101,6 +101,19 @@ public sealed class SettingsValidatorTests
         string message
     ) => Assert.Equal([message], CreateValidator((key, value)).GetErrors());
 
+    [Theory]
+    [InlineData("Server:Address", "127.0.0.010")]
+    [InlineData("Server:KnownNetworks:0", "127.0.0.010/32")]
+    [InlineData("Voice:SpeechUrl", "http://127.0.0.010:5000")]
+    [InlineData("Wake:Nodes:0:Address", "127.0.0.010")]
+    [InlineData("Clusters:0:Endpoints:0", "127.0.0.010:8006")]
+    public void An_address_that_would_be_read_as_octal_is_refused(string key, string value) =>
+        Assert.Contains(
+            "leading zero",
+            Assert.Single(CreateValidator((key, value)).GetErrors()),
+            StringComparison.Ordinal
+        );
+
     [Fact]
     public void All_errors_are_reported_at_once() =>
         Assert.Equal(

@@ -13,7 +13,7 @@ import { CHECK_KINDS, type CheckForm, toForm, toSettings } from './checkForm.ts'
 const KIND_OPTIONS = Object.entries(CHECK_KINDS).map(([value, { title }]) => ({ value, label: title }))
 const RECORD_TYPES = ['A', 'AAAA', 'CNAME', 'MX', 'NS', 'TXT'].map((value) => ({ value, label: value }))
 
-type TextField = Exclude<keyof CheckForm, 'kind' | 'enabled' | 'verifyCertificate'>
+type TextField = Exclude<keyof CheckForm, 'kind' | 'enabled' | 'followRedirects' | 'verifyCertificate'>
 
 interface Props {
   /** Empty for all clusters. */
@@ -109,6 +109,14 @@ export function CheckDialog({ cluster, vmid, check, onClose }: Props) {
             <Field label="Expected status" placeholder="200 to 399" {...number('expectedStatus', 200, 599)} />
             <Field label="Expected text" placeholder="Optional" maxLength={200} {...text('expectedText')} />
           </div>
+        )}
+        {form.kind === 'http' && (
+          <Checkbox
+            label="Follow redirects"
+            hint="Checks the page that the service redirects to, after up to 5 redirects."
+            checked={form.followRedirects}
+            onChange={(followRedirects) => update({ followRedirects })}
+          />
         )}
         {form.kind === 'http' && /^\s*https:/i.test(form.target) && (
           <>

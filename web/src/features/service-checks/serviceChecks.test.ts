@@ -31,3 +31,10 @@ it('sends only the fields of the chosen kind', () => {
   })
   expect(toSettings(form)).toMatchObject({ port: null, expectedStatus: 200, expectedText: 'ok' })
 })
+
+it('follows redirects in a new HTTP check, and keeps the choice of a stored one', () => {
+  const created = toSettings(toForm(null))
+  expect(created.followRedirects).toBe(true)
+  expect(toSettings(toForm({ ...created, followRedirects: false })).followRedirects).toBe(false)
+  expect(toSettings({ ...toForm(null), kind: 'ping' }).followRedirects).toBe(false)
+})

@@ -3,29 +3,59 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Monitoring.ServiceChecks.Probes;
 
 /// <summary>
-/// Sends one GET request. Each run has its own handler, because a pooled connection or a resumed TLS session would hide
+/// Sends a GET request, and one more for each redirect. Each has its own handler, because a pooled connection or a resumed TLS session would hide
 /// a closed port or a replaced certificate.
 /// </summary>
 internal sealed class HttpProbe(ServiceCheckSettings settings, TimeProvider time)
 {
     internal const int MaxBodyBytes = 1024 * 1024;
+    internal const int MaxRedirects = 5;
     private const int BufferBytes = 8 * 1024;
     private DateTimeOffset? _certificateExpiresAt;
     private SslPolicyErrors _certificateErrors;
 
+    public static bool IsRedirect(int status) => status is 301 or 302 or 303 or 307 or 308;
+
     public async Task<ProbeResult> RunAsync(CancellationToken cancellationToken)
     {
-        var result = await SendAsync(cancellationToken);
-        return result with { CertificateExpiresAt = _certificateExpiresAt };
+        var url = new Uri(settings.Target);
+        DateTimeOffset? firstExpiry = null;
+        for (var redirects = 0; redirects <= MaxRedirects; redirects++)
+        {
+            Hop hop;
+            try
+            {
+                hop = await SendAsync(url, cancellationToken);
+            }
+            catch (ProbeUnavailableException e) when (redirects > 0)
+            {
+                hop = new(ProbeResult.Fail(e.Message));
+            }
+
+            firstExpiry = new[] { firstExpiry, _certificateExpiresAt }.Min();
+            if (hop.Location is null)
+            {
+                var suffix = redirects == 0 ? "" : $" Followed {Plural.Format(redirects, "redirect")}.";
+                return hop.Result with { Message = hop.Result.Message + suffix, CertificateExpiresAt = firstExpiry };
+            }
+
+            url = hop.Location;
+        }
+
+        return ProbeResult.Fail($"The service redirects more than {MaxRedirects} times.") with
+        {
+            CertificateExpiresAt = firstExpiry,
+        };
     }
 
-    private async Task<ProbeResult> SendAsync(CancellationToken cancellationToken)
+    private async Task<Hop> SendAsync(Uri url, CancellationToken cancellationToken)
     {
-        var url = new Uri(settings.Target);
         var addresses = await AddressGuard.ResolveAsync(url.IdnHost, cancellationToken);
         // Connecting here lets the timeout cancel the attempt, which the handler would continue in the background.
         using var socket = await TcpProbe.ConnectAsync(addresses, url.Port, cancellationToken);
@@ -37,17 +67,30 @@ internal sealed class HttpProbe(ServiceCheckSettings settings, TimeProvider time
         try
         {
             using var response = await client.SendAsync(request, cancellationToken);
-            return await EvaluateAsync(response, cancellationToken);
+            return settings.FollowRedirects && IsRedirect((int)response.StatusCode)
+                ? ReadRedirect(url, response)
+                : new(await EvaluateAsync(response, cancellationToken));
         }
         catch (HttpRequestException e) when (e.HttpRequestError is HttpRequestError.SecureConnectionError)
         {
-            return ProbeResult.Fail(DescribeTlsError());
+            return new(ProbeResult.Fail(DescribeTlsError()));
         }
         catch (Exception e) when (e is HttpRequestException or IOException)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            return ProbeResult.Fail("The service closed the connection or sent an invalid HTTP response.");
+            return new(ProbeResult.Fail("The service closed the connection or sent an invalid HTTP response."));
         }
+    }
+
+    private static Hop ReadRedirect(Uri url, HttpResponseMessage response)
+    {
+        var status = $"HTTP status {(int)response.StatusCode}";
+        return
+            response.Headers.Location is { } location
+            && Uri.TryCreate(url, location, out var next)
+            && ExternalAddress.GetError(next.AbsoluteUri.Split('#')[0], sendsSecret: false) is null
+            ? new(ProbeResult.Pass($"{status}."), next)
+            : new(ProbeResult.Fail($"{status}, but the redirect has no HTTP address that a check can use."));
     }
 
     private SocketsHttpHandler CreateHandler(Socket socket)
@@ -62,7 +105,8 @@ internal sealed class HttpProbe(ServiceCheckSettings settings, TimeProvider time
             UseProxy = false,
             UseCookies = false,
             AllowAutoRedirect = false,
-            AutomaticDecompression = DecompressionMethods.None,
+            // The body is decompressed as it is read, so MaxBodyBytes also limits what a small response expands to.
+            AutomaticDecompression = DecompressionMethods.All,
             MaxResponseDrainSize = 0,
             ActivityHeadersPropagator = null,
             SslOptions = new()
@@ -113,16 +157,37 @@ internal sealed class HttpProbe(ServiceCheckSettings settings, TimeProvider time
             return ProbeResult.Fail($"HTTP status {status}.");
         }
 
-        if (settings.ExpectedText is { } text)
+        return
+            settings.ExpectedText is { } text
+            && await FindTextErrorAsync(response, text, cancellationToken) is { } error
+            ? ProbeResult.Fail($"HTTP status {status}, but {error}.")
+            : ProbeResult.Pass($"HTTP status {status}.");
+    }
+
+    private static async Task<string?> FindTextErrorAsync(
+        HttpResponseMessage response,
+        string text,
+        CancellationToken cancellationToken
+    )
+    {
+        try
         {
             await using var body = await response.Content.ReadAsStreamAsync(cancellationToken);
-            if (!await ContainsAsync(body, Encoding.UTF8.GetBytes(text), cancellationToken))
+            if (await ContainsAsync(body, Encoding.UTF8.GetBytes(text), cancellationToken))
             {
-                return ProbeResult.Fail($"HTTP status {status}, but the expected text was not found.");
+                return null;
             }
         }
+        // The Brotli decoder throws InvalidOperationException.
+        catch (Exception e) when (e is InvalidDataException or InvalidOperationException)
+        {
+            return "the compressed response is damaged";
+        }
 
-        return ProbeResult.Pass($"HTTP status {status}.");
+        // The handler removes the encodings that it has decoded.
+        return response.Content.Headers.ContentEncoding.Any(name => name is not "identity")
+            ? "the response has another compression than gzip, deflate or Brotli"
+            : "the expected text was not found";
     }
 
     private static async Task<bool> ContainsAsync(Stream body, byte[] text, CancellationToken cancellationToken)
@@ -155,4 +220,7 @@ internal sealed class HttpProbe(ServiceCheckSettings settings, TimeProvider time
 
         return false;
     }
+
+    /// <summary>The result of one request, and the address to continue at if it was redirected.</summary>
+    private sealed record Hop(ProbeResult Result, Uri? Location = null);
 }
