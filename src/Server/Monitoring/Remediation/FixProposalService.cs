@@ -56,7 +56,8 @@ internal sealed class FixProposalService(
             return ApiError.Conflict("INCIDENT_NOT_NOW", blockedReason);
         }
 
-        var call = RunbookToolInvoker.CreateCall(runbook, (RemediationPlan.Call)plan, incident.Cluster);
+        var plannedCall = (RemediationPlan.Call)plan;
+        var call = RunbookToolInvoker.CreateCall(runbook, plannedCall, incident.Cluster);
         var outcome = await invoker.SubmitAsync(
             call,
             RunbookToolInvoker.CreateCaller(runbook, incident.Id, AutonomyLevel.Propose),
@@ -68,6 +69,7 @@ internal sealed class FixProposalService(
             return new ApiError(StatusCodes.Status409Conflict, outcome.Verdict.Name, outcome.Verdict.Why);
         }
 
+        call = call with { Description = plannedCall.Describe(approval.Plan) };
         await incidents.ChangeAsync(
             incident.Id,
             "incident.changed",

@@ -27,6 +27,7 @@ internal sealed class RemediationEngine(
     TimeProvider time
 )
 {
+    private const string NoFixReason = "Jarvis has no automatic fix for this problem.";
     private static readonly TimeSpan RecheckInterval = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan ProposalRecheckInterval = TimeSpan.FromMinutes(5);
 
@@ -48,6 +49,31 @@ internal sealed class RemediationEngine(
         if (incident.Approval is not null)
         {
             return await HandleApprovalAsync(incident, cancellationToken);
+        }
+
+        // A guest has one alert for all its failing checks, so a check with a runbook can join an escalated incident.
+        if (
+            incident is { State: IncidentState.Escalated, Kind: AlertKinds.ServiceDown, Blocked: NoFixReason }
+            && runbookResolver.CreateContext(incident, alert) is { } current
+            && runbookResolver.FindRunbook(current) is CustomRunbook { Definition.Trigger.Check: { } check }
+        )
+        {
+            return await incidents.ChangeAsync(
+                incident.Id,
+                "incident.changed",
+                $"{incident.Name}: a runbook applies to the failing check {check}.",
+                i =>
+                    i.State is IncidentState.Escalated
+                        ? i with
+                        {
+                            State = IncidentState.Diagnosing,
+                            Blocked = null,
+                            Evidence = Merge(i.Evidence, alert.Evidence),
+                        }
+                        : null,
+                null,
+                cancellationToken
+            );
         }
 
         // Right after startup the cluster state is unknown, so no decision can be based on it.
@@ -240,7 +266,7 @@ internal sealed class RemediationEngine(
                 incident,
                 incident.Kind is AlertKinds.GuestFlapping
                     ? $"{incident.Name} keeps crashing, so another start would not help."
-                    : "Jarvis has no automatic fix for this problem.",
+                    : NoFixReason,
                 cancellationToken
             );
         }
@@ -297,6 +323,7 @@ internal sealed class RemediationEngine(
             return await BlockAsync(incident, verdict.Why, cancellationToken);
         }
 
+        call = call with { Description = plannedCall.Describe(preview.Plan) };
         previews.Save(incident.Id, preview, call.Description, caller);
         return verdict.Allows && level >= AutonomyLevel.Act
             ? await RunFixAsync(incident, runbook, caller, call, plannedCall, cancellationToken)

@@ -57,6 +57,10 @@ internal sealed class RunbookResolver(
             }
             : null;
 
+    /// <summary>Creates the context for an incident whose alert may have ended. Its evidence includes the alert's.</summary>
+    public RunbookContext? CreatePastContext(Incident incident) =>
+        CreateContext(incident) is { } context ? context with { AlertEvidence = incident.Evidence } : null;
+
     /// <summary>Creates the context for any target. Returns null if the cluster is no longer monitored.</summary>
     public RunbookContext? CreateContext(
         string cluster,

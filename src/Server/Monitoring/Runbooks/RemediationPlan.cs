@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 
@@ -20,8 +21,22 @@ internal abstract record RemediationPlan
     /// <param name="ApprovalReason">
     /// The reason why approval is required at every autonomy level, or null if it is not.
     /// </param>
-    public sealed record Call(JsonObject Arguments, string Description, string? ApprovalReason = null)
-        : RemediationPlan;
+    public sealed record Call(JsonObject Arguments, string Description, string? ApprovalReason = null) : RemediationPlan
+    {
+        private const int MaxSummaryLength = 300;
+
+        /// <summary>Such as "step 2 of 3 of NAME". Set by a runbook that cannot describe its call itself.</summary>
+        public string? Position { get; init; }
+
+        /// <summary>Returns the description, which is the tool's own sentence if there is a <see cref="Position"/>.</summary>
+        public string Describe(ShownPlan? plan) =>
+            // The summary of a tool without a plan is its name and its description for models.
+            Position is null
+            || plan is null
+            || plan.Summary.StartsWith($"{plan.Tool}:", StringComparison.Ordinal)
+                ? Description
+                : $"{PlainText.Shown(plan.Summary.TrimEnd('.'), MaxSummaryLength)} ({Position})";
+    }
 
     /// <param name="Reason">A complete sentence. The runbook is planned again later.</param>
     public sealed record Blocked(string Reason) : RemediationPlan;

@@ -247,6 +247,7 @@ internal static class RunbooksApi
         var plan = (RemediationPlan.Call)preparedRunbook.Plan;
         var call = RunbookToolInvoker.CreateCall(preparedRunbook.Runbook, plan, preparedRunbook.Cluster);
         var preview = await invoker.PreviewAsync(call, callerResolver.ResolveOperator(user)!, "", cancellationToken);
+        call = call with { Description = plan.Describe(preview.Plan) };
         return TypedResults.Ok(
             new RunbookPlan(null, call, preview.Verdict.Name, preview.Verdict.Why, preview.Plan, plan.Evidence)
         );

@@ -39,7 +39,8 @@ internal sealed class YamlText
         }
         catch (YamlException e)
         {
-            document.Error ??= new((int)Math.Max(1, e.Start.Line), $"Invalid YAML: {PlainText.Shown(e.Message, 300)}");
+            document.Error ??= FindTab(text, e)
+                ?? new((int)Math.Max(1, e.Start.Line), $"Invalid YAML: {PlainText.Shown(e.Message, 300)}");
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
@@ -60,6 +61,19 @@ internal sealed class YamlText
         }
 
         return Math.Max(1, line);
+    }
+
+    // The parser reports the line on which the value before the tab starts, and does not always name the tab.
+    private static YamlError? FindTab(string text, YamlException exception)
+    {
+        var namesTab = exception.Message.Contains(" tab ", StringComparison.Ordinal);
+        return text.ReplaceLineEndings("\n")
+            .Split('\n')
+            .Select((line, index) => (Text: line, Number: index + 1))
+            .Where(line => line.Number >= exception.Start.Line && (namesTab || line.Number <= exception.End.Line))
+            .Where(line => line.Text.TrimStart(' ').StartsWith('\t'))
+            .Select(line => new YamlError(line.Number, "Invalid YAML: the line is indented with a tab. Use spaces."))
+            .FirstOrDefault();
     }
 
     private JsonNode? ReadDocument(string text, int maxBytes)

@@ -11,6 +11,7 @@ import { useHasRole } from '../auth/store.ts'
 import { useLiveQuery } from '../events/useLiveQuery.ts'
 import { deleteRunbook, getCustomRunbooks } from './api.ts'
 import { RunbookEditorDialog } from './RunbookEditorDialog.tsx'
+import { RunbookWarnings } from './RunbookWarnings.tsx'
 import { formatSteps, NEW_RUNBOOK } from './runbookText.ts'
 import { useRefreshRunbooks } from './useRefreshRunbooks.ts'
 
@@ -70,6 +71,7 @@ function CustomRunbookRow({
           {errors.length > 0 && <Badge tone="bad">Invalid, does not run</Badge>}
         </p>
         <p>{errors[0] ? `Line ${errors[0].line}: ${errors[0].message}` : formatSteps(steps)}</p>
+        <RunbookWarnings warnings={runbook.warnings} />
         <p className="problem-meta">
           Saved by {updatedBy} · {formatTimestamp(updatedAt)}
         </p>

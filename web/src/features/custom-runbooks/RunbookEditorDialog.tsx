@@ -6,6 +6,7 @@ import { ConfirmDialog, TitledDialog } from '../../components/TitledDialog.tsx'
 import { useDebouncedValue } from '../../hooks/useDebouncedValue.ts'
 import { createRunbook, previewRunbook, updateRunbook } from './api.ts'
 import { PastIncidents } from './PastIncidents.tsx'
+import { RunbookWarnings } from './RunbookWarnings.tsx'
 import { formatSteps } from './runbookText.ts'
 import { useRefreshRunbooks } from './useRefreshRunbooks.ts'
 import { YamlEditor } from './YamlEditor.tsx'
@@ -72,6 +73,7 @@ export function RunbookEditorDialog({ name, initialYaml, onClose }: Props) {
         <ErrorMessage error={preview.error} />
         {result && errors.length === 0 && (
           <>
+            <RunbookWarnings warnings={result.warnings} />
             <p>
               <b>Steps:</b> {formatSteps(result.steps)}
             </p>

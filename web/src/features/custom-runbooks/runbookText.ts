@@ -1,4 +1,5 @@
 import type { CustomRunbookStep } from '../../contract/rest.gen.ts'
+import { formatDuration } from '../../lib/format.ts'
 
 export const NEW_RUNBOOK = `name: restart-on-high-memory
 description: Restarts a container that has been low on memory for ten minutes.
@@ -22,8 +23,17 @@ verify:
       is: running
 `
 
+const formatWait = (seconds: number | null | undefined) =>
+  seconds ? [`wait ${formatDuration(seconds)}`] : []
+
 export const formatSteps = (steps: readonly CustomRunbookStep[]): string =>
-  steps.map(({ tool, needsApproval }) => (needsApproval ? `${tool} (needs approval)` : tool)).join(' → ')
+  steps
+    .flatMap(({ tool, needsApproval, waitBeforeSeconds, waitAfterSeconds }) => [
+      ...formatWait(waitBeforeSeconds),
+      needsApproval ? `${tool} (needs approval)` : tool,
+      ...formatWait(waitAfterSeconds),
+    ])
+    .join(' → ')
 
 /** Returns the start and end offsets of a line. Lines start at 1; a line past the end selects the last one. */
 export function getLineRange(text: string, line: number): readonly [number, number] {

@@ -1,13 +1,14 @@
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
 /// <summary>
-/// A user-written runbook at one of its steps. Each step is one attempt of the incident and one call through the
-/// gate, so the stored attempts tell which step is next, also after a restart.
+/// A user-written runbook at one of its steps. Each tool call is one attempt of the incident and passes the gate,
+/// so the stored attempts tell which step is next and when a wait ends, also after a restart.
 /// </summary>
 /// <param name="definition">A definition that <see cref="RunbookParser"/> has accepted.</param>
 /// <param name="savedAt">When the definition was last changed.</param>
@@ -24,6 +25,8 @@ internal sealed class CustomRunbook(
     private const string DefaultVerificationTimeout = "5m";
     private static readonly TimeSpan MaxTimeBetweenSteps = TimeSpan.FromHours(24);
 
+    private readonly IReadOnlyList<RunbookCall> _calls = definition.Calls;
+
     public RunbookDefinition Definition => definition;
 
     public override string Name => definition.Name;
@@ -31,27 +34,27 @@ internal sealed class CustomRunbook(
     public override string Summary =>
         definition.Description is { } description
             ? PlainText.Stripped(description)
-            : $"Runs {string.Join(", then ", definition.Steps.Select(step => step.Tool))}.";
+            : $"Runs {string.Join(", then ", _calls.Select(call => $"“{ToolTitles.Describe(call.Tool)}”"))}.";
 
     public override string AlertKind => definition.Trigger.Alert;
 
     /// <summary>The trigger's severity is part of <see cref="AppliesTo"/>.</summary>
     public override bool HandlesWarnings => true;
 
-    public override string Tool => definition.Steps[stepIndex].Tool;
+    public override string Tool => _calls[stepIndex].Tool;
 
     /// <summary>Unused, because only a standing approval names a kind of target.</summary>
     public override Kind TargetKind => Kind.Guest;
 
     public override AutonomyLevel RequiredAutonomy =>
-        AlwaysNeedsApproval(definition.Steps[stepIndex]) ? AutonomyLevel.Propose : AutonomyLevel.Act;
+        AlwaysNeedsApproval(_calls[stepIndex]) ? AutonomyLevel.Propose : AutonomyLevel.Act;
 
     /// <summary>Without a standing approval, a call that its arguments raise to RED waits for a user.</summary>
     public override bool HasStandingApproval => false;
 
     public override bool ToolTakesCluster => RunbookTools.HasParameter(catalog.Find(Tool)!, "cluster");
 
-    public override int StepCount => definition.Steps.Count;
+    public override int StepCount => _calls.Count;
 
     public override bool ContinuesRun => stepIndex > 0;
 
@@ -62,18 +65,19 @@ internal sealed class CustomRunbook(
     public override TimeSpan CoolDown => RunbookDefinition.ParseDuration(definition.Cooldown ?? DefaultCooldown);
 
     public override TimeSpan ReadinessTimeout =>
-        RunbookDefinition.ParseDuration(definition.Verify?.Timeout ?? DefaultVerificationTimeout);
+        definition.FinalWait
+        + RunbookDefinition.ParseDuration(definition.Verify?.Timeout ?? DefaultVerificationTimeout);
 
     /// <summary>How long an incident must be open before the first step.</summary>
-    public TimeSpan Delay => RunbookDefinition.ParseDuration(definition.Trigger.For ?? "0s");
+    public TimeSpan Delay => RunbookDefinition.ParseDuration(definition.Trigger.For ?? "0s") + _calls[0].Wait;
 
-    public bool HasApprovalStep => definition.Steps.Any(AlwaysNeedsApproval);
+    public bool HasApprovalStep => _calls.Any(AlwaysNeedsApproval);
 
     private int StepNumber => stepIndex + 1;
 
     private IReadOnlyList<RunbookCondition> VerifyConditions => definition.Verify?.Conditions ?? [];
 
-    public bool AlwaysNeedsApproval(RunbookStep step) =>
+    public bool AlwaysNeedsApproval(RunbookCall step) =>
         definition.Approval is "always" || catalog.Find(step.Tool)!.Tier > Tier.Yellow;
 
     public override TimeSpan GetVerificationTimeout(int attempt) => ReadinessTimeout;
@@ -99,7 +103,9 @@ internal sealed class CustomRunbook(
 
         if (last.Outcome is RemediationAttempt.Completed)
         {
-            return next.ContinuesRun && now - (last.EndedAt ?? last.At) > MaxTimeBetweenSteps
+            return
+                next.ContinuesRun
+                && now - (last.EndedAt ?? last.At) > MaxTimeBetweenSteps + _calls[next.StepNumber - 1].Wait
                 ? $"{Name} stopped because step {next.StepNumber} of {StepCount} did not start within 24 hours."
                 : null;
         }
@@ -114,7 +120,7 @@ internal sealed class CustomRunbook(
     {
         var placeholders = Placeholders.FromContext(context);
         return definition.Trigger.Matches(context)
-            && definition.Steps.All(step => !placeholders.FindMissing(step.Args).Any())
+            && _calls.All(step => !placeholders.FindMissing(step.Args).Any())
             && (definition.Conditions ?? []).Concat(VerifyConditions).All(condition => HasSubject(condition, context));
     }
 
@@ -122,7 +128,7 @@ internal sealed class CustomRunbook(
         new(Plan(context));
 
     public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
-        new(FindFailedVerification(context) is null);
+        new(!IsWaiting(context, definition.FinalWait) && FindFailedVerification(context) is null);
 
     public override ValueTask<string?> CheckReadinessAsync(
         RunbookContext context,
@@ -142,7 +148,14 @@ internal sealed class CustomRunbook(
             return new RemediationPlan.Blocked(reason);
         }
 
-        var step = definition.Steps[stepIndex];
+        var step = _calls[stepIndex];
+        if (ContinuesRun && IsWaiting(context, step.Wait))
+        {
+            return new RemediationPlan.Blocked(
+                $"{Name} waits {DurationText.Format(step.Wait)} before step {StepNumber} of {StepCount}."
+            );
+        }
+
         var placeholders = Placeholders.FromContext(context);
         if (placeholders.FindMissing(step.Args).Any())
         {
@@ -153,10 +166,19 @@ internal sealed class CustomRunbook(
         var arguments = placeholders.Expand(step.Args);
         return new RemediationPlan.Call(
             arguments,
-            $"{ToolTitles.Format(step.Tool)} ({position})",
+            $"{ToolTitles.Describe(step.Tool)} ({position})",
             UnprovenStops.GetApprovalReason(step.Tool, arguments, context)
-        );
+        )
+        {
+            Position = position,
+        };
     }
+
+    // The time of the last poll counts, so that the step after a wait sees the state after it.
+    private static bool IsWaiting(RunbookContext context, TimeSpan wait) =>
+        wait > TimeSpan.Zero
+        && context.Attempts is [.., var last]
+        && context.Snapshot.View.Header.ObservedAt - (last.EndedAt ?? last.At) < wait;
 
     private string? GetWaitReason(RunbookContext context)
     {
@@ -167,7 +189,7 @@ internal sealed class CustomRunbook(
 
         if (Delay > TimeSpan.Zero && context.Snapshot.View.Header.ObservedAt - context.OpenedAt < Delay)
         {
-            return $"{Name} starts when the incident has been open for {definition.Trigger.For}.";
+            return $"{Name} starts when the incident has been open for {DurationText.Format(Delay)}.";
         }
 
         return definition.Conditions?.FirstOrDefault(condition => !condition.IsMet(context)) is { } unmet

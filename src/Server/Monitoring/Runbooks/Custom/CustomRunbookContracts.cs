@@ -15,10 +15,31 @@ public sealed record RunbookError(int Line, string Message);
 /// <summary>A step of a runbook, and whether it needs approval at every autonomy level.</summary>
 public sealed record CustomRunbookStep(string Tool, bool NeedsApproval)
 {
+    /// <summary>The time to wait before the step.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? WaitBeforeSeconds { get; init; }
+
+    /// <summary>The time to wait between the last step and the verification.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? WaitAfterSeconds { get; init; }
+
     internal static IReadOnlyList<CustomRunbookStep> ListSteps(CustomRunbook? runbook) =>
         runbook is null
             ? []
-            : [.. runbook.Definition.Steps.Select(s => new CustomRunbookStep(s.Tool, runbook.AlwaysNeedsApproval(s)))];
+            :
+            [
+                .. runbook.Definition.Calls.Select(
+                    (call, index) =>
+                        new CustomRunbookStep(call.Tool, runbook.AlwaysNeedsApproval(call))
+                        {
+                            WaitBeforeSeconds = ToSeconds(call.Wait),
+                            WaitAfterSeconds =
+                                index == runbook.StepCount - 1 ? ToSeconds(runbook.Definition.FinalWait) : null,
+                        }
+                ),
+            ];
+
+    private static double? ToSeconds(TimeSpan wait) => wait > TimeSpan.Zero ? wait.TotalSeconds : null;
 }
 
 /// <summary>A saved runbook. If it has errors, for example after an upgrade, it does not run.</summary>
@@ -29,7 +50,12 @@ public sealed record CustomRunbookView(
     IReadOnlyList<RunbookError> Errors,
     string UpdatedBy,
     DateTimeOffset UpdatedAt
-);
+)
+{
+    /// <summary>Likely mistakes that do not stop the runbook from running, such as a tag that no guest has.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<RunbookError>? Warnings { get; init; }
+}
 
 /// <param name="Errors">If there are any, the other lists are empty.</param>
 /// <param name="Steps">The runbook's steps.</param>
@@ -42,7 +68,12 @@ public sealed record RunbookPreview(
     IReadOnlyList<RunbookPreviewMatch> Matches,
     int MatchCount,
     int IncidentCount
-);
+)
+{
+    /// <summary>Likely mistakes that do not prevent saving, such as a tag that no guest has.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<RunbookError>? Warnings { get; init; }
+}
 
 /// <summary>An incident that matches a runbook's trigger, and whether the runbook's conditions were met.</summary>
 public sealed record RunbookPreviewMatch(

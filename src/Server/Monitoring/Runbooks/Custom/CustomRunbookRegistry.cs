@@ -3,6 +3,7 @@ using System.Data.Common;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.ServiceChecks;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
@@ -14,6 +15,7 @@ internal sealed class CustomRunbookRegistry(
     CustomRunbookStore store,
     RemediationRuleStore rules,
     LiveClusters clusters,
+    ServiceCheckRegistry serviceChecks,
     SafetyKernel kernel,
     IEnumerable<Runbook> builtInRunbooks
 )
@@ -73,8 +75,17 @@ internal sealed class CustomRunbookRegistry(
         }
     }
 
-    /// <summary>Validates a runbook that a user has entered, against the current policy.</summary>
-    public ParsedRunbook Parse(string yaml) => CreateParser(kernel.Policy.Current.WritesPerIncident).Parse(yaml);
+    /// <summary>Validates a runbook that a user has entered, against the current policy and clusters.</summary>
+    /// <exception cref="DbException">The database cannot be read.</exception>
+    public async Task<ParsedRunbook> ParseAsync(string yaml, CancellationToken cancellationToken)
+    {
+        var checks = await serviceChecks.GetAllAsync(cancellationToken);
+        var linter = new RunbookLinter(
+            new([.. clusters.All.Select(cluster => cluster.Current.View)]),
+            [.. checks.Values.Select(check => check.Definition)]
+        );
+        return CreateParser(kernel.Policy.Current.WritesPerIncident).Parse(yaml, linter);
+    }
 
     public CustomRunbook Create(RunbookDefinition definition, DateTimeOffset savedAt) =>
         new(definition, savedAt, kernel.Invoker.Catalogue);

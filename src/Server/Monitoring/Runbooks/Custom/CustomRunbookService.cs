@@ -35,7 +35,7 @@ internal sealed class CustomRunbookService(
         CancellationToken cancellationToken
     )
     {
-        var (definition, errors) = registry.Parse(yaml);
+        var (definition, errors) = await registry.ParseAsync(yaml, cancellationToken);
         if (definition is null)
         {
             var lines = errors.Select(error => $"Line {error.Line}: {error.Message}");

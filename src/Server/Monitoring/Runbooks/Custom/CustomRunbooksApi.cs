@@ -66,12 +66,19 @@ internal static class CustomRunbooksApi
     )
     {
         await registry.RefreshAsync(cancellationToken);
-        return [.. registry.All.Select(ToView)];
+        List<CustomRunbookView> views = [];
+        foreach (var loaded in registry.All)
+        {
+            views.Add(await ToViewAsync(loaded, registry, cancellationToken));
+        }
+
+        return views;
     }
 
     private static async Task<Results<Created<CustomRunbookView>, ProblemHttpResult>> CreateAsync(
         CustomRunbookRequest request,
         CustomRunbookService service,
+        CustomRunbookRegistry registry,
         ClaimsPrincipal user,
         ICallerResolver callerResolver,
         CancellationToken cancellationToken
@@ -80,7 +87,10 @@ internal static class CustomRunbooksApi
         var userName = callerResolver.ResolveOperator(user)!.User;
         var result = await service.SaveAsync(null, request.Yaml, userName, cancellationToken);
         return result.Value is { } saved
-            ? TypedResults.Created($"/api/custom-runbooks/{saved.Stored.Name}", ToView(saved))
+            ? TypedResults.Created(
+                $"/api/custom-runbooks/{saved.Stored.Name}",
+                await ToViewAsync(saved, registry, cancellationToken)
+            )
             : result.Error!.ToProblem();
     }
 
@@ -88,6 +98,7 @@ internal static class CustomRunbooksApi
         string name,
         CustomRunbookRequest request,
         CustomRunbookService service,
+        CustomRunbookRegistry registry,
         ClaimsPrincipal user,
         ICallerResolver callerResolver,
         CancellationToken cancellationToken
@@ -95,7 +106,9 @@ internal static class CustomRunbooksApi
     {
         var userName = callerResolver.ResolveOperator(user)!.User;
         var result = await service.SaveAsync(name, request.Yaml, userName, cancellationToken);
-        return result.Value is { } saved ? TypedResults.Ok(ToView(saved)) : result.Error!.ToProblem();
+        return result.Value is { } saved
+            ? TypedResults.Ok(await ToViewAsync(saved, registry, cancellationToken))
+            : result.Error!.ToProblem();
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(
@@ -124,13 +137,24 @@ internal static class CustomRunbooksApi
         CancellationToken cancellationToken
     ) => drafts.ListAsync(incident, cancellationToken);
 
-    private static CustomRunbookView ToView(LoadedRunbook loaded) =>
-        new(
+    private static async Task<CustomRunbookView> ToViewAsync(
+        LoadedRunbook loaded,
+        CustomRunbookRegistry registry,
+        CancellationToken cancellationToken
+    )
+    {
+        // A stored runbook keeps running with what the editor would refuse today.
+        var parsed = loaded.Runbook is null ? null : await registry.ParseAsync(loaded.Stored.Yaml, cancellationToken);
+        return new(
             loaded.Stored.Name,
             loaded.Stored.Yaml,
             CustomRunbookStep.ListSteps(loaded.Runbook),
             loaded.Errors,
             loaded.Stored.UpdatedBy,
             loaded.Stored.UpdatedAt
-        );
+        )
+        {
+            Warnings = parsed is null ? null : [.. parsed.Errors, .. parsed.Warnings],
+        };
+    }
 }

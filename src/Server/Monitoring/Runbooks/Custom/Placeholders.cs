@@ -11,6 +11,8 @@ namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 /// </summary>
 internal sealed partial record Placeholders(int? Guest, string? Node, string? Storage, DateTimeOffset? Time)
 {
+    private const string AnyName = @"(?:guest|vmid|node|storage|time)\b";
+
     public static IReadOnlyList<string> Names { get; } = ["guest", "node", "storage", "time"];
 
     /// <summary>Stands in for a real incident while a runbook is validated.</summary>
@@ -23,6 +25,24 @@ internal sealed partial record Placeholders(int? Guest, string? Node, string? St
             context.Storage?.Name,
             context.OpenedAt ?? context.Snapshot.View.Header.ObservedAt
         );
+
+    /// <summary>Returns a placeholder in another syntax, such as <c>$guest</c> or <c>{{ guest }}</c>, or null.</summary>
+    /// <param name="text">The value of an argument.</param>
+    /// <param name="isCommand">Whether a shell reads the text, which has its own variables and braces.</param>
+    public static string? FindMisspelled(string text, bool isCommand)
+    {
+        var rest = Pattern().Replace(text, "");
+        if (!isCommand)
+        {
+            return OtherSyntax().Match(rest) is { Success: true } match ? match.Value : null;
+        }
+
+        var assigned = ShellAssignment().Matches(rest).Select(match => match.Groups["name"].Value).ToList();
+        return OtherSyntaxInCommand()
+            .Matches(rest)
+            .FirstOrDefault(match => !assigned.Contains(match.Groups["name"].Value))
+            ?.Value;
+    }
 
     /// <summary>Returns the names of the placeholders in the arguments that have no value.</summary>
     public IEnumerable<string> FindMissing(JsonObject? arguments) =>
@@ -67,4 +87,16 @@ internal sealed partial record Placeholders(int? Guest, string? Node, string? St
     // Lowercase only, so that ${HOME} in a shell command is left alone.
     [GeneratedRegex(@"\$\{(?<name>[a-z_.]+)\}")]
     private static partial Regex Pattern();
+
+    [GeneratedRegex(
+        $@"\$\{{[^}}]*\}}?|\$\(?{AnyName}\)?|\{{\{{?\s*\$?{AnyName}[.\w]*\s*\}}\}}?|%{AnyName}%|<{AnyName}>",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
+    private static partial Regex OtherSyntax();
+
+    [GeneratedRegex($@"\$(?<name>{AnyName})|\$?\{{\{{\s*{AnyName}\s*\}}\}}|\$\{{(?: +{AnyName} *|{AnyName} +)\}}")]
+    private static partial Regex OtherSyntaxInCommand();
+
+    [GeneratedRegex(@"\b(?<name>[a-z]+)=|\b(?:for|read(?: +-\w+)*)(?: +(?<name>[a-z]+))")]
+    private static partial Regex ShellAssignment();
 }

@@ -1,8 +1,11 @@
 using System.Globalization;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Server.Platform.Configuration;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
@@ -18,32 +21,59 @@ internal sealed record RunbookDefinition(
     string? Cooldown
 )
 {
-    /// <summary>Converts a duration that the schema allows, such as <c>90s</c>, <c>5m</c> or <c>2h</c>.</summary>
-    public static TimeSpan ParseDuration(string text)
-    {
-        var amount = int.Parse(text[..^1], CultureInfo.InvariantCulture);
-        return text[^1] switch
-        {
-            's' => TimeSpan.FromSeconds(amount),
-            'm' => TimeSpan.FromMinutes(amount),
-            _ => TimeSpan.FromHours(amount),
-        };
-    }
+    /// <summary>The steps that call a tool.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<RunbookCall> Calls =>
+        [.. Steps.Index().Where(step => step.Item.Tool is not null).Select(ToCall)];
+
+    /// <summary>The time that the waits after the last call add up to.</summary>
+    [JsonIgnore]
+    public TimeSpan FinalWait => GetWaitBefore(Steps.Count);
+
+    /// <summary>Converts a duration that <see cref="RunbookParser"/> has accepted, such as <c>90s</c> or <c>1h30m</c>.</summary>
+    public static TimeSpan ParseDuration(string text) =>
+        TimeSpan.FromSeconds((double)DurationText.ParseSeconds(text)!.Value);
+
+    private RunbookCall ToCall((int Index, RunbookStep Item) step) =>
+        new(step.Item.Tool!, step.Item.Args, GetWaitBefore(step.Index));
+
+    private TimeSpan GetWaitBefore(int index) =>
+        Steps
+            .Take(index)
+            .Reverse()
+            .TakeWhile(step => step.Wait is not null)
+            .Aggregate(TimeSpan.Zero, (sum, step) => sum + ParseDuration(step.Wait!));
 }
 
-internal sealed record RunbookTrigger(string Alert, string? Severity, string? For, RunbookSelector? Selector)
+internal sealed record RunbookTrigger(
+    string Alert,
+    string? Severity,
+    string? For,
+    string? Check,
+    RunbookSelector? Selector
+)
 {
     public bool Matches(RunbookContext context) =>
         context.Kind == Alert
         && !(Severity is "critical" && context.Severity is AlertSeverity.Warning)
+        && MatchesCheck(context)
         && Selector?.Matches(context) is not false;
+
+    // A manual run has no alert, and so no severity.
+    private bool MatchesCheck(RunbookContext context) =>
+        Check is null
+        || context.Severity is null
+        || context
+            .GetAlertFacts<ServiceCheckFacts>()
+            ?.Checks.Any(check => check.Name.Equals(Check, StringComparison.OrdinalIgnoreCase))
+            is true;
 }
 
 /// <summary>A target is selected if it matches an entry of every list that is given.</summary>
 internal sealed record RunbookSelector(
     IReadOnlyList<string>? Clusters,
     IReadOnlyList<string>? Nodes,
-    IReadOnlyList<int>? Guests,
+    IReadOnlyList<JsonElement>? Guests,
     IReadOnlyList<string>? Tags,
     IReadOnlyList<string>? Pools,
     IReadOnlyList<string>? Storages,
@@ -55,15 +85,28 @@ internal sealed record RunbookSelector(
         && Includes(Nodes, context.NodeName)
         && Includes(Pools, context.Guest?.Pool)
         && Includes(Storages, context.Storage?.Name)
-        && (Guests is null || context.Guest is { } guest && Guests.Contains(guest.Vmid))
+        && (
+            Guests is null
+            || context.Guest is { } guest && Guests.Any(entry => IsGuest(entry.ToString(), guest.Vmid, guest.Name))
+        )
         && (Tags is null || Tags.Any(context.Tags.Contains))
         && (Type is null || context.Guest?.Type == (Type is "vm" ? GuestType.Vm : GuestType.Container));
+
+    /// <summary>Whether the text is the guest's VMID or, in any case, its name.</summary>
+    public static bool IsGuest(string text, int vmid, string name) =>
+        text.All(char.IsAsciiDigit)
+            ? text == vmid.ToString(CultureInfo.InvariantCulture)
+            : text.Equals(name, StringComparison.OrdinalIgnoreCase);
 
     private static bool Includes(IReadOnlyList<string>? list, string? value) =>
         list is null || value is not null && list.Contains(value);
 }
 
-internal sealed record RunbookStep(string Tool, JsonObject? Args);
+/// <summary>An entry of <c>steps</c>: a tool with its arguments, or a wait.</summary>
+internal sealed record RunbookStep(string? Tool, JsonObject? Args, string? Wait = null);
+
+/// <summary>A step that calls a tool, and the time to wait before it.</summary>
+internal sealed record RunbookCall(string Tool, JsonObject? Args, TimeSpan Wait);
 
 internal sealed record RunbookVerification(string? Timeout, IReadOnlyList<RunbookCondition>? Conditions);
 

@@ -79,7 +79,7 @@ internal sealed class RunbookDraftService(
     private bool NeedsRunbook(Incident incident) =>
         RunbookSchema.TriggerKinds.Contains(incident.Kind)
         && incident.Attempts is not [.., { Outcome: RemediationAttempt.Completed }]
-        && runbookResolver.CreateContext(incident) is { } context
+        && runbookResolver.CreatePastContext(incident) is { } context
         && !registry.Runbooks.Any(runbook => runbook.AppliesTo(context));
 
     /// <summary>A change from the dashboard, the REST API or a user's chat.</summary>
@@ -91,6 +91,13 @@ internal sealed class RunbookDraftService(
     private RecordedCall? ReadCall(AuditAction action) =>
         kernel.Audit.Of(action.Id).FirstOrDefault(row => row.Seq == action.Seq)?.Text is { } payload
         && JsonNode.Parse(payload)?["arguments"] is JsonObject arguments
+        && HasSucceeded(action, arguments)
             ? new(kernel.Invoker.Catalogue.Find(action.Tool)!, arguments)
             : null;
+
+    /// <summary>The call of a command completes whatever its exit code is, so only its result tells whether it worked.</summary>
+    private bool HasSucceeded(AuditAction action, JsonObject arguments) =>
+        !arguments.ContainsKey("command")
+        || kernel.Invoker.Find(action.Id) is ToolOutcome.Completed completed
+            && RunbookDraftWriter.ExitedWithZero(completed.Output.Text);
 }

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Incidents;
@@ -12,7 +13,7 @@ namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 internal sealed record RecordedCall(Tool Tool, JsonObject Arguments);
 
 /// <summary>Writes the YAML of a runbook that repeats the calls with which a user fixed an incident.</summary>
-internal static class RunbookDraftWriter
+internal static partial class RunbookDraftWriter
 {
     private static readonly JsonSerializerOptions ValueFormat = new()
     {
@@ -36,6 +37,9 @@ internal static class RunbookDraftWriter
             ? guest.ToString() == vmid
             : incident.Node is not null && call.Arguments["node"]?.ToString() == incident.Node;
     }
+
+    /// <summary>Whether a command's result has the exit code 0. A long result is cut off, so it is not parsed.</summary>
+    public static bool ExitedWithZero(string result) => ExitCode().Match(result).Groups["code"].Value is "0";
 
     public static string Write(Incident incident, IReadOnlyList<RecordedCall> calls)
     {
@@ -96,4 +100,7 @@ internal static class RunbookDraftWriter
 
     // JSON is valid YAML and has no line breaks, so a value cannot add keys or steps.
     private static string Format(JsonNode value) => PlainText.Stripped(value.ToJsonString(ValueFormat));
+
+    [GeneratedRegex("""(?<!\\)"exitCode": ?(?<code>-?[0-9]+)""")]
+    private static partial Regex ExitCode();
 }

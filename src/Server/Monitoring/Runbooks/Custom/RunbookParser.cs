@@ -1,11 +1,18 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
 /// <summary>Either a definition, or at least one error.</summary>
-internal sealed record ParsedRunbook(RunbookDefinition? Definition, IReadOnlyList<RunbookError> Errors);
+internal sealed record ParsedRunbook(RunbookDefinition? Definition, IReadOnlyList<RunbookError> Errors)
+{
+    /// <summary>Likely mistakes that do not stop the runbook from running.</summary>
+    public IReadOnlyList<RunbookError> Warnings { get; init; } = [];
+}
 
 /// <summary>Parses and validates a custom runbook. Has no side effects.</summary>
 /// <param name="catalog">The tools that steps can name.</param>
@@ -14,26 +21,41 @@ internal sealed record ParsedRunbook(RunbookDefinition? Definition, IReadOnlyLis
 internal sealed class RunbookParser(ToolCatalogue catalog, IReadOnlyList<string> reservedNames, int writesPerIncident)
 {
     private const int MaxErrors = 20;
-    private static readonly TimeSpan MaxDuration = TimeSpan.FromHours(24);
+    private const int MaxDurationSeconds = 24 * 60 * 60;
 
-    public ParsedRunbook Parse(string yaml)
+    /// <param name="yaml">The runbook's text.</param>
+    /// <param name="linter">Adds the checks for text that a user enters. A stored runbook runs without them.</param>
+    public ParsedRunbook Parse(string yaml, RunbookLinter? linter = null)
     {
         var document = RunbookYaml.Parse(yaml);
         if (document.Error is { } error)
         {
-            return new(null, [new(error.Line, error.Message)]);
+            return new(null, [RunbookYaml.FindCause(yaml, error) ?? new(error.Line, error.Message)]);
         }
 
-        var errors = ToErrors(document, SchemaValidator.Validate(document.Root, RunbookSchema.CreateStructure(), ""));
+        var schema = RunbookSchema.CreateStructure();
+        var root = SchemaNormalizer.Normalize(document.Root, schema);
+        var errors = ToErrors(document, SchemaValidator.Validate(root, schema, ""));
         if (errors.Count > 0)
         {
-            return new(null, errors);
+            return new(null, RunbookYaml.FindCause(yaml, null) is { } cause ? [cause] : errors);
         }
 
-        var definition = document.Root.Deserialize(RunbookDefinitionJson.Default.RunbookDefinition)!;
-        errors = ToErrors(document, Check(definition));
-        return new(errors.Count == 0 ? definition : null, errors);
+        var definition = root.Deserialize(RunbookDefinitionJson.Default.RunbookDefinition)!;
+        definition = definition with { Steps = [.. definition.Steps.Select(NormalizeArguments)] };
+        var violations = Check(definition);
+        var findings = violations.Count > 0 || linter is null ? [] : linter.Check(definition);
+        errors = ToErrors(document, violations.Concat(findings.Where(finding => !finding.IsWarning)));
+        return errors.Count > 0 ? new(null, errors) : new(definition, []) { Warnings = ToErrors(document, findings) };
     }
+
+    private RunbookStep NormalizeArguments(RunbookStep step) =>
+        step.Tool is { } name && catalog.Find(name) is { } tool
+            ? step with
+            {
+                Args = (JsonObject?)SchemaNormalizer.Normalize(step.Args, RunbookTools.GetArgumentSchema(tool)),
+            }
+            : step;
 
     private static List<RunbookError> ToErrors(YamlText document, IEnumerable<SchemaViolation> violations) =>
         [
@@ -62,19 +84,33 @@ internal sealed class RunbookParser(ToolCatalogue catalog, IReadOnlyList<string>
             violations.Add(new("name", "belongs to a built-in runbook. Choose another name."));
         }
 
-        if (definition.Trigger.Selector is { Guests: not null, Clusters: null })
+        if (
+            definition.Trigger.Selector is { Guests: { } guests, Clusters: null }
+            && guests.Any(guest => guest.ValueKind is JsonValueKind.Number)
+        )
         {
             violations.Add(
                 new("trigger.selector.guests", "needs clusters, because a VMID is unique only in its cluster.")
             );
         }
 
-        if (definition.Steps.Count > writesPerIncident)
+        if (definition.Trigger.Check is not null && !ServiceCheckConditions.Kinds.Contains(definition.Trigger.Alert))
+        {
+            var kinds = string.Join(", ", ServiceCheckConditions.Kinds.Order(StringComparer.Ordinal));
+            violations.Add(new("trigger.check", $"needs one of these alerts: {kinds}."));
+        }
+
+        var callCount = definition.Steps.Count(step => step.Wait is null);
+        if (callCount is 0 or > RunbookSchema.MaxSteps)
+        {
+            violations.Add(new("steps", $"must call 1 to {RunbookSchema.MaxSteps} tools."));
+        }
+        else if (callCount > writesPerIncident)
         {
             violations.Add(
                 new(
                     "steps",
-                    $"has {definition.Steps.Count} entries, but the policy allows {writesPerIncident} changes per "
+                    $"calls {callCount} tools, but the policy allows {writesPerIncident} changes per "
                         + "incident and hour. Remove steps, or raise the limit under Settings → Safety."
                 )
             );
@@ -85,9 +121,25 @@ internal sealed class RunbookParser(ToolCatalogue catalog, IReadOnlyList<string>
 
     private IEnumerable<SchemaViolation> CheckStep(string path, RunbookStep step)
     {
+        if (step.Wait is not null)
+        {
+            return step is { Tool: null, Args: null }
+                ? CheckDuration($"{path}.wait", step.Wait, 1)
+                : [new($"{path}.wait", "must be a step of its own. Start its line with a hyphen.")];
+        }
+
+        if (step.Tool is null)
+        {
+            return [new($"{path}.tool", "is missing.")];
+        }
+
         if (catalog.Find(step.Tool) is not { } tool)
         {
-            return [new($"{path}.tool", $"is unknown: there is no tool named '{PlainText.Shown(step.Tool, 60)}'.")];
+            var hint = step.Tool is "wait" or "sleep" or "delay" ? " To pause, write the step as '- wait: 30s'." : "";
+            return
+            [
+                new($"{path}.tool", $"is unknown: there is no tool named '{PlainText.Shown(step.Tool, 60)}'.{hint}"),
+            ];
         }
 
         if (!RunbookTools.IsAllowed(tool))
@@ -127,8 +179,12 @@ internal sealed class RunbookParser(ToolCatalogue catalog, IReadOnlyList<string>
             return [];
         }
 
-        var duration = RunbookDefinition.ParseDuration(text);
-        return duration.TotalSeconds < minSeconds || duration > MaxDuration
+        if (DurationText.ParseSeconds(text) is not { } seconds)
+        {
+            return [new(path, $"is not valid. {RunbookSchema.DurationHint}")];
+        }
+
+        return seconds < minSeconds || seconds > MaxDurationSeconds
             ? [new(path, $"must be between {minSeconds}s and 24h.")]
             : [];
     }

@@ -2,6 +2,7 @@ using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Platform.Configuration;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
@@ -20,16 +21,16 @@ internal sealed class RunbookPreviewService(
 
     public async Task<RunbookPreview> PreviewAsync(string yaml, CancellationToken cancellationToken)
     {
-        var (definition, errors) = registry.Parse(yaml);
-        if (definition is null)
+        var parsed = await registry.ParseAsync(yaml, cancellationToken);
+        if (parsed.Definition is not { } definition)
         {
-            return new(errors, [], [], 0, 0);
+            return new(parsed.Errors, [], [], 0, 0);
         }
 
         var runbook = registry.Create(definition, time.GetUtcNow());
         var recent = await incidents.Entries.ListAsync(null, null, null, MaxIncidents, cancellationToken);
         var matching = recent
-            .Select(incident => (Incident: incident, Context: runbookResolver.CreateContext(incident)))
+            .Select(incident => (Incident: incident, Context: runbookResolver.CreatePastContext(incident)))
             .Where(match => match.Context is not null && runbook.AppliesTo(match.Context))
             .ToList();
         List<RunbookPreviewMatch> matches = [];
@@ -39,7 +40,10 @@ internal sealed class RunbookPreviewService(
             matches.Add(new(incident.Id, incident.Cluster, incident.Name, incident.OpenedAt, result, reason));
         }
 
-        return new([], CustomRunbookStep.ListSteps(runbook), matches, matching.Count, recent.Count);
+        return new([], CustomRunbookStep.ListSteps(runbook), matches, matching.Count, recent.Count)
+        {
+            Warnings = parsed.Warnings,
+        };
     }
 
     private async Task<(RunbookPreviewResult Result, string? Reason)> EvaluateAsync(
@@ -54,7 +58,7 @@ internal sealed class RunbookPreviewService(
         {
             return (
                 RunbookPreviewResult.WouldNotRun,
-                $"The incident was open for less than {runbook.Definition.Trigger.For}."
+                $"The incident was open for less than {DurationText.Format(runbook.Delay)}."
             );
         }
 

@@ -8,6 +8,7 @@ namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 internal static class RunbookSchema
 {
     public const int MaxSteps = 10;
+    public const string DurationHint = "Use a duration such as 90s, 5m or 1h30m.";
     private const int MaxConditions = 20;
     private const int MaxSelectorEntries = 100;
 
@@ -50,9 +51,18 @@ internal static class RunbookSchema
                 ["description"] = Text(300),
                 ["trigger"] = CreateTrigger(),
                 ["conditions"] = CreateConditions(),
+                // A wait can precede and follow every tool call.
                 ["steps"] = List(
-                    Mapping(["tool"], new() { ["tool"] = Text(100), ["args"] = OfType("object") }),
-                    MaxSteps
+                    Mapping(
+                        [],
+                        new()
+                        {
+                            ["tool"] = Text(100),
+                            ["args"] = OfType("object"),
+                            ["wait"] = Duration(),
+                        }
+                    ),
+                    (2 * MaxSteps) + 1
                 ),
                 ["verify"] = Mapping([], new() { ["timeout"] = Duration(), ["conditions"] = CreateConditions() }),
                 ["approval"] = Choice("With 'always', no step runs without approval.", ["by-level", "always"]),
@@ -68,21 +78,14 @@ internal static class RunbookSchema
                 ["alert"] = Choice("The kind of alert.", TriggerKinds),
                 ["severity"] = Choice("The lowest severity.", ["warning", "critical"]),
                 ["for"] = Duration(),
+                ["check"] = Text(100),
                 ["selector"] = Mapping(
                     [],
                     new()
                     {
                         ["clusters"] = List(Text(100), MaxSelectorEntries),
                         ["nodes"] = List(Text(100), MaxSelectorEntries),
-                        ["guests"] = List(
-                            new()
-                            {
-                                ["type"] = "integer",
-                                ["minimum"] = VmId.Least,
-                                ["maximum"] = VmId.Most,
-                            },
-                            MaxSelectorEntries
-                        ),
+                        ["guests"] = List(Guest(), MaxSelectorEntries),
                         ["tags"] = List(Text(100), MaxSelectorEntries),
                         ["pools"] = List(Text(100), MaxSelectorEntries),
                         ["storages"] = List(Text(100), MaxSelectorEntries),
@@ -150,7 +153,22 @@ internal static class RunbookSchema
             ["pattern"] = pattern,
         };
 
-    private static JsonObject Duration() => Pattern("Use a duration such as 90s, 5m or 2h.", "^[0-9]{1,5}[smh]$");
+    private static JsonObject Duration() => Pattern(DurationHint, @"^([0-9]{1,9}(\.[0-9]{1,6})? *[A-Za-z]+ *)+$");
+
+    private static JsonObject Guest() =>
+        new()
+        {
+            ["description"] = "a VMID or a guest's name",
+            ["anyOf"] = new JsonArray(
+                new JsonObject
+                {
+                    ["type"] = "integer",
+                    ["minimum"] = VmId.Least,
+                    ["maximum"] = VmId.Most,
+                },
+                Text(253)
+            ),
+        };
 
     private static JsonObject OfType(string type) => new() { ["type"] = type };
 

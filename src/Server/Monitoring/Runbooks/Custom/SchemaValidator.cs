@@ -6,7 +6,7 @@ using Jarvis.Safety;
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
 /// <summary>A value that is not allowed. The message continues a sentence that starts with the path.</summary>
-internal sealed record SchemaViolation(string Path, string Message);
+internal sealed record SchemaViolation(string Path, string Message, bool IsWarning = false);
 
 /// <summary>Validates JSON against the subset of JSON Schema that the runbook schema and the tool schemas use.</summary>
 internal static class SchemaValidator
@@ -24,7 +24,15 @@ internal static class SchemaValidator
 
         if (CheckType(value, (string?)schema["type"]) is { } expected)
         {
-            return [new(path, $"must be {expected}.")];
+            var message = value switch
+            {
+                null when path.Length > 0 => "is empty. Enter a value.",
+                // Quotes would not help a value such as a duration without its unit.
+                JsonValue when schema["pattern"] is not null => CheckScalar(JsonValue.Create(value.ToString()), schema)
+                    ?? $"must be {expected}.",
+                _ => $"must be {expected}.",
+            };
+            return [new(path, message)];
         }
 
         return value switch

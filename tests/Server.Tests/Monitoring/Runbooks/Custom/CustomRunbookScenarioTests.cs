@@ -2,6 +2,8 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Tests.Monitoring.ServiceChecks;
+using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Monitoring.Runbooks.Custom;
 
@@ -30,6 +32,7 @@ public sealed class CustomRunbookScenarioTests
         await rig.AdvanceAsync(TimeSpan.FromSeconds(10));
         Assert.Equal(IncidentState.Proposed, rig.LatestIncident(Guest)!.State);
         Assert.Empty(await rig.GetToolCallersAsync("restart_vm"));
+        Assert.Equal("Restart db (102) on pve2 (step 2 of 2 of sample)", incident.Proposal!.Description);
 
         await rig.ApproveAsync(incident.Id);
         await rig.WaitForIncidentAsync(Guest, i => i.State is IncidentState.Resolved);
@@ -160,6 +163,106 @@ public sealed class CustomRunbookScenarioTests
 
         Assert.Equal(["restart-crashed-vm"], incident.Attempts.Select(a => a.Runbook));
     }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_wait_holds_the_next_step_across_a_restart()
+    {
+        await using var rig = await RemediationRig.StartAsync();
+        await CreateAsync(rig, $"{Header}{Snapshot}  - wait: 1m\n{Start}");
+        await rig.FaultAsync("guest-crash", "102");
+
+        await rig.WaitForIncidentAsync(Guest, i => i.Blocked is "sample waits 1m before step 2 of 2.");
+        await rig.RestartAsync();
+        var incident = await rig.WaitForIncidentAsync(Guest, i => i.State is IncidentState.Resolved);
+
+        Assert.Equal(2, incident.Attempts.Count);
+        Assert.True(incident.Attempts[1].At - incident.Attempts[0].EndedAt >= TimeSpan.FromMinutes(1));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_runbook_for_one_check_starts_when_that_check_joins_an_incident()
+    {
+        await using var services = await LoopbackServices.StartAsync(
+            DateTimeOffset.UnixEpoch.AddYears(70),
+            RemediationRig.Cancellation
+        );
+        await using var rig = await RemediationRig.StartAsync(level: 2);
+        var yaml =
+            $"name: sample\ntrigger: {{alert: service-down, check: Web, selector: {{guests: [db]}}}}\nsteps:\n{Restart}";
+        Assert.Single((await CreateAsync(rig, yaml)).GetProperty("warnings").EnumerateArray());
+
+        await AddCheckAsync(rig, "Other", $"{services.Http}status/503");
+        await rig.WaitUntilAsync(
+            () => rig.LatestIncident(Guest)?.State is IncidentState.Escalated,
+            "the escalation",
+            step: 5
+        );
+        await AddCheckAsync(rig, "Web", $"{services.Http}status/503");
+        await rig.WaitUntilAsync(
+            () => rig.LatestIncident(Guest)?.State is IncidentState.Proposed,
+            "the proposal",
+            step: 5
+        );
+
+        Assert.Equal("Restart db (102) on pve2 (sample)", rig.LatestIncident(Guest)!.Proposal!.Description);
+        var preview = await rig.SendAsync(HttpMethod.Post, $"{Route}/preview", new { yaml });
+        Assert.Equal(
+            (1, 0),
+            (preview.GetProperty("matchCount").GetInt32(), preview.GetProperty("warnings").GetArrayLength())
+        );
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_draft_leaves_out_a_command_that_failed()
+    {
+        await using var services = await LoopbackServices.StartAsync(
+            DateTimeOffset.UnixEpoch.AddYears(70),
+            RemediationRig.Cancellation
+        );
+        await using var rig = await RemediationRig.StartAsync(level: 1);
+        await rig.Tools.SetKeywordAsync();
+        services.Status = 503;
+        await AddCheckAsync(rig, "Web", $"{services.Http}");
+        await rig.WaitUntilAsync(() => rig.LatestIncident(Guest) is not null, "the incident", step: 5);
+        foreach (var command in (string[])["no-such-program", "echo fixed"])
+        {
+            await rig.Tools.WaitForRunAsync(
+                await rig.Tools.ApproveAsync("execute_in_guest", new { guest = 102, command }),
+                TimeSpan.FromSeconds(1)
+            );
+        }
+
+        services.Status = 200;
+        await rig.WaitUntilAsync(() => rig.LatestIncident(Guest) is { IsOpen: false }, "the recovery", step: 5);
+
+        var yaml = Assert
+            .Single((await rig.SendAsync(HttpMethod.Get, $"{Route}/drafts")).EnumerateArray())
+            .GetProperty("yaml")
+            .GetString();
+        Assert.Contains("echo fixed", yaml, StringComparison.Ordinal);
+        Assert.DoesNotContain("no-such-program", yaml, StringComparison.Ordinal);
+    }
+
+    private static Task<JsonElement> AddCheckAsync(RemediationRig rig, string name, string target) =>
+        rig.SendAsync(
+            HttpMethod.Post,
+            "/api/service-checks",
+            new
+            {
+                vmid = 102,
+                settings = new
+                {
+                    name,
+                    kind = "http",
+                    target,
+                    failureThreshold = 1,
+                },
+            },
+            HttpStatusCode.Created
+        );
 
     private static Task<JsonElement> CreateAsync(RemediationRig rig, string yaml) =>
         rig.SendAsync(HttpMethod.Post, Route, new { yaml }, HttpStatusCode.Created);
