@@ -47,6 +47,8 @@ internal static class ClusterSetup
         builder
             .Services.AddSingleton<LiveClusters>()
             .AddSingleton<IRecordVisibility, RecordVisibility>()
+            .AddSingleton<ScopeMatcher>()
+            .AddSingleton<IScopeMatcher, ScopeMatcher>()
             .AddSingleton<ClusterStore>()
             .AddSingleton<TokenFiles>()
             .AddSingleton<ClusterConnectionTester>();

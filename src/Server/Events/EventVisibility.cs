@@ -6,6 +6,9 @@ namespace Jarvis.Server.Events;
 /// <summary>Applies the current caller's scope to events and to the records that are derived from them.</summary>
 internal sealed class EventVisibility(IRecordVisibility? records)
 {
+    /// <summary>Replaces the summary of an incident's event that the caller may not read.</summary>
+    public const string HiddenSummary = "The incident was updated.";
+
     /// <summary>Limits the work for a caller who can see few events. The cursor continues from there.</summary>
     private const int MaxPagesSearched = 20;
 
@@ -29,9 +32,7 @@ internal sealed class EventVisibility(IRecordVisibility? records)
             return row;
         }
 
-        var summary = row.Event.Type is "incident.opened" or "incident.resolved"
-            ? row.Event.Summary
-            : "The incident was updated.";
+        var summary = row.Event.Type is "incident.opened" or "incident.resolved" ? row.Event.Summary : HiddenSummary;
         return row with { Event = row.Event with { Summary = summary, Data = null } };
     }
 

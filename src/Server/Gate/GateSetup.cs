@@ -86,6 +86,7 @@ internal static class GateSetup
         builder.Services.AddSingleton(new SchemaTarget(DataFiles.Safety, "safety", SafetyKernel.StoreVersion));
         builder.Services.AddOAuthServer();
         builder.Services.AddHealthChecks().AddCheck<GateHealthCheck>("safety");
+        builder.Services.AddSingleton<LostSecretStore>().AddHealthChecks().AddCheck<SecretsHealthCheck>("secrets");
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, GateJson.Default)
         );
@@ -118,6 +119,7 @@ internal static class GateSetup
         app.MapApiKeysApi();
         app.MapOAuthServer();
         app.MapPolicyApi();
+        app.MapScopesApi();
         app.MapConfigurationWarningsApi();
     }
 }

@@ -19,7 +19,7 @@ internal sealed class HomeSecrets(SecretProtector protector) : SecretFiles(prote
 /// </summary>
 internal sealed class HomeSettingsStore(AppDb db, DataFolder folder, HomeSecrets secrets, DemoSimulator demo)
 {
-    private const string TokenKey = "home-assistant";
+    public const string TokenKey = "home-assistant";
     private volatile StoredSettings? _stored;
 
     public event Action? Saved;

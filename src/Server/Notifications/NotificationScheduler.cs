@@ -219,7 +219,7 @@ internal sealed record DigestView(string Text, int Opened, int Resolved, int Esc
 /// </summary>
 internal sealed class Heartbeat(ChannelHttpClient http, ChannelSecrets secrets, TimeProvider time)
 {
-    private const string SecretName = "heartbeat";
+    public const string SecretName = "heartbeat";
     private long? _lastSentAt;
 
     /// <summary>The result of the last heartbeat, or null before the first.</summary>

@@ -225,6 +225,55 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
     }
 
     [Fact]
+    public async Task A_scope_is_compared_with_the_guests_that_the_caller_can_see()
+    {
+        const string path = "/api/scopes/preview";
+        var user = (await fixture.SignInAsync()).Access;
+        var (_, own) = await SendAsync(HttpMethod.Post, path, user, new { clusters = WholeCluster.Clusters });
+        var (_, pool) = await SendAsync(HttpMethod.Post, path, null, new { pools = Pool.Pools });
+        var (_, all) = await SendAsync(HttpMethod.Post, path, null, new { clusters = WholeCluster.Clusters });
+
+        Assert.Equal(CountGuests(pool), CountGuests(own));
+        Assert.InRange(CountGuests(own), 1, CountGuests(all) - 1);
+        Assert.Equal("""["prod"]""", JsonElement.Parse(own).GetProperty("names").GetProperty("pools").GetRawText());
+        Assert.Empty(JsonElement.Parse(pool).GetProperty("warnings").EnumerateArray());
+
+        static int CountGuests(string json) => JsonElement.Parse(json).GetProperty("guests").GetInt32();
+    }
+
+    [Theory]
+    [InlineData("/api/users", """{"name":"typo","role":"viewer","password":"a long throwaway phrase",""")]
+    [InlineData("/api/keys", """{"name":"typo","role":"viewer","ceiling":"green",""")]
+    public async Task A_scope_that_matches_nothing_is_saved_with_a_warning(string path, string fields)
+    {
+        var body = JsonElement.Parse(fields + """ "scope":{"pools":["Prod"]}}""");
+
+        var (status, text) = await SendAsync(HttpMethod.Post, path, null, body);
+
+        Assert.Equal(HttpStatusCode.Created, status);
+        Assert.Equal(
+            [
+                "No guest is in the pool 'Prod'. Names are case-sensitive: did you mean 'prod'?",
+                "The scope matches no guest.",
+            ],
+            JsonElement.Parse(text).GetProperty("warnings").EnumerateArray().Select(warning => warning.GetString())
+        );
+    }
+
+    [Fact]
+    public async Task The_chat_leaves_out_the_events_whose_text_is_hidden()
+    {
+        var user = (await fixture.SignInAsync()).Access;
+        await AppendEventAsync("guest/100", "web was checked.");
+        await AppendEventAsync("guest/100", "A fix is on hold.", "incident.blocked", "held");
+
+        var answer = await ChatAsync(new { message = "show the events of web", provider = "built-in" }, user);
+
+        Assert.Contains("web was checked", answer, StringComparison.Ordinal);
+        Assert.DoesNotContain("The incident was updated", answer, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_scoped_user_can_operate_their_guests_but_not_their_tags_or_other_backups()
     {
         var user = (await fixture.SignInAsync()).Access;

@@ -1,7 +1,15 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { AccessScope } from '../contract/rest.gen.ts'
+import { useDebouncedValue } from '../hooks/useDebouncedValue.ts'
+import { formatCount } from '../lib/format.ts'
+import { previewScope } from '../lib/scopePreview.ts'
 import { Checkbox } from './Checkbox.tsx'
+import { ErrorMessage } from './ErrorMessage.tsx'
 import { Field } from './Field.tsx'
+import './scope-fields.css'
+
+const MAX_SUGGESTIONS = 12
 
 const LISTS = [
   { name: 'clusters', label: 'Cluster IDs' },
@@ -37,20 +45,52 @@ export function ScopeFields({ value, onChange }: Props) {
       <Checkbox
         label="Limit access to a scope"
         hint={
-          value ? 'Separate entries with commas. A guest must match every field that you fill in.' : undefined
+          value
+            ? 'Select names, or type them with commas. A guest must match every field that you fill in.'
+            : undefined
         }
         checked={value !== null}
         onChange={(checked) => onChange(checked ? EMPTY_SCOPE : null)}
       />
-      {value &&
-        LISTS.map(({ name, label }) => (
-          <ListField
-            key={name}
-            label={label}
-            entries={value[name]}
-            onChange={(entries) => onChange({ ...value, [name]: entries })}
-          />
+      {value && <ScopeLists scope={value} onChange={onChange} />}
+    </>
+  )
+}
+
+function ScopeLists({
+  scope,
+  onChange,
+}: {
+  readonly scope: AccessScope
+  readonly onChange: Props['onChange']
+}) {
+  const previewed = useDebouncedValue(scope)
+  const preview = useQuery({
+    queryKey: ['scopePreview', '', previewed],
+    queryFn: () => previewScope(previewed),
+    placeholderData: keepPreviousData,
+    gcTime: 0,
+  })
+  return (
+    <>
+      {LISTS.map(({ name, label }) => (
+        <ListField
+          key={name}
+          label={label}
+          entries={scope[name]}
+          existing={preview.data?.names[name] ?? []}
+          onChange={(entries) => onChange({ ...scope, [name]: entries })}
+        />
+      ))}
+      <div className="scope-preview" aria-live="polite">
+        {preview.data && <b>Matches {formatCount(preview.data.guests, 'guest')}</b>}
+        {preview.data?.warnings.map((warning) => (
+          <p key={warning} className="text-warn">
+            {warning}
+          </p>
         ))}
+      </div>
+      <ErrorMessage error={preview.error} />
     </>
   )
 }
@@ -58,25 +98,56 @@ export function ScopeFields({ value, onChange }: Props) {
 interface ListFieldProps {
   readonly label: string
   readonly entries: readonly string[]
+  readonly existing: readonly string[]
   readonly onChange: (entries: readonly string[]) => void
 }
 
-function ListField({ label, entries, onChange }: ListFieldProps) {
+function ListField({ label, entries, existing, onChange }: ListFieldProps) {
   // The typed text is kept while it stands for the same entries, or a trailing comma would disappear.
   const [text, setText] = useState('')
   const formatted = entries.join(', ')
+  const isTyped = parseList(text).join(', ') === formatted
+  // A name that is still being typed filters the suggestions, and the selected suggestion replaces it.
+  const lastWord = isTyped ? (text.split(/[\s,;]/).at(-1) ?? '') : ''
+  const search = existing.includes(lastWord) ? '' : lastWord
+  const matches = existing.filter((name) => name.toLowerCase().includes(search.toLowerCase()))
+  const toggle = (name: string) => {
+    const others = entries.filter((entry) => entry !== name && entry !== search)
+    setText('')
+    onChange(entries.includes(name) ? others : [...others, name])
+  }
   return (
-    <Field
-      label={label}
-      value={parseList(text).join(', ') === formatted ? text : formatted}
-      onChange={(event) => {
-        setText(event.target.value)
-        onChange(parseList(event.target.value))
-      }}
-      placeholder="Any"
-      autoComplete="off"
-      autoCapitalize="none"
-      spellCheck={false}
-    />
+    <div className="entry">
+      <Field
+        label={label}
+        value={isTyped ? text : formatted}
+        onChange={(event) => {
+          setText(event.target.value)
+          onChange(parseList(event.target.value))
+        }}
+        placeholder="Any"
+        autoComplete="off"
+        autoCapitalize="none"
+        spellCheck={false}
+      />
+      {matches.length > 0 && (
+        <div className="scope-names">
+          {matches.slice(0, MAX_SUGGESTIONS).map((name) => (
+            <button
+              key={name}
+              type="button"
+              className={entries.includes(name) ? 'tag tag-strong' : 'tag'}
+              aria-pressed={entries.includes(name)}
+              onClick={() => toggle(name)}
+            >
+              {name}
+            </button>
+          ))}
+          {matches.length > MAX_SUGGESTIONS && (
+            <span className="entry-hint">Type to search {matches.length - MAX_SUGGESTIONS} more.</span>
+          )}
+        </div>
+      )}
+    </div>
   )
 }

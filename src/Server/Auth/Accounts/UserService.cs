@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Events;
 using Microsoft.AspNetCore.Identity;
@@ -307,4 +308,8 @@ public sealed record UserView(
 
     /// <summary>The part of the infrastructure that the account can access, or null for all of it.</summary>
     public AccessScope? Scope { get; init; }
+
+    /// <summary>Only in the response to a change: the parts of the scope that match nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Warnings { get; init; }
 }

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -29,6 +30,7 @@ internal static class UsersApi
 
     private static async Task<Results<Created<UserView>, ProblemHttpResult>> AddAsync(
         CreateUserRequest request,
+        IScopeMatcher scopes,
         CurrentUser currentUser,
         UserService userService,
         CancellationToken cancellationToken
@@ -55,15 +57,21 @@ internal static class UsersApi
             return ToProblem(result, request.Name);
         }
 
-        return TypedResults.Created(
-            $"/api/users/{request.Name}",
-            await userService.FindAsync(request.Name, currentUser, cancellationToken)
-        );
+        return await userService.FindAsync(request.Name, currentUser, cancellationToken) is { } user
+            ? TypedResults.Created(
+                $"/api/users/{request.Name}",
+                user with
+                {
+                    Warnings = scopes.FindWarnings(user.Scope),
+                }
+            )
+            : ToProblem(UserChangeResult.NotFound, request.Name);
     }
 
     private static async Task<Results<Ok<UserView>, ProblemHttpResult>> UpdateAsync(
         string name,
         UpdateUserRequest request,
+        IScopeMatcher scopes,
         CurrentUser currentUser,
         UserService userService,
         CancellationToken cancellationToken
@@ -86,7 +94,7 @@ internal static class UsersApi
         }
 
         return await userService.FindAsync(name, currentUser, cancellationToken) is { } user
-            ? TypedResults.Ok(user)
+            ? TypedResults.Ok(user with { Warnings = scopes.FindWarnings(user.Scope) })
             : ToProblem(UserChangeResult.NotFound, name);
     }
 

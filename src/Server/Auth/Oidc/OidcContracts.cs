@@ -43,7 +43,12 @@ public sealed record OidcConfirmation(string Proof)
 /// <param name="Settings">Null if no provider is set up.</param>
 /// <param name="HasClientSecret">Whether a client secret is stored. The secret is never returned.</param>
 /// <param name="RedirectUri">The redirect URI to register at the provider, for the address of this request.</param>
-public sealed record OidcSettingsView(OidcSettings? Settings, bool HasClientSecret, string RedirectUri);
+public sealed record OidcSettingsView(OidcSettings? Settings, bool HasClientSecret, string RedirectUri)
+{
+    /// <summary>Only in the response to a change: the parts of the mappings' scopes that match nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Warnings { get; init; }
+}
 
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record OidcSettingsRequest

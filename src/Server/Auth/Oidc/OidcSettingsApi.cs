@@ -1,5 +1,6 @@
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Secrets;
@@ -46,12 +47,14 @@ internal static class OidcSettingsApi
 
     private static async Task<Ok<OidcSettingsView>> GetAsync(
         OidcStore store,
+        SecretProtector protector,
         HttpContext context,
         CancellationToken cancellationToken
-    ) => ToView(await store.GetProviderAsync(cancellationToken), context);
+    ) => TypedResults.Ok(ToView(await store.GetProviderAsync(cancellationToken), protector, context));
 
     private static async Task<Ok<OidcSettingsView>> SaveAsync(
         OidcSettingsRequest request,
+        IScopeMatcher scopes,
         CurrentUser user,
         OidcStore store,
         OidcAccountService accounts,
@@ -72,7 +75,15 @@ internal static class OidcSettingsApi
             user.Name,
             $"{user.Name} saved the single sign-on settings ({settings.Issuer}, {(settings.Enabled ? "enabled" : "disabled")})"
         );
-        return ToView(provider, context);
+        var warnings = settings
+            .Mappings.SelectMany(m => (scopes.FindWarnings(m.Scope) ?? []).Select(text => $"Group {m.Group}: {text}"))
+            .ToList();
+        return TypedResults.Ok(
+            ToView(provider, protector, context) with
+            {
+                Warnings = warnings.Count == 0 ? null : warnings,
+            }
+        );
     }
 
     private static async Task<NoContent> RemoveAsync(CurrentUser user, OidcAccountService accounts, EventLog events)
@@ -167,12 +178,10 @@ internal static class OidcSettingsApi
         await store.GetProviderAsync(cancellationToken)
         ?? throw new OidcException(ApiError.Conflict("OIDC_DISABLED", "Save the single sign-on settings first."));
 
-    private static Ok<OidcSettingsView> ToView(OidcProvider? provider, HttpContext context) =>
-        TypedResults.Ok(
-            new OidcSettingsView(
-                provider?.Settings,
-                provider?.ProtectedSecret is not null,
-                OidcFlowContext.GetRedirectUri(context.Request)
-            )
+    private static OidcSettingsView ToView(OidcProvider? provider, SecretProtector protector, HttpContext context) =>
+        new(
+            provider?.Settings,
+            provider?.ProtectedSecret is { } secret && !protector.IsLost(secret),
+            OidcFlowContext.GetRedirectUri(context.Request)
         );
 }

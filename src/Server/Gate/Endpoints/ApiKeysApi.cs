@@ -5,6 +5,7 @@ using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.ApiKeys;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Callers;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using ApiKey = Jarvis.Server.Auth.ApiKeys.ApiKey;
@@ -47,6 +48,7 @@ internal static class ApiKeysApi
 
     private static async Task<Results<Created<NewApiKey>, ProblemHttpResult>> AddAsync(
         ApiKeyRequest request,
+        IScopeMatcher scopes,
         ApiKeyService keys,
         ToolCatalogue catalog,
         LiveClusters clusters,
@@ -77,7 +79,10 @@ internal static class ApiKeysApi
                 cancellationToken
             )
                 is var (key, secret)
-            ? TypedResults.Created($"/api/keys/{key.Id}", new NewApiKey(ToView(key), secret))
+            ? TypedResults.Created(
+                $"/api/keys/{key.Id}",
+                new NewApiKey(ToView(key), secret) { Warnings = scopes.FindWarnings(request.Scope) }
+            )
             : AuthApi.Problem(
                 409,
                 "KEY_TAKEN",
@@ -226,6 +231,10 @@ public sealed record ApiKeyView(
 /// <summary>A newly created API key with its secret, which is shown only once.</summary>
 public sealed record NewApiKey(ApiKeyView Key, string Secret)
 {
+    /// <summary>The parts of the scope that match nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Warnings { get; init; }
+
     // Records print their members by default, and the secret must never be logged.
     public override string ToString() => nameof(NewApiKey);
 }

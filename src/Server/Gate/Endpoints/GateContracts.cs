@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Auth.SecondFactors;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 
 namespace Jarvis.Server.Gate.Endpoints;
@@ -264,6 +265,7 @@ public sealed record AuditPage(IReadOnlyList<AuditRowView> Items, long? Next);
 [JsonSerializable(typeof(ApiKeyPermissions))]
 [JsonSerializable(typeof(PolicyView))]
 [JsonSerializable(typeof(ConfigurationWarningsView))]
+[JsonSerializable(typeof(ScopePreview))]
 [JsonSerializable(typeof(Policy))]
 [JsonSerializable(typeof(AuditVerification))]
 [JsonSerializable(typeof(ApprovalEventData))]

@@ -36,6 +36,9 @@ internal sealed class SshAccessStore(SecretProtector protector)
     /// <summary>Returns null if SSH is not set up for the cluster, or its file is unreadable.</summary>
     public SshAccess? Find(string cluster) => Load(cluster).Access;
 
+    /// <summary>Whether the cluster's SSH key was lost with the encryption key, and has not been replaced.</summary>
+    public bool IsLost(string cluster) => _files.IsQuarantined(cluster);
+
     /// <summary>Returns the access, the reason why its file is unreadable, or neither.</summary>
     public (SshAccess? Access, string? Error) Load(string cluster)
     {

@@ -15,6 +15,17 @@ internal abstract class SecretFiles(SecretProtector protector, string subfolder,
 
     public bool Exists(string key) => File.Exists(GetPath(key));
 
+    /// <summary>Whether the file was moved to the quarantine with a lost key, and has not been written again.</summary>
+    public bool IsQuarantined(string key)
+    {
+        var quarantine = _folder.File(DataFiles.Quarantine);
+        return !Exists(key)
+            && Directory.Exists(quarantine)
+            && Directory
+                .EnumerateDirectories(quarantine)
+                .Any(folder => File.Exists(Path.Combine(folder, subfolder, $"{key}.{extension}")));
+    }
+
     /// <exception cref="IOException">The file is missing, or cannot be read or decrypted.</exception>
     /// <exception cref="UnauthorizedAccessException">The file cannot be opened.</exception>
     public string Read(string key) => protector.ReadText(GetPath(key));

@@ -49,6 +49,20 @@ public sealed class SecretProtector
     public string Unprotect(string purpose, string protectedValue) =>
         Encoding.UTF8.GetString(Decrypt(purpose, protectedValue));
 
+    /// <summary>Whether a value from <see cref="Protect"/> is malformed, or its key is gone.</summary>
+    internal bool IsLost(string protectedValue)
+    {
+        try
+        {
+            var keyId = SecretKey.Parse(protectedValue)?.KeyId;
+            return LoadKeyring()?.Keys.Any(key => key.Id == keyId) is not true;
+        }
+        catch (SecretUnavailableException)
+        {
+            return true;
+        }
+    }
+
     /// <summary>Writes an encrypted file in the data folder atomically.</summary>
     /// <exception cref="IOException">The key is unavailable, or the file cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">The file cannot be written.</exception>

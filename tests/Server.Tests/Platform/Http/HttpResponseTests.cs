@@ -150,6 +150,7 @@ public sealed class HttpResponseTests(SharedServers shared) : IClassFixture<Shar
                 "monitoring",
                 "moon",
                 "safety",
+                "secrets",
                 "storage",
                 "sun",
                 "workers",

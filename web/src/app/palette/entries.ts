@@ -1,11 +1,12 @@
 import type { GuestView } from '../../contract/hubs.gen.ts'
-import { hasRole, type Role } from '../../features/auth/store.ts'
+import { canOpen, hasRole, type Role, useSessionStore } from '../../features/auth/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { fuzzySearch, tokenizeQuery } from '../../lib/fuzzy.ts'
 import { usePathname } from '../../lib/navigation.ts'
 import { guestPath, nodePath, scopedPath, storagePath } from '../../lib/paths.ts'
 import { buildPath, matchPath } from '../../lib/urlPath.ts'
 import { setOverlay } from '../overlayStore.ts'
+import { UNSCOPED_PATHS } from '../pages/settings/sectionGroups.ts'
 import { sections } from '../pages/settings/sections.ts'
 import { allDestinations, isScoped } from '../routing/destinations.ts'
 import {
@@ -62,11 +63,12 @@ function getResourceEntries({ key, header, nodes, guests, storages }: Cluster): 
 }
 
 function getPageEntries(clusters: readonly Cluster[], role: Role | null): PaletteEntry[] {
+  const user = { role, scope: useSessionStore.getState().scope }
   const scopes = clusters.map(({ key, header }) => ({ key, name: header.name }))
   const scopesWithAll = scopes.length > 1 ? [...scopes, { key: '', name: 'All clusters' }] : scopes
   return [
     ...allDestinations
-      .filter((destination) => hasRole(role, destination.role))
+      .filter((destination) => canOpen(user, destination))
       .flatMap(({ title, target, keywords }) =>
         isScoped(target)
           ? scopesWithAll.map(({ key, name }) =>
@@ -74,11 +76,14 @@ function getPageEntries(clusters: readonly Cluster[], role: Role | null): Palett
             )
           : [createPageEntry(title, '', keywords, target)],
       ),
-    ...scopes.map(({ key, name }) =>
+    ...(canOpen(user, { scope: 'wholeClusters' }) ? scopes : []).map(({ key, name }) =>
       createPageEntry('History', name, 'past replay time', buildPath('c', key, 'past')),
     ),
     ...sections
-      .filter((section) => hasRole(role, section.role))
+      .filter(
+        (section) =>
+          hasRole(role, section.role) && !(user.scope && UNSCOPED_PATHS.has(`/settings/${section.id}`)),
+      )
       .map(({ id, title }) =>
         createEntry({
           kind: 'setting',

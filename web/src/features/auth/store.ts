@@ -50,6 +50,22 @@ export const isScopedUser = (): boolean => useSessionStore.getState().scope !== 
 
 export const useIsScopedUser = (): boolean => useSessionStore((session) => session.scope !== null)
 
+const hasWholeClusters = (scope: AccessScope | null): boolean =>
+  !scope || scope.nodes.length + scope.pools.length + scope.tags.length === 0
+
 /** Whether the user can manage nodes and create guests: they have no scope, or one of whole clusters. */
-export const useHasWholeClusters = (): boolean =>
-  useSessionStore(({ scope }) => !scope || scope.nodes.length + scope.pools.length + scope.tags.length === 0)
+export const useHasWholeClusters = (): boolean => useSessionStore(({ scope }) => hasWholeClusters(scope))
+
+interface PageAccess {
+  readonly role?: Role | undefined
+  readonly scope?: 'none' | 'wholeClusters' | undefined
+}
+
+/** Whether a user's role and scope allow a page or tab. */
+export function canOpen(
+  { role, scope }: { readonly role: Role | null; readonly scope: AccessScope | null },
+  page: PageAccess,
+): boolean {
+  const isInScope = !scope || !page.scope || (page.scope === 'wholeClusters' && hasWholeClusters(scope))
+  return isInScope && hasRole(role, page.role)
+}

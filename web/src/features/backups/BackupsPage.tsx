@@ -5,15 +5,12 @@ import { Page } from '../../components/Page.tsx'
 import { PageTabs } from '../../components/PageTabs.tsx'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { scopedPath } from '../../lib/paths.ts'
-import { useHasRole } from '../auth/store.ts'
+import { canOpen, useSessionStore } from '../auth/store.ts'
 import { BACKUP_TABS } from './backupTabs.ts'
 
 export default function BackupsPage({ cluster, params }: PageProps) {
-  const isOperator = useHasRole('operator')
-  const isAdmin = useHasRole('admin')
-  const tabs = BACKUP_TABS.filter(
-    ({ role }) => (role !== 'admin' || isAdmin) && (role !== 'operator' || isOperator),
-  )
+  const session = useSessionStore()
+  const tabs = BACKUP_TABS.filter((tab) => canOpen(session, tab))
   const current = tabs.find(({ id }) => id === (params.tab ?? ''))
   const path = scopedPath(cluster, 'backups')
   return (

@@ -11,6 +11,8 @@ export interface BackupTab extends Searchable {
   readonly component: ComponentType<PageProps>
   /** The minimum role. Default: any signed-in user. */
   readonly role?: Role
+  /** Which users with a scope can open the tab. Default: all. */
+  readonly scope?: 'none' | 'wholeClusters'
 }
 
 export const BACKUP_TABS: readonly BackupTab[] = [
@@ -20,12 +22,14 @@ export const BACKUP_TABS: readonly BackupTab[] = [
     title: 'Jobs',
     examples: ['open the backup jobs page'],
     component: lazy(() => import('./jobs/JobsTab.tsx')),
+    scope: 'wholeClusters',
   },
   {
     id: 'servers',
     title: 'Backup servers',
     examples: ['add a Proxmox Backup Server', 'connect PBS to Jarvis'],
     component: lazy(() => import('./servers/ServersTab.tsx')),
+    scope: 'none',
   },
   {
     id: 'drills',

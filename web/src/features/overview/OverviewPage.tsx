@@ -3,6 +3,7 @@ import { History } from 'lucide-react'
 import { Page } from '../../components/Page.tsx'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { buildPath } from '../../lib/urlPath.ts'
+import { useHasWholeClusters } from '../auth/store.ts'
 import { useClusterStatuses } from '../clusters/useClusterStatuses.ts'
 import { BackupCoveragePanel } from './BackupCoveragePanel.tsx'
 import { ClusterMapPanel } from './ClusterMapPanel.tsx'
@@ -18,6 +19,7 @@ export default function OverviewPage({ cluster }: PageProps) {
 
 function Overview({ scope }: { readonly scope: string }) {
   const clusters = useClusterStatuses(scope)
+  const hasWholeClusters = useHasWholeClusters()
   const [first] = clusters
   const single = clusters.length === 1 ? first : undefined
   return (
@@ -25,7 +27,8 @@ function Overview({ scope }: { readonly scope: string }) {
       title="Overview"
       status={<span className="dim">{scope === '' ? 'All clusters' : first?.name}</span>}
       actions={
-        single && (
+        single &&
+        hasWholeClusters && (
           <Link className="btn btn-bare" to={buildPath('c', single.key, 'past')}>
             <History size={14} /> Cluster history
           </Link>

@@ -1,6 +1,7 @@
 import { Link } from '@tanstack/react-router'
 import { StatusIcon } from '../../components/StatusIcon.tsx'
 import type { MonitoredCluster } from '../../contract/rest.gen.ts'
+import { useIsScopedUser } from '../auth/store.ts'
 import { useLiveQuery } from '../events/useLiveQuery.ts'
 import { getMonitorStatus } from './api.ts'
 import { AUTONOMY_LEVELS } from './autonomyLevels.ts'
@@ -8,6 +9,10 @@ import { useClusterLabel } from './useClusterLabel.ts'
 
 /** Shows each cluster's autonomy level and anything that prevents fixes. */
 export function AutonomyStatus({ cluster }: { readonly cluster: string }) {
+  return useIsScopedUser() ? null : <UnscopedStatus cluster={cluster} />
+}
+
+function UnscopedStatus({ cluster }: { readonly cluster: string }) {
   const { data: status } = useLiveQuery({
     queryKey: ['monitorStatus'],
     queryFn: getMonitorStatus,

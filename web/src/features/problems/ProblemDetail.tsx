@@ -10,7 +10,7 @@ import { describeError } from '../../lib/errors.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 import { scopedPath } from '../../lib/paths.ts'
 import { buildPath } from '../../lib/urlPath.ts'
-import { useHasRole } from '../auth/store.ts'
+import { useHasRole, useHasWholeClusters } from '../auth/store.ts'
 import { RunbookDrafts } from '../custom-runbooks/RunbookDrafts.tsx'
 import { getProblem } from './api.ts'
 import { EvidenceList } from './EvidenceList.tsx'
@@ -97,12 +97,13 @@ export function ProblemDetail({ scope, id }: { readonly scope: string; readonly 
 function Period({ problem }: { readonly problem: Problem }) {
   const { level, since, resolvedAt } = problem
   const cluster = getOwnCluster(problem)
+  const hasWholeClusters = useHasWholeClusters()
   return (
     <p>
       Severity: {level}
       {since !== null && ` · Started ${formatTimestamp(since)}`}
       {resolvedAt !== null && ` · Resolved ${formatTimestamp(resolvedAt)}`}
-      {cluster !== null && since !== null && (
+      {hasWholeClusters && cluster !== null && since !== null && (
         <>
           {' · '}
           <Link className="link" to={buildPath('c', cluster, 'past', since)}>

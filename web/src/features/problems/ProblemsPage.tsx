@@ -6,6 +6,7 @@ import type { ProblemPage } from '../../contract/rest.gen.ts'
 import { useQueryParams } from '../../hooks/useQueryParams.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { scopedPath } from '../../lib/paths.ts'
+import { useIsScopedUser } from '../auth/store.ts'
 import { useClusterStatuses } from '../clusters/useClusterStatuses.ts'
 import { AutonomyStatus } from './AutonomyStatus.tsx'
 import { CollapsedSection } from './CollapsedSection.tsx'
@@ -24,6 +25,7 @@ export default function ProblemsPage({ cluster, params: { id } }: PageProps) {
 
 function Lists({ scope }: { readonly scope: string }) {
   const problems = useProblems(scope)
+  const isScoped = useIsScopedUser()
   const [{ show }] = useQueryParams()
   const count = problems.data?.count ?? 0
   return (
@@ -36,7 +38,10 @@ function Lists({ scope }: { readonly scope: string }) {
       }
       actions={<AutonomyStatus cluster={scope} />}
     >
-      <Panel title="Open problems" link={{ label: 'Runbooks', to: scopedPath(scope, 'automation') }}>
+      <Panel
+        title="Open problems"
+        link={isScoped ? undefined : { label: 'Runbooks', to: scopedPath(scope, 'automation') }}
+      >
         <QueryBoundary subject="problems" query={problems} lines={2}>
           {(page) => <OpenProblems scope={scope} page={page} />}
         </QueryBoundary>

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Events;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
@@ -43,7 +44,10 @@ internal sealed class ActivityFormatter(Intent.ToolCalls intent, DateTimeOffset 
 
     public string DescribeEvents(JsonElement result)
     {
-        var rows = result.ReadRows();
+        var rows = result
+            .ReadRows()
+            .Where(row => row.ReadString("summary") is not EventVisibility.HiddenSummary)
+            .ToList();
         var arguments = intent.Requests[0].Arguments;
         var noun = intent.Topic is Topic.PastProblems ? "warning" : "event";
         var scope =

@@ -106,9 +106,13 @@ internal sealed class ProblemFormatter(Intent.ToolCalls intent)
         var name = incident.ReadString("name");
         return incident.ReadString("state")?.ToLowerInvariant() switch
         {
-            "proposed" =>
-                $"A fix for {name} awaits your approval: {DisplayFormat.Sentence(incident.ReadString("proposal"))}",
-            "escalated" => $"{name} needs manual action: {DisplayFormat.Sentence(incident.ReadString("blocked"))}",
+            // A user with a scope gets neither the proposal nor the reason.
+            "proposed" => incident.ReadString("proposal") is { } proposal
+                ? $"A fix for {name} awaits your approval: {DisplayFormat.Sentence(proposal)}"
+                : $"A fix for {name} awaits approval.",
+            "escalated" => incident.ReadString("blocked") is { } cause
+                ? $"{name} needs manual action: {DisplayFormat.Sentence(cause)}"
+                : $"{name} needs manual action.",
             "acting" or "verifying" => $"A fix for {name} is in progress.",
             _ => incident.ReadString("blocked") is { } reason
                 ? $"The fix for {name} is on hold: {DisplayFormat.Sentence(reason)}"

@@ -61,10 +61,9 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
                 );
             }
 
-            foreach (var failure in failures)
+            foreach (var failure in failures.Select(DescribeReadFailure).Distinct(StringComparer.Ordinal))
             {
-                text.Append(text.Length > 0 && !char.IsWhiteSpace(text[^1]) ? " " : "")
-                    .Append(DescribeReadFailure(failure));
+                text.Append(text.Length > 0 && !char.IsWhiteSpace(text[^1]) ? " " : "").Append(failure);
             }
         }
 

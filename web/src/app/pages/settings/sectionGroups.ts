@@ -47,7 +47,7 @@ const groups: readonly (SettingsGroup & { readonly sectionIds: readonly string[]
 ]
 
 /** These pages cover the whole server, so a user with a scope cannot open them. */
-const UNSCOPED_PATHS = new Set([
+export const UNSCOPED_PATHS = new Set([
   '/settings/monitoring',
   '/settings/notifications',
   '/settings/safety',

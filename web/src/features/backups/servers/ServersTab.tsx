@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { EmptyState } from '../../../components/EmptyState.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import { useHasRole, useIsScopedUser } from '../../auth/store.ts'
+import { useHasRole } from '../../auth/store.ts'
 import { BackupServerProblems } from '../../problems/ResourceProblems.tsx'
 import { getServers, PBS_QUERY_KEY } from './api.ts'
 import { AddServerDialog } from './ServerDialogs.tsx'
@@ -11,14 +11,6 @@ import { ServerPanel } from './ServerPanel.tsx'
 const REFETCH_INTERVAL_MS = 30_000
 
 export default function ServersTab() {
-  return useIsScopedUser() ? (
-    <EmptyState title="Not available">Backup servers are outside the scope of your account.</EmptyState>
-  ) : (
-    <ServerList />
-  )
-}
-
-function ServerList() {
   const isAdmin = useHasRole('admin')
   const [isAdding, setAdding] = useState(false)
   const servers = useQuery({

@@ -7,6 +7,7 @@ import type { Problem } from '../../../contract/rest.gen.ts'
 import { formatCount } from '../../../lib/format.ts'
 import { scopedPath } from '../../../lib/paths.ts'
 import { buildPath } from '../../../lib/urlPath.ts'
+import { useHasWholeClusters } from '../../auth/store.ts'
 import type { ClusterStatus } from '../../clusters/useClusterStatuses.ts'
 import { ProblemRow } from '../../problems/ProblemRow.tsx'
 import { formatProblemCount } from '../../problems/problemDisplay.ts'
@@ -70,6 +71,7 @@ export function HealthPanel({ scope, clusters }: PanelProps) {
 
 function ClusterHealth({ cluster }: { readonly cluster: ClusterStatus }) {
   const { level, label, text } = getHeadline(cluster)
+  const hasWholeClusters = useHasWholeClusters()
   return (
     <div className={`health-cluster health-${level}`}>
       <div className="health-cluster-header">
@@ -80,13 +82,15 @@ function ClusterHealth({ cluster }: { readonly cluster: ClusterStatus }) {
         </h3>
         <strong>{label}</strong>
         <span className="overview-detail grow">{text}</span>
-        <Link
-          className="card-link"
-          to={buildPath('c', cluster.key, 'past')}
-          aria-label={`Cluster history of ${cluster.name}`}
-        >
-          Cluster history
-        </Link>
+        {hasWholeClusters && (
+          <Link
+            className="card-link"
+            to={buildPath('c', cluster.key, 'past')}
+            aria-label={`Cluster history of ${cluster.name}`}
+          >
+            Cluster history
+          </Link>
+        )}
       </div>
     </div>
   )

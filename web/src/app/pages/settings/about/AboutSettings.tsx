@@ -6,11 +6,25 @@ import { Panel } from '../../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../../components/QueryBoundary.tsx'
 import { StatusIcon } from '../../../../components/StatusIcon.tsx'
 import { statusAppearance } from '../../../../components/statusAppearance.ts'
+import { useIsScopedUser } from '../../../../features/auth/store.ts'
 import { useClusterStore } from '../../../../features/clusters/store.ts'
 import { capitalize, formatBytes, formatMilliseconds, formatTime } from '../../../../lib/format.ts'
 import { getServerHealth } from '../../../../lib/serverHealth.ts'
 
 export default function AboutSettings() {
+  // The health report and the API usage cover the whole server.
+  const isScoped = useIsScopedUser()
+  return (
+    <>
+      {!isScoped && <ServerPanels />}
+      <Panel title="Version">
+        <p>Jarvis {String(import.meta.env.VITE_VERSION)}</p>
+      </Panel>
+    </>
+  )
+}
+
+function ServerPanels() {
   const health = useQuery({ queryKey: ['serverHealthReport'], queryFn: () => getServerHealth() })
   const clusterKeys = useClusterStore(useShallow(({ clusters }) => Object.keys(clusters).sort()))
   return (
@@ -56,9 +70,6 @@ export default function AboutSettings() {
           ))}
         </div>
         {clusterKeys.length === 0 && <EmptyState title="No clusters" />}
-      </Panel>
-      <Panel title="Version">
-        <p>Jarvis {String(import.meta.env.VITE_VERSION)}</p>
       </Panel>
     </>
   )

@@ -1,0 +1,10 @@
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Platform.Callers;
+
+/// <summary>Compares a scope with the clusters that the caller can see.</summary>
+public interface IScopeMatcher
+{
+    /// <summary>Returns a warning for each entry that matches nothing, and if no guest matches. Null if there is none.</summary>
+    IReadOnlyList<string>? FindWarnings(AccessScope? scope);
+}
