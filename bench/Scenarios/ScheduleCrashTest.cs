@@ -55,7 +55,10 @@ internal sealed class ScheduleCrashTest(Rig rig, SimulatorProcess simulator, Dir
                     Stage.Requested => "runs: unknown, backups: 0",
                     _ => "runs: unknown, backups: 1",
                 };
-                if (actual != expected)
+
+                // The outcome of a running task is corrected once the gate has looked it up.
+                var isCorrected = stage is Stage.Running && actual == "runs: succeeded, backups: 1";
+                if (actual != expected && !isCorrected)
                 {
                     wrong.Add($"{stage}: expected {expected}, but found {actual}");
                 }

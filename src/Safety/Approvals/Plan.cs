@@ -32,7 +32,11 @@ public sealed record Plan
 }
 
 /// <summary>A tool and its arguments as JSON.</summary>
-public sealed record ScheduledCall(string Tool, string Arguments);
+public sealed record ScheduledCall(string Tool, string Arguments)
+{
+    /// <summary>The name of the action in texts for users. Null shows the tool's name.</summary>
+    public string? Title { get; init; }
+}
 
 public sealed record Change(string What, string? Before, string? After);
 

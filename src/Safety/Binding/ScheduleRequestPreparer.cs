@@ -40,7 +40,9 @@ internal sealed class ScheduleRequestPreparer(
             Schedule = new PreparedSchedule(tool, approval),
             Tier = tier,
             EscalationReason =
-                tier is Tier.Red ? null : call.EscalationReason ?? $"the scheduled tool {tool.Name} has this tier",
+                tier is Tier.Red
+                    ? null
+                    : call.EscalationReason ?? $"the scheduled action {scheduled.Title ?? tool.Name} has this tier",
             Targets = [.. request.Targets, .. call.Targets],
             Plan = plan,
         };
@@ -180,7 +182,8 @@ internal sealed class ScheduleRequestPreparer(
     private static Plan MergePlans(Plan request, PreparedToolCall call, ScheduleApproval approval)
     {
         var obstacles = call.Consequences.Select(c => c.Text).Append(call.StateError).OfType<string>();
-        var action = call.Plan?.Summary ?? $"Run {call.Tool.Name} with {approval.Arguments}.";
+        var action = call.Plan?.Summary
+            ?? $"Run {request.Schedules?.Title ?? call.Tool.Name} with {approval.Arguments}.";
         return request with
         {
             Summary = $"{request.Summary} {action}",

@@ -148,7 +148,10 @@ public sealed class ToolInvoker
             _context.KillSwitch.Read(),
             keywordSet: true
         );
-        return new(verdict, _context.Rules.PlanRenderer.Render(call, caller, turn), call.PreviewDigest);
+        return new(verdict, _context.Rules.PlanRenderer.Render(call, caller, turn), call.PreviewDigest)
+        {
+            Targets = call.Targets,
+        };
     }
 
     /// <summary>
@@ -240,6 +243,22 @@ public sealed class ToolInvoker
                     r.Actor,
                     r.At,
                     _context.Executor.Find(r.AuditId)?.Progress
+                )),
+        ];
+
+    /// <summary>Lists the running calls above GREEN of all callers, for a host that coordinates its own work.</summary>
+    /// <exception cref="StoreUnavailableException">The store cannot be read.</exception>
+    public IReadOnlyList<UnfinishedRun> ListRunning() =>
+        [
+            .. _context
+                .Store.Write(transaction => transaction.Runs.ListByState(RunState.Running))
+                .Select(r => new UnfinishedRun(
+                    r.AuditId,
+                    r.Tool,
+                    r.Arguments,
+                    JsonSerializer.Deserialize(r.Targets, SafetyJson.Default.ListTarget)!,
+                    r.Upid,
+                    r.At
                 )),
         ];
 
@@ -527,4 +546,8 @@ public sealed record RunningCall(
 /// <summary>
 /// The result of a dry run. Pass <c>Seen</c> as <see cref="Turn.Seen"/> to bind the real call to this preview.
 /// </summary>
-public sealed record Preview(Verdict Verdict, ShownPlan? Plan, string? Seen = null);
+public sealed record Preview(Verdict Verdict, ShownPlan? Plan, string? Seen = null)
+{
+    /// <summary>The targets that the call would touch.</summary>
+    public IReadOnlyList<Touched> Targets { get; init; } = [];
+}

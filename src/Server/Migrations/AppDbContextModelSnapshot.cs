@@ -866,9 +866,19 @@ namespace Jarvis.Server.Migrations
                         .HasColumnType("TEXT")
                         .HasColumnName("owner");
 
+                    b.Property<bool>("OwnerDeleted")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("INTEGER")
+                        .HasDefaultValue(false)
+                        .HasColumnName("owner_deleted");
+
                     b.Property<bool>("Paused")
                         .HasColumnType("INTEGER")
                         .HasColumnName("paused");
+
+                    b.Property<string>("PausedReason")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("paused_reason");
 
                     b.Property<string>("Schedule")
                         .IsRequired()
@@ -878,6 +888,10 @@ namespace Jarvis.Server.Migrations
                     b.Property<string>("Scope")
                         .HasColumnType("TEXT")
                         .HasColumnName("scope");
+
+                    b.Property<string>("Selection")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("selection");
 
                     b.Property<string>("Targets")
                         .IsRequired()
@@ -946,6 +960,14 @@ namespace Jarvis.Server.Migrations
                         .IsRequired()
                         .HasColumnType("TEXT")
                         .HasColumnName("tool");
+
+                    b.Property<long?>("WaitUntil")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("wait_until");
+
+                    b.Property<string>("Warning")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("warning");
 
                     b.HasKey("Id");
 

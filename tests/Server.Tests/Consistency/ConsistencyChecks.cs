@@ -43,6 +43,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
             .. await CheckScopeAsync(problems),
             .. await CheckRefusalsAsync(),
             .. await CheckFalseAlarmsAsync(),
+            .. await ScheduleSteps.CheckAsync(world, _texts),
             .. await CheckTextsAsync(problems, messages),
         ];
     }

@@ -36,6 +36,13 @@ internal static class ConsistencySteps
         DisconnectStorageAsync,
         ChangeBackupServerAsync,
         EndFaultAsync,
+        ScheduleSteps.ScheduleSnapshotsAsync,
+        ScheduleSteps.ScheduleSnapshotsAsync,
+        ScheduleSteps.PauseOrResumeAsync,
+        ScheduleSteps.DeleteScheduleAsync,
+        ScheduleSteps.NarrowScopeAsync,
+        ScheduleSteps.DeleteUserAsync,
+        ScheduleSteps.AddUserAsync,
         PatrolSteps.HangNetworkAdapterAsync,
     ];
 

@@ -19,11 +19,42 @@ public sealed class ConsistencyTests
     public async Task Counts_verdicts_links_and_texts_agree_after_every_step(int seed)
     {
         await using var world = await ConsistencyWorld.StartAsync(seed);
+        await PlayAsync(world, seed, Bench.Long ? 30 : 10, _ => world.Pick(ConsistencySteps.All));
+    }
+
+    /// <summary>A random sequence rarely has all of these steps in this order.</summary>
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Schedules_follow_their_account_through_every_change()
+    {
+        Func<ConsistencyWorld, Task<string?>>[] steps =
+        [
+            ScheduleSteps.ScheduleSnapshotsAsync,
+            ScheduleSteps.ScheduleSnapshotsAsync,
+            ScheduleSteps.NarrowScopeAsync,
+            ScheduleSteps.DeleteScheduleAsync,
+            ScheduleSteps.ScheduleSnapshotsAsync,
+            ScheduleSteps.PauseOrResumeAsync,
+            ScheduleSteps.DeleteUserAsync,
+            ScheduleSteps.AddUserAsync,
+            ScheduleSteps.ScheduleSnapshotsAsync,
+        ];
+        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
+        await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);
+    }
+
+    private static async Task PlayAsync(
+        ConsistencyWorld world,
+        int seed,
+        int stepCount,
+        Func<int, Func<ConsistencyWorld, Task<string?>>> getStep
+    )
+    {
         var checks = new ConsistencyChecks(world);
         List<string> timeline = [];
-        while (timeline.Count < (Bench.Long ? 30 : 10))
+        while (timeline.Count < stepCount)
         {
-            if (await world.Pick(ConsistencySteps.All)(world) is not { } step)
+            if (await getStep(timeline.Count)(world) is not { } step)
             {
                 continue;
             }

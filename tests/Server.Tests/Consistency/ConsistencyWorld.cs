@@ -40,6 +40,8 @@ internal sealed class ConsistencyWorld(
     /// <summary>The problems that a user silenced. They send no more messages, not even their end.</summary>
     public HashSet<string> Silenced { get; } = new(StringComparer.Ordinal);
 
+    public TenantState Tenant { get; } = new();
+
     public static async Task<ConsistencyWorld> StartAsync(int seed)
     {
         var webhook = await FakeWebhookServer.StartAsync();
@@ -98,6 +100,9 @@ internal sealed class ConsistencyWorld(
     }
 
     public T Pick<T>(params IReadOnlyList<T> choices) => choices[Random.Next(choices.Count)];
+
+    /// <summary>Call it after a change that ends the user's sessions.</summary>
+    public void DropSession(string user) => _sessions.Remove(user);
 
     public Task<JsonElement> GetAsync(string path) => SendAsync(HttpMethod.Get, path);
 

@@ -13092,6 +13092,13 @@ export interface components {
             readonly status: components["schemas"]["ScheduleRunStatus"];
             readonly message: null | string;
             readonly auditId: null | string;
+            /**
+             * Format: date-time
+             * @description Set while a run with the status running has not started: the time at which it gives up.
+             */
+            readonly waitingUntil: null | string;
+            /** @description Names the guests that the run left out. The message includes it. */
+            readonly warning: null | string;
         };
         readonly ScheduleUpdateRequest: {
             readonly paused: boolean;
@@ -13115,9 +13122,13 @@ export interface components {
             /** @description The next runs, at most five. */
             readonly upcoming: readonly string[];
             readonly cluster: string;
-            /** @description The names of the targets when the schedule was created. */
+            /** @description The names of the targets. Those of a selector are as of the last run. */
             readonly targets: string;
             readonly paused: boolean;
+            /** @description Why the schedule is paused and cannot be resumed, such as a deleted account. Otherwise null. */
+            readonly pausedReason: null | string;
+            /** @description Whether the caller's account created the schedule. */
+            readonly isOwn: boolean;
             readonly createdBy: string;
             readonly approvedBy: string;
             /** Format: date-time */

@@ -65,3 +65,17 @@ test('creates, pauses and deletes a nightly snapshot schedule', async ({ page })
   await expect(page.getByText('No schedules')).toBeVisible()
   expect(pageErrors).toEqual([])
 })
+
+test('offers a recurring backup as a Proxmox backup job', async ({ page }) => {
+  await signIn(page, server.url, '/c/lab/automation')
+  await page.getByRole('button', { name: 'Create schedule' }).click()
+  await page.getByLabel('Action', { exact: true }).selectOption('backup_guest')
+  await page.getByLabel('Guest', { exact: true }).selectOption('104')
+  await page.getByLabel('Frequency').selectOption('Weekly')
+
+  await page.getByRole('button', { name: 'Create backup job…' }).click()
+
+  const form = page.getByRole('dialog', { name: 'Create backup job' })
+  await expect(form).toContainText('Every Sunday at 02:00')
+  await expect(form.getByRole('checkbox', { name: /104/ })).toBeChecked()
+})

@@ -77,7 +77,8 @@ internal sealed class ChatMessageInterpreter(
         }
         else if (retraction is null)
         {
-            intent = ScheduleIntentParser.Parse(message, intent, Parse, now) ?? intent;
+            var canCreateJobs = caller.Access?.HasWholeClusters() is not false;
+            intent = ScheduleIntentParser.Parse(message, intent, Parse, now, canCreateJobs) ?? intent;
         }
 
         return new(message, intent, context, homeNames);

@@ -152,8 +152,10 @@ internal sealed partial class ScheduleCommand
     }
 
     [GeneratedRegex(
-        @"\A(?:(?:can|could) you )?(?:(?:list|show|display|view|what|which|what (?:is|are)|(?:are|is) there|do (?:i|we) have|is anything) )?"
-            + "(?:(?:me|all|the|my|our|any|its|active|current|·) )*(?:schedules|scheduled(?: (?:actions|tasks|jobs))?|schedule(?= (?:for|of) ·))"
+        @"\A(?:(?:can|could) you )?(?:(?:list|show|display|view|what|which|what (?:is|are)"
+            + "|(?:are|is) there|do (?:i|we) have|is anything) )?"
+            + "(?:(?:me|all|the|my|our|any|its|active|current|·) )*"
+            + "(?:schedules|scheduled(?: (?:actions|tasks|jobs))?|schedule(?= (?:for|of) ·))"
             + @"(?: (?:are there|exist|do (?:i|we) have|does · have|are (?:set up|active)|(?:for|of|on) (?:·|it)))*\z",
         Options
     )]
@@ -161,7 +163,8 @@ internal sealed partial class ScheduleCommand
 
     [GeneratedRegex(
         @"\A(?<courtesy>(?:can|could|would) you )?"
-            + @"(?<verb>cancel|delete|remove|unschedule|pause|suspend|disable|stop|turn off|resume|unpause|re-?enable|enable|turn on) (?<rest>.+)\z",
+            + @"(?<verb>cancel|delete|remove|unschedule|pause|suspend|disable|stop|turn off"
+            + @"|resume|unpause|re-?enable|enable|turn on) (?<rest>.+)\z",
         Options
     )]
     private static partial Regex ChangeRequest { get; }
@@ -170,14 +173,16 @@ internal sealed partial class ScheduleCommand
     private static partial Regex ScheduleNoun { get; }
 
     [GeneratedRegex(
-        @"\b(?:scheduled|planned|recurring|automatic|hourly|daily|nightly|weekly|monthly|[a-z]+day) (?:· )?(?:snapshot|backup|restart|update|upgrade|shut down|start|(?:restore )?drill)"
+        @"\b(?:scheduled|planned|recurring|automatic|hourly|daily|nightly|weekly|monthly|[a-z]+day) (?:· )?"
+            + "(?:snapshot|backup|restart|update|upgrade|shut down|start|(?:restore )?drill)"
             + @"|\A[a-z]+ing .*\b(?:every|daily|nightly|weekly|monthly)\b",
         Options
     )]
     private static partial Regex RecurringAction { get; }
 
     [GeneratedRegex(
-        @"\A(?:the|my|our|that|this|all|both|of|for|on|at|to|it|its|up|down|downs|every|again|restore|schedules?|scheduled|planned|recurring|automatic|actions?|tasks?)\z",
+        @"\A(?:the|my|our|that|this|all|both|of|for|on|at|to|it|its|up|down|downs|every|again|restore"
+            + @"|schedules?|scheduled|planned|recurring|automatic|actions?|tasks?)\z",
         Options
     )]
     private static partial Regex Filler { get; }

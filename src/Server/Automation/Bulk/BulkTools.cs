@@ -4,6 +4,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
@@ -42,7 +43,12 @@ public sealed record GuestSelector(
 );
 
 /// <summary>Applies one action to many guests, with one plan and one approval.</summary>
-internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner, TimeProvider time)
+internal sealed class BulkTools(
+    TargetResolver resolver,
+    ProxmoxTaskRunner taskRunner,
+    GuestLockWaiter lockWaiter,
+    TimeProvider time
+)
 {
     private const int MaxGuests = 100;
     private const int MaxParallelReads = 4;
@@ -127,14 +133,20 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
             {
                 var handle = resolver.CreateHandle(liveCluster, guest);
                 var storage = action is BulkAction.Backup ? BackupTools.SelectBackupStorage(handle, null).Name : null;
-                var taskReport = await taskRunner.RunAsync(
+                var taskReport = await lockWaiter.RunAsync(
                     handle,
-                    $"{action} of {handle.DisplayName}",
-                    token =>
-                        storage is null
-                            ? StartAsync(action, handle, snapshotName, token)
-                            : BackUpAsync(handle, storage, token),
                     run,
+                    () =>
+                        taskRunner.RunAsync(
+                            handle,
+                            $"{action} of {handle.DisplayName}",
+                            token =>
+                                storage is null
+                                    ? StartAsync(action, handle, snapshotName, token)
+                                    : BackUpAsync(handle, storage, token),
+                            run,
+                            cancellationToken
+                        ),
                     cancellationToken
                 );
                 if (storage is not null)

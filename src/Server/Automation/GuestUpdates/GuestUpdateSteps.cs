@@ -1,4 +1,5 @@
 using Jarvis.Safety;
+using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Operations.Power;
@@ -10,6 +11,7 @@ namespace Jarvis.Server.Automation.GuestUpdates;
 internal sealed class GuestUpdateSteps(
     TargetResolver resolver,
     GuestUpdateGuard guard,
+    GuestLockWaiter lockWaiter,
     SafetySnapshotService snapshots,
     ProxmoxTaskRunner taskRunner
 )
@@ -25,8 +27,9 @@ internal sealed class GuestUpdateSteps(
             throw new WrongStateException("The guest no longer exists, or has left the requester's scope.");
         }
 
-        await guard.RequireAllowedAsync(job.Run.Caller, job.Cluster.Key, guest.Vmid, cancellationToken);
         var handle = resolver.CreateHandle(job.Cluster, guest);
+        await lockWaiter.WaitAsync(handle, job.Run, cancellationToken);
+        await guard.RequireAllowedAsync(job.Run.Caller, job.Cluster.Key, guest.Vmid, cancellationToken);
         var config = await handle.Client.GetGuestConfigNowAsync(guest.Node, handle.Type, guest.Vmid, cancellationToken);
         if (GuestIdentity.FromSettings(config.Settings) != job.Identity)
         {

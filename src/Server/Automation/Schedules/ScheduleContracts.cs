@@ -29,9 +29,15 @@ public sealed record ScheduleView
     public required IReadOnlyList<DateTimeOffset> Upcoming { get; init; }
     public required string Cluster { get; init; }
 
-    /// <summary>The names of the targets when the schedule was created.</summary>
+    /// <summary>The names of the targets. Those of a selector are as of the last run.</summary>
     public required string Targets { get; init; }
     public required bool Paused { get; init; }
+
+    /// <summary>Why the schedule is paused and cannot be resumed, such as a deleted account. Otherwise null.</summary>
+    public required string? PausedReason { get; init; }
+
+    /// <summary>Whether the caller's account created the schedule.</summary>
+    public required bool IsOwn { get; init; }
     public required string CreatedBy { get; init; }
     public required string ApprovedBy { get; init; }
     public required DateTimeOffset CreatedAt { get; init; }
@@ -62,7 +68,14 @@ public sealed record ScheduleRunView(
     ScheduleRunStatus Status,
     string? Message,
     string? AuditId
-);
+)
+{
+    /// <summary>Set while a run with the status running has not started: the time at which it gives up.</summary>
+    public required DateTimeOffset? WaitingUntil { get; init; }
+
+    /// <summary>Names the guests that the run left out. The message includes it.</summary>
+    public required string? Warning { get; init; }
+}
 
 [JsonConverter(typeof(CamelCaseEnumConverter<ScheduleRunStatus>))]
 public enum ScheduleRunStatus
@@ -79,6 +92,7 @@ public enum ScheduleRunStatus
 public sealed record ScheduleUpdateRequest([property: JsonRequired] bool Paused);
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSerializable(typeof(Dictionary<int, string>))]
 [JsonSerializable(typeof(ScheduleList))]
 [JsonSerializable(typeof(SchedulePreview))]
 [JsonSerializable(typeof(ScheduleRunList))]

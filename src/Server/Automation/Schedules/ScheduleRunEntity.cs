@@ -18,6 +18,14 @@ internal sealed class ScheduleRunEntity : IClusterOwned
     public string? Message { get; set; }
     public string? AuditId { get; set; }
 
+    /// <summary>
+    /// The latest start of a run that is still waiting. Null once the run may have changed something.
+    /// </summary>
+    public DateTimeOffset? WaitUntil { get; set; }
+
+    /// <summary>Names the guests that the run left out.</summary>
+    public string? Warning { get; set; }
+
     internal sealed class Configuration : IEntityTypeConfiguration<ScheduleRunEntity>
     {
         public void Configure(EntityTypeBuilder<ScheduleRunEntity> builder)

@@ -2,190 +2,346 @@ using System.Data.Common;
 using System.Globalization;
 using System.Text;
 using Jarvis.Safety;
-using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Events;
-using Jarvis.Server.Gate;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.Schedules;
 
-/// <summary>Sends a claimed run through the safety gate, and records and reports its outcome.</summary>
+/// <summary>Waits until a claimed run can start, and sends it through the safety gate.</summary>
 internal sealed partial class ScheduleRunner(
     SafetyKernel kernel,
     ScheduleStore store,
-    AccountStore accounts,
-    EventLog events,
+    ScheduleOwnership ownership,
+    ScheduleQueue queue,
+    RunObstacleFinder obstacles,
+    ScheduleRunRecorder recorder,
+    TargetResolver resolver,
     TimeProvider time,
     ILogger<ScheduleRunner> log
 )
 {
-    private const int MaxMessageLength = 1000;
+    private const string SkipPrefix = "Skipped ";
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan WaitInterval = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(30);
 
-    /// <summary>Never throws. If the server stops, the run stays unfinished for <see cref="RecoverAsync"/>.</summary>
+    /// <summary>The time after a run's deadline in which its last attempt may begin.</summary>
+    private static readonly TimeSpan LastAttemptTime = TimeSpan.FromMinutes(1);
+
+    private static readonly RunObstacle DatabaseUnavailable = new("The database is unavailable, or the disk is full.");
+
+    /// <summary>
+    /// Queues the run before it returns, and never throws. If the server stops, the run stays unfinished for
+    /// <see cref="RecoverAsync"/>.
+    /// </summary>
     public async Task RunAsync(ScheduleEntity schedule, ScheduleRunEntity run, CancellationToken cancellationToken)
     {
+        QueuedRun? queued = null;
         try
         {
-            var outcome = await StartAsync(schedule, run, cancellationToken);
-            run.AuditId = outcome.AuditId;
-            await TrySaveAsync(run);
-            await FinishAsync(run, await WaitAsync(schedule.Tool, outcome, cancellationToken));
+            var approval = schedule.GetApproval();
+            var guests = approval.Guests.Select(guest => $"{guest.Target.Cluster}/guest/{guest.Target.Id}");
+            queued = new(run, new(approval.Tool, approval.Arguments), guests.ToHashSet(StringComparer.Ordinal));
+            queue.Add(queued);
+            await WaitAndRunAsync(queued, cancellationToken);
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
-            await FinishAsync(run, ScheduleRunStatus.Unknown, kernel.Redacted(e.Message));
+            var status = run.WaitUntil is null ? ScheduleRunStatus.Unknown : ScheduleRunStatus.Failed;
+            await recorder.FinishAsync(run, status, kernel.Redacted(e.Message));
         }
         catch (Exception e) when (e is OperationCanceledException or ObjectDisposedException)
         {
             LogInterrupted(schedule.Id);
         }
-    }
-
-    /// <summary>Finishes the runs that were in progress when the server stopped. They are never started again.</summary>
-    public async Task RecoverAsync(CancellationToken cancellationToken)
-    {
-        foreach (var run in await store.ListUnfinishedRunsAsync(cancellationToken))
+        finally
         {
-            var outcome = run.AuditId is { } id ? kernel.Invoker.Find(id) : null;
-            await (
-                outcome is ToolOutcome.Completed or ToolOutcome.Failed
-                    ? FinishAsync(run, outcome)
-                    : FinishAsync(
-                        run,
-                        ScheduleRunStatus.Unknown,
-                        "The server stopped during the run. It is not repeated: check the tasks and the audit log."
-                    )
-            );
+            if (queued is not null)
+            {
+                queue.Remove(queued);
+            }
         }
     }
 
-    /// <summary>Posts the event of a finished run. Every status but success is a warning, which is notified.</summary>
-    public void Report(ScheduleRunEntity run)
+    /// <summary>
+    /// Queues the runs again that were waiting when the server stopped. A started run is never repeated.
+    /// </summary>
+    public async Task RecoverAsync(CancellationToken cancellationToken)
     {
-        var subject = $"The scheduled action {ScheduleService.Describe(run.Tool, run.Targets)}";
-        // Events reach viewers and notification channels, so they leave out errors that can quote a command's output.
-        var (type, summary) = run.Status switch
+        var schedules = await store.ListAsync(cancellationToken);
+        foreach (var run in await store.ListUnresolvedRunsAsync(cancellationToken))
         {
-            ScheduleRunStatus.Succeeded => ("schedule.succeeded", $"{subject} succeeded."),
-            ScheduleRunStatus.Missed => ("schedule.missed", $"{subject} was missed. {run.Message}"),
-            ScheduleRunStatus.Refused => ("schedule.refused", $"{subject} was refused. {run.Message}"),
-            ScheduleRunStatus.Failed => ("schedule.failed", $"{subject} failed. See Automation → Runs."),
-            _ => ("schedule.unknown", $"{subject} has an unknown outcome. See Automation → Runs."),
-        };
-        events.TryPost(
-            new()
+            if (run.Status is ScheduleRunStatus.Unknown)
             {
-                Type = type,
-                Severity = run.Status is ScheduleRunStatus.Succeeded ? Severity.Info : Severity.Warning,
-                Source = Source.System,
-                Cluster = run.Cluster.Length == 0 ? null : run.Cluster,
-                Summary = PlainText.Shown(summary, 400),
-                Correlation = run.ScheduleId,
+                await recorder.FollowUpAsync(run);
             }
+            else if (run.WaitUntil is null)
+            {
+                await recorder.FinishAsync(
+                    run,
+                    ScheduleRunStatus.Unknown,
+                    "The server stopped during the run. It is not repeated: check the tasks and the audit log."
+                );
+            }
+            else if (schedules.Find(s => s.Id == run.ScheduleId) is { } schedule)
+            {
+                _ = RunAsync(schedule, run, cancellationToken);
+            }
+            else
+            {
+                await CancelAsync(run, schedule: null);
+            }
+        }
+    }
+
+    private async Task WaitAndRunAsync(QueuedRun queued, CancellationToken cancellationToken)
+    {
+        var (run, action) = (queued.Run, queued.Action);
+        var deadline = run.WaitUntil!.Value;
+        var retryUntil = time.GetUtcNow() + DueRuns.MaxDelay;
+        while (time.GetUtcNow() <= deadline + LastAttemptTime)
+        {
+            var removal = queue.NextRemoval;
+            var isLastAttempt = time.GetUtcNow() >= retryUntil || time.GetUtcNow() >= deadline;
+            if (await TryRunAsync(queued, isLastAttempt, cancellationToken) is not { } obstacle)
+            {
+                return;
+            }
+
+            // One busy guest must not hold up the others, unless the order matters, as for a shutdown and a start.
+            queue.Release(queued, yields: obstacle.IsWork && queued.GuestCount > 1 && !action.IsPowerAction);
+            if (obstacle.IsWork)
+            {
+                deadline = run.DueAt + action.MaxWait;
+                retryUntil = time.GetUtcNow() + DueRuns.MaxDelay;
+            }
+            else if (isLastAttempt)
+            {
+                await (
+                    obstacle.Outcome is null
+                        ? recorder.FinishAsync(run, ScheduleRunStatus.Missed, obstacle.Text)
+                        : recorder.FinishAsync(run, obstacle.Outcome)
+                );
+                return;
+            }
+
+            var message = ScheduleRunRecorder.ToUserText(run.Tool, obstacle.Text);
+            if (run.Message != message || run.WaitUntil != deadline)
+            {
+                (run.Message, run.WaitUntil, run.AuditId) = (message, deadline, null);
+                await recorder.TrySaveAsync(run);
+            }
+
+            var interval = obstacle.IsRefusal ? RetryInterval : WaitInterval;
+            await removal
+                .WaitAsync(interval, time, cancellationToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            cancellationToken.ThrowIfCancellationRequested();
+        }
+
+        var limit = deadline - run.DueAt;
+        var duration =
+            limit.TotalHours >= 1
+                ? Plural.Format(limit.TotalHours, "hour")
+                : Plural.Format(limit.TotalMinutes, "minute");
+        await recorder.FinishAsync(
+            run,
+            ScheduleRunStatus.Missed,
+            $"The run could not start within {duration}. {run.Message ?? "The server was stopped."}"
         );
     }
 
-    private async Task<ToolOutcome> StartAsync(
-        ScheduleEntity schedule,
-        ScheduleRunEntity run,
+    /// <summary>Returns what the run must wait for, or null if it has finished.</summary>
+    private async Task<RunObstacle?> TryRunAsync(
+        QueuedRun queued,
+        bool isLastAttempt,
         CancellationToken cancellationToken
     )
     {
-        var approval = ScheduleService.GetApproval(schedule);
-        var owner = await FindAccountAsync(schedule.Owner, schedule, cancellationToken);
-        var approver = await FindAccountAsync(approval.ApprovedBy, schedule, cancellationToken);
-        var caller = new Caller.Schedule
+        var run = queued.Run;
+        try
         {
-            Id = schedule.Id,
-            Owner = schedule.Owner,
-            Approval = approval,
-            Role = owner is null ? Jarvis.Safety.Role.Viewer : CallerFactory.ToSafetyRole(owner.Role),
-            Access = AccessScope.Intersect(
-                AccessScope.FromJson(schedule.Scope),
-                AccessScope.Intersect(owner?.Scope, approver?.Scope)
-            ),
-        };
+            var schedule = await store.FindAsync(run.ScheduleId, cancellationToken);
+            if (schedule is not { Paused: false })
+            {
+                await CancelAsync(run, schedule);
+                return null;
+            }
+
+            if (await ownership.CreateCallerAsync(schedule, cancellationToken) is not { } caller)
+            {
+                await recorder.FinishAsync(run, ScheduleRunStatus.Refused, schedule.PausedReason);
+                return null;
+            }
+
+            ActionGuests? found;
+            using (AmbientScope.Enter(caller.Access))
+            {
+                found = queued.Action.FindGuests(resolver);
+            }
+
+            return await FindObstacleAsync(queued, found, isLastAttempt, cancellationToken)
+                ?? await InvokeAsync(queued, schedule, caller, found, isLastAttempt, cancellationToken);
+        }
+        catch (Exception e) when (e is DbException or StoreUnavailableException && run.WaitUntil is not null)
+        {
+            return DatabaseUnavailable;
+        }
+    }
+
+    private async Task<RunObstacle?> FindObstacleAsync(
+        QueuedRun queued,
+        ActionGuests? found,
+        bool isLastAttempt,
+        CancellationToken cancellationToken
+    )
+    {
+        var (run, action) = (queued.Run, queued.Action);
+        queued.GuestCount = found?.Guests.Count ?? 0;
+        if (queue.TryAcquire(queued, found is null ? queued.Resources : GetResources(action, found)) is { } blocker)
+        {
+            // The other run's targets can be outside the scope of this schedule's owner.
+            return blocker.Run.ScheduleId == run.ScheduleId
+                ? new("The previous run was still in progress.")
+                : new($"A scheduled “{ToolTitles.Describe(blocker.Run.Tool)}” comes first.", IsWork: true);
+        }
+
+        if (obstacles.FindUnreadCluster(run.Cluster) is { } unread)
+        {
+            return isLastAttempt ? null : unread;
+        }
+
+        if (found is null or { Cluster.Entry.Paused: true })
+        {
+            return null;
+        }
+
+        return await obstacles.FindWorkAsync(action, found, cancellationToken)
+            ?? (isLastAttempt ? null : await obstacles.FindDelayAsync(action, found, cancellationToken));
+    }
+
+    private async Task<RunObstacle?> InvokeAsync(
+        QueuedRun queued,
+        ScheduleEntity schedule,
+        Caller.Schedule caller,
+        ActionGuests? found,
+        bool isLastAttempt,
+        CancellationToken cancellationToken
+    )
+    {
+        var (run, action) = (queued.Run, queued.Action);
+        var arguments = Encoding.UTF8.GetBytes(caller.Approval.Arguments);
+
+        // A dry run shows the targets, and keeps the retries out of the audit log.
+        var preview = await kernel.Invoker.PreviewAsync(
+            run.Tool,
+            arguments,
+            caller,
+            new("schedule", schedule.Id),
+            cancellationToken
+        );
+        if (!isLastAttempt && RunObstacle.IsTransient(preview.Verdict))
+        {
+            return new(preview.Verdict.Why) { IsRefusal = true };
+        }
+
+        List<string> warnings = [];
+        if (action.HasSelector && found is not null)
+        {
+            warnings.Add(SelectionHistory.Update(schedule, found.Guests) ?? "");
+            warnings.AddRange(
+                preview.Plan?.Warnings.Where(w => w.StartsWith(SkipPrefix, StringComparison.Ordinal)) ?? []
+            );
+            await store.SaveSelectionAsync(schedule, cancellationToken);
+        }
+
+        // The run is stored as started before the gate sees it, so that a crash cannot repeat it.
+        var (waitUntil, waitReason) = (run.WaitUntil, run.Message);
+        var warning = string.Join(' ', warnings).Trim();
+        run.Targets = preview.Targets.Count > 0 ? ScheduleService.DescribeTargets(preview.Targets) : schedule.Targets;
+        run.Warning = warning.Length == 0 ? null : ScheduleRunRecorder.ToUserText(run.Tool, warning);
+        (run.WaitUntil, run.Message) = (null, null);
+        if (!await recorder.TrySaveAsync(run))
+        {
+            (run.WaitUntil, run.Message) = (waitUntil, waitReason);
+            return DatabaseUnavailable;
+        }
+
         var turn = new Turn("schedule", schedule.Id)
         {
             AnswerAtOnce = true,
-            IdempotencyKey = run.DueAt.ToString("O", CultureInfo.InvariantCulture),
+            IdempotencyKey = string.Create(CultureInfo.InvariantCulture, $"{run.DueAt:O} {queued.Attempts++}"),
+            Seen = preview.Seen,
         };
-        if (owner is null || approver is null)
+        var started = await kernel.Invoker.InvokeAsync(run.Tool, arguments, caller, turn, cancellationToken);
+        run.AuditId = started.AuditId;
+        await recorder.TrySaveAsync(run);
+        var outcome = await WaitForEndAsync(run.Tool, started, cancellationToken);
+        if (RunObstacle.FromOutcome(action, outcome) is { } obstacle)
         {
-            var reason = owner is null
-                ? $"The account of its creator, {schedule.Owner}, was deleted. Create the schedule again."
-                : $"The account of its approver, {approval.ApprovedBy}, was deleted. Create the schedule again.";
-            return kernel.Invoker.Malformed(schedule.Tool, reason, caller, turn, VerdictCode.DenyRole);
+            return obstacle;
         }
 
-        var arguments = Encoding.UTF8.GetBytes(approval.Arguments);
-        return await kernel.Invoker.InvokeAsync(approval.Tool, arguments, caller, turn, cancellationToken);
+        // To a caller with a scope, a guest outside of it does not exist.
+        var lostGuests = found is null && (action.HasSelector || action.GetArgument("guest") is not null);
+        if (outcome is ToolOutcome.Refused && lostGuests && caller.Access != AccessScope.FromJson(schedule.Scope))
+        {
+            run.Warning = "The scope of the schedule's creator or approver has changed since it was approved.";
+        }
+
+        await recorder.FinishAsync(run, outcome);
+        return null;
     }
 
-    // A later account with the same name is another user.
-    private async Task<Account?> FindAccountAsync(
-        string name,
-        ScheduleEntity schedule,
-        CancellationToken cancellationToken
-    ) =>
-        await accounts.FindAccountAsync(name, cancellationToken) is { } account
-        && account.CreatedAt <= schedule.CreatedAt
-            ? account
-            : null;
+    private static HashSet<string> GetResources(ScheduledAction action, ActionGuests found)
+    {
+        var cluster = found.Cluster.Key;
+        var resources = found
+            .Guests.Select(guest => string.Create(CultureInfo.InvariantCulture, $"{cluster}/guest/{guest.Vmid}"))
+            .ToHashSet(StringComparer.Ordinal);
+        if (action.IsBackup)
+        {
+            resources.UnionWith(found.Guests.Select(guest => $"{cluster}/backup/{guest.Node}"));
+        }
 
-    private async Task<ToolOutcome?> WaitAsync(string tool, ToolOutcome started, CancellationToken cancellationToken)
+        // The plan of a second drill would miss the memory and space that the first one uses for a few minutes.
+        if (action.IsDrill)
+        {
+            resources.Add($"{cluster}/drill");
+        }
+
+        return resources;
+    }
+
+    private Task CancelAsync(ScheduleRunEntity run, ScheduleEntity? schedule) =>
+        recorder.CancelAsync(
+            run,
+            $"The schedule was {(schedule is null ? "deleted" : "paused")} before the run started."
+        );
+
+    private async Task<ToolOutcome?> WaitForEndAsync(
+        string tool,
+        ToolOutcome started,
+        CancellationToken cancellationToken
+    )
     {
         var maxDuration = 2 * (kernel.Invoker.Catalogue.Find(tool)?.Timeout ?? TimeSpan.Zero);
         var startedAt = time.GetTimestamp();
-        var outcome =
-            started is ToolOutcome.Running
-                ? await kernel.Invoker.EndOfAsync(started.AuditId, cancellationToken)
-                : started;
+        ToolOutcome? outcome = started;
         // The limit applies if the gate could not record the end of the run.
         while (outcome is ToolOutcome.Running && time.GetElapsedTime(startedAt) < maxDuration)
         {
-            await Task.Delay(PollInterval, time, cancellationToken);
+            // Asking again at once leaves no gap in which an outcome that cannot be stored would be lost.
+            var askedAt = time.GetTimestamp();
             outcome = await kernel.Invoker.EndOfAsync(started.AuditId, cancellationToken);
+            if (outcome is ToolOutcome.Running && time.GetElapsedTime(askedAt) < PollInterval)
+            {
+                await Task.Delay(PollInterval, time, cancellationToken);
+            }
         }
 
         return outcome;
     }
-
-    private Task FinishAsync(ScheduleRunEntity run, ToolOutcome? outcome) =>
-        outcome switch
-        {
-            ToolOutcome.Completed { Verification: { State: VerificationState.NotConfirmed } verification } =>
-                FinishAsync(run, ScheduleRunStatus.Unknown, verification.Describe()),
-            ToolOutcome.Completed => FinishAsync(run, ScheduleRunStatus.Succeeded, outcome.Verification?.Describe()),
-            ToolOutcome.Failed failed => FinishAsync(run, ScheduleRunStatus.Failed, failed.Why),
-            ToolOutcome.Refused refused => FinishAsync(run, ScheduleRunStatus.Refused, refused.Why),
-            ToolOutcome.Unknown unknown => FinishAsync(run, ScheduleRunStatus.Unknown, unknown.Why),
-            _ => FinishAsync(run, ScheduleRunStatus.Unknown, "The outcome was not recorded. Check the tasks."),
-        };
-
-    private async Task FinishAsync(ScheduleRunEntity run, ScheduleRunStatus status, string? message)
-    {
-        run.Status = status;
-        run.Message = message is null ? null : PlainText.Shown(message, MaxMessageLength);
-        run.FinishedAt = time.GetUtcNow();
-        await TrySaveAsync(run);
-        Report(run);
-    }
-
-    private async Task TrySaveAsync(ScheduleRunEntity run)
-    {
-        try
-        {
-            await store.SaveRunAsync(run, CancellationToken.None);
-        }
-        catch (DbException e)
-        {
-            LogNotSaved(run.ScheduleId, e.Message);
-        }
-    }
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not save a run of schedule {Id}: {Reason}")]
-    private partial void LogNotSaved(string id, string reason);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "The server stopped during a run of schedule {Id}")]
     private partial void LogInterrupted(string id);

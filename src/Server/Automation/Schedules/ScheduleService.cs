@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Gate;
@@ -10,15 +11,18 @@ using Jarvis.Server.Platform.Scheduling;
 namespace Jarvis.Server.Automation.Schedules;
 
 /// <summary>Creates, lists, pauses and revokes schedules. A caller with a scope has access only to their own.</summary>
-internal sealed class ScheduleService(ScheduleStore store, EventLog events, TimeProvider time) : IScheduleSource
+internal sealed class ScheduleService(
+    ScheduleStore store,
+    ScheduleOwnership ownership,
+    ScheduleQueue queue,
+    TargetResolver resolver,
+    EventLog events,
+    TimeProvider time
+) : IScheduleSource
 {
     private const int MaxUpcoming = 5;
-    private const int MaxTargetNames = 5;
 
     public static ApiError NotFound { get; } = ApiError.NotFound("SCHEDULE_UNKNOWN", "The schedule was not found.");
-
-    public static ScheduleApproval GetApproval(ScheduleEntity schedule) =>
-        JsonSerializer.Deserialize(schedule.Approval, ScheduleApprovalJson.Default.ScheduleApproval)!;
 
     /// <summary>Describes the call, such as "“Restart VM” for web (101)".</summary>
     public static string Describe(string tool, string targets) =>
@@ -48,10 +52,19 @@ internal sealed class ScheduleService(ScheduleStore store, EventLog events, Time
             CreatedAt = now,
             NextRunAt = timing.GetNext(now) ?? throw new WrongStateException("The scheduled time has passed."),
         };
-        if (!await store.AddAsync(schedule, cancellationToken))
+        var action = new ScheduledAction(approval.Tool, approval.Arguments);
+        if (action.HasSelector && action.FindGuests(resolver) is { } found)
+        {
+            SelectionHistory.Update(schedule, found.Guests);
+        }
+
+        if (await store.AddAsync(schedule, hasUserLimit: run.Caller.Role < Role.Admin, cancellationToken) is { } limit)
         {
             throw new WrongStateException(
-                $"The limit of {ScheduleStore.MaxSchedules} schedules has been reached. Delete some first."
+                limit is ScheduleLimit.PerUser
+                    ? $"You have reached the limit of {ScheduleStore.MaxSchedulesPerUser} schedules per user. "
+                        + "Delete some first."
+                    : $"The limit of {ScheduleStore.MaxSchedules} schedules has been reached. Delete some first."
             );
         }
 
@@ -69,8 +82,8 @@ internal sealed class ScheduleService(ScheduleStore store, EventLog events, Time
         var lastRuns = await store.GetLastRunsAsync(cancellationToken);
         return
         [
-            .. (await store.ListAsync(cancellationToken))
-                .Where(s => CanSee(s, caller) && (cluster is null || s.Cluster == cluster || s.Cluster.Length == 0))
+            .. (await ownership.ListVisibleAsync(caller, cancellationToken))
+                .Where(s => cluster is null || s.Cluster == cluster || s.Cluster.Length == 0)
                 .OrderBy(s => s.NextRunAt ?? DateTimeOffset.MaxValue)
                 .Select(s => ToView(s, lastRuns.GetValueOrDefault(s.Id), caller)),
         ];
@@ -81,8 +94,8 @@ internal sealed class ScheduleService(ScheduleStore store, EventLog events, Time
         CancellationToken cancellationToken
     ) =>
         [
-            .. (await store.ListAsync(cancellationToken))
-                .Where(s => CanSee(s, caller) && (s.Paused || s.NextRunAt is not null))
+            .. (await ownership.ListVisibleAsync(caller, cancellationToken))
+                .Where(s => s.Paused || HasFurtherRuns(s))
                 .Select(s => new ScheduleSummary(s.Id, s.Tool, s.Cluster, s.Targets, DescribeTiming(s), s.Paused)),
         ];
 
@@ -97,25 +110,54 @@ internal sealed class ScheduleService(ScheduleStore store, EventLog events, Time
         List<string>? ids = scheduleId is null ? null : [scheduleId];
         if (caller.Access is not null)
         {
-            var visible = (await store.ListAsync(cancellationToken)).Where(s => CanSee(s, caller)).Select(s => s.Id);
+            var visible = (await ownership.ListVisibleAsync(caller, cancellationToken)).Select(s => s.Id);
             ids = [.. visible.Where(id => scheduleId is null || id == scheduleId)];
         }
 
         return [.. (await store.ListRunsAsync(ids, cluster, limit, cancellationToken)).Select(r => ToView(r, caller))];
     }
 
-    /// <summary>Finds a schedule for a caller. The plan of a tool has no caller, and passes null to check only the scope.</summary>
-    public async Task<ScheduleEntity?> FindAsync(string id, Caller? caller, CancellationToken cancellationToken) =>
-        (await store.ListAsync(cancellationToken)).Find(s =>
-            s.Id == id && (caller is null ? IsInScope(s, AmbientScope.Current) : CanSee(s, caller))
-        );
+    public async Task<ScheduleEntity?> FindAsync(string id, Caller caller, CancellationToken cancellationToken) =>
+        (await ownership.ListVisibleAsync(caller, cancellationToken)).Find(s => s.Id == id);
+
+    /// <summary>
+    /// Describes a schedule for the plan of a tool, which knows the caller's scope but not the caller.
+    /// </summary>
+    public async Task<string?> DescribeInScopeAsync(string id, CancellationToken cancellationToken)
+    {
+        if (await store.FindAsync(id, cancellationToken) is not { } schedule)
+        {
+            return null;
+        }
+
+        if (AmbientScope.Current is not { } scope)
+        {
+            return Describe(schedule);
+        }
+
+        if (schedule.OwnerDeleted)
+        {
+            return null;
+        }
+
+        if (scope.Contains(AccessScope.FromJson(schedule.Scope)))
+        {
+            return Describe(schedule);
+        }
+
+        // The caller can be the owner after a change of scope, or another user, so the targets are left out.
+        return await ownership.HasScopeOfAccountAsync(scope, schedule.Owner, cancellationToken)
+            ? $"{Describe(schedule.Tool, "")} {DescribeTiming(schedule)}"
+            : null;
+    }
 
     /// <summary>Deletes a schedule and with it its approval. Returns the error, or null.</summary>
     public async Task<ApiError?> DeleteAsync(string id, Caller caller, CancellationToken cancellationToken)
     {
-        if (await FindAsync(id, caller, cancellationToken) is not { } schedule)
+        var (schedule, error) = await FindChangeableAsync(id, caller, cancellationToken);
+        if (schedule is null)
         {
-            return NotFound;
+            return error;
         }
 
         await store.DeleteAsync(id, cancellationToken);
@@ -131,9 +173,10 @@ internal sealed class ScheduleService(ScheduleStore store, EventLog events, Time
         CancellationToken cancellationToken
     )
     {
-        if (await FindAsync(id, caller, cancellationToken) is not { } schedule)
+        var (schedule, error) = await FindChangeableAsync(id, caller, cancellationToken);
+        if (schedule is null)
         {
-            return NotFound;
+            return error;
         }
 
         if (schedule.Paused == paused)
@@ -141,43 +184,76 @@ internal sealed class ScheduleService(ScheduleStore store, EventLog events, Time
             return null;
         }
 
-        // A schedule runs with its creator's permissions, which other operators must not be able to borrow.
-        if (!paused && caller.Person != schedule.Owner && caller.Role < Role.Admin)
+        if (!paused && CheckResume(schedule, caller) is { } refusal)
         {
-            return ApiError.Forbidden("SCHEDULE_OWNER", "Only the creator or an administrator can resume a schedule.");
+            return refusal;
         }
 
-        var next = paused ? schedule.NextRunAt : schedule.GetTiming().GetNext(time.GetUtcNow());
-        if (next is null)
+        var next = paused ? null : schedule.TryGetTiming()?.GetNext(time.GetUtcNow());
+        if (paused ? !HasFurtherRuns(schedule) : next is null)
         {
             return ApiError.Conflict("SCHEDULE_FINISHED", "The schedule has no further runs. Create a new one.");
         }
 
-        await store.SetNextRunAsync(id, paused ? null : next, cancellationToken);
+        await store.SetNextRunAsync(id, next, cancellationToken);
         PostEvent(paused ? "schedule.paused" : "schedule.resumed", paused ? "Paused" : "Resumed", schedule, caller);
         return null;
     }
 
-    private static bool CanSee(ScheduleEntity schedule, Caller caller) =>
-        caller.Access is null || (schedule.Owner == caller.Person && IsInScope(schedule, caller.Access));
-
-    private static bool IsInScope(ScheduleEntity schedule, AccessScope? scope) =>
-        scope is null || scope.Contains(AccessScope.FromJson(schedule.Scope));
-
-    private static string DescribeTargets(IReadOnlyList<Touched> targets)
+    /// <summary>Names the targets of a call. The backups that a guest's backup prunes are left out.</summary>
+    public static string DescribeTargets(IReadOnlyList<Touched> targets)
     {
+        var hasGuest = targets.Any(t => t.State.Target.Kind is Kind.Guest);
         var names = targets
-            .Take(MaxTargetNames)
             .Select(t => t.State)
+            .Where(s => !hasGuest || s.Target.Kind is not Kind.Volume)
             .Select(s => s.Target.Kind is Kind.Guest ? ResourceRef.FormatGuest(s.Name, s.Target.Id) : s.Target.Id);
-        var more = targets.Count > MaxTargetNames ? $" and {targets.Count - MaxTargetNames} more" : "";
-        return PlainText.Shown(string.Join(", ", names), 300) + more;
+        return SelectionHistory.FormatNames([.. names]);
     }
+
+    // An owner who has become a viewer can still stop the schedule.
+    private async Task<(ScheduleEntity? Schedule, ApiError? Error)> FindChangeableAsync(
+        string id,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var schedule = await FindAsync(id, caller, cancellationToken);
+        if (caller.Role < Role.Operator && (schedule is null || !ScheduleOwnership.IsOwner(schedule, caller)))
+        {
+            return (
+                null,
+                ApiError.Forbidden("SCHEDULE_OWNER", "A viewer can pause or delete only their own schedules.")
+            );
+        }
+
+        return (schedule, schedule is null ? NotFound : null);
+    }
+
+    private static ApiError? CheckResume(ScheduleEntity schedule, Caller caller)
+    {
+        if (schedule.PausedReason is { } reason)
+        {
+            return ApiError.Conflict("SCHEDULE_FINISHED", $"The schedule cannot be resumed. {reason}");
+        }
+
+        // A schedule runs with its creator's permissions, which other operators must not be able to borrow.
+        return
+            caller.Role is Role.Admin || (caller.Role is Role.Operator && ScheduleOwnership.IsOwner(schedule, caller))
+            ? null
+            : ApiError.Forbidden(
+                "SCHEDULE_OWNER",
+                "Only an administrator, or the creator as an operator, can resume a schedule."
+            );
+    }
+
+    private bool HasFurtherRuns(ScheduleEntity schedule) =>
+        schedule.NextRunAt is not null || queue.HasWaitingRun(schedule.Id);
 
     private static ScheduleView ToView(ScheduleEntity schedule, ScheduleRunEntity? lastRun, Caller caller)
     {
-        var approval = GetApproval(schedule);
-        var timing = TryGetTiming(schedule);
+        var approval = schedule.GetApproval();
+        var timing = schedule.TryGetTiming();
         // Commands on hosts are not shown to viewers anywhere else either.
         var hidesArguments = approval.Tier is Tier.Orange && caller.Role < Role.Operator;
         return new()
@@ -196,6 +272,8 @@ internal sealed class ScheduleService(ScheduleStore store, EventLog events, Time
             Cluster = schedule.Cluster,
             Targets = schedule.Targets,
             Paused = schedule.Paused,
+            PausedReason = schedule.Paused ? schedule.PausedReason : null,
+            IsOwn = ScheduleOwnership.IsOwner(schedule, caller),
             CreatedBy = schedule.Owner,
             ApprovedBy = approval.ApprovedBy,
             CreatedAt = schedule.CreatedAt,
@@ -203,24 +281,15 @@ internal sealed class ScheduleService(ScheduleStore store, EventLog events, Time
     }
 
     private static string DescribeTiming(ScheduleEntity schedule) =>
-        TryGetTiming(schedule)?.Describe() ?? schedule.Schedule;
+        schedule.TryGetTiming()?.Describe() ?? schedule.Schedule;
 
-    // The time zone can be missing after the data folder was moved to another host.
-    private static ScheduleTiming? TryGetTiming(ScheduleEntity schedule)
+    private static ScheduleRunView ToView(ScheduleRunEntity run, Caller caller)
     {
-        try
-        {
-            return schedule.GetTiming();
-        }
-        catch (FormatException)
-        {
-            return null;
-        }
-    }
-
-    // The error of a failed run can quote a command's output.
-    private static ScheduleRunView ToView(ScheduleRunEntity run, Caller caller) =>
-        new(
+        // The error of a failed run can quote a command's output.
+        var hidesError =
+            caller.Role < Role.Operator && run.Status is ScheduleRunStatus.Failed or ScheduleRunStatus.Unknown;
+        var message = $"{(hidesError ? null : run.Message)} {run.Warning}".Trim();
+        return new(
             run.Id,
             run.ScheduleId,
             run.Cluster,
@@ -229,11 +298,14 @@ internal sealed class ScheduleService(ScheduleStore store, EventLog events, Time
             run.DueAt,
             run.FinishedAt,
             run.Status,
-            caller.Role < Role.Operator && run.Status is ScheduleRunStatus.Failed or ScheduleRunStatus.Unknown
-                ? null
-                : run.Message,
+            message.Length == 0 ? null : message,
             run.AuditId
-        );
+        )
+        {
+            WaitingUntil = run.WaitUntil,
+            Warning = run.Warning,
+        };
+    }
 
     private void PostEvent(string type, string verb, ScheduleEntity schedule, Caller caller) =>
         events.TryPost(

@@ -3,10 +3,17 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Automation.Schedules;
 
+internal enum ScheduleLimit
+{
+    Total,
+    PerUser,
+}
+
 /// <summary>Stores schedules and their runs.</summary>
 internal sealed class ScheduleStore(AppDb db)
 {
     public const int MaxSchedules = 200;
+    public const int MaxSchedulesPerUser = 50;
     private const int MaxRunsPerSchedule = 100;
     private const int MaxRuns = 20_000;
     private static readonly TimeSpan Retention = TimeSpan.FromDays(400);
@@ -21,32 +28,87 @@ internal sealed class ScheduleStore(AppDb db)
     public Task<List<ScheduleEntity>> ListAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(context => context.Set<ScheduleEntity>().OrderBy(e => e.CreatedAt).ToList(), cancellationToken);
 
-    /// <summary>Adds a schedule, and deletes the oldest finished ones to make room. Returns false if there is none.</summary>
-    public async Task<bool> AddAsync(ScheduleEntity schedule, CancellationToken cancellationToken)
+    public Task<ScheduleEntity?> FindAsync(string id, CancellationToken cancellationToken) =>
+        db.ReadAsync(context => context.Set<ScheduleEntity>().FirstOrDefault(e => e.Id == id), cancellationToken);
+
+    /// <summary>
+    /// Adds a schedule, and deletes the oldest finished one to make room. Returns the limit that prevents it.
+    /// </summary>
+    public async Task<ScheduleLimit?> AddAsync(
+        ScheduleEntity schedule,
+        bool hasUserLimit,
+        CancellationToken cancellationToken
+    )
     {
-        var added = await db.WriteAsync(
+        var limit = await db.WriteAsync<ScheduleLimit?>(
             context =>
             {
                 var schedules = context.Set<ScheduleEntity>();
+                var owner = schedule.Owner;
                 if (
-                    schedules.Count() >= MaxSchedules
-                    && schedules
-                        .Where(e => e.NextRunAt == null && !e.Paused)
-                        .OrderBy(e => e.CreatedAt)
-                        .Take(1)
-                        .ExecuteDelete() == 0
+                    hasUserLimit
+                    && schedules.Count(e => e.Owner == owner && !e.OwnerDeleted && (e.NextRunAt != null || e.Paused))
+                        >= MaxSchedulesPerUser
                 )
                 {
-                    return false;
+                    return ScheduleLimit.PerUser;
+                }
+
+                var running = context
+                    .Set<ScheduleRunEntity>()
+                    .Where(e => e.Status == ScheduleRunStatus.Running)
+                    .Select(e => e.ScheduleId);
+                var finished = schedules.Where(e => e.NextRunAt == null && !e.Paused && !running.Contains(e.Id));
+                if (
+                    schedules.Count() >= MaxSchedules
+                    && finished.OrderBy(e => e.CreatedAt).Take(1).ExecuteDelete() == 0
+                )
+                {
+                    return ScheduleLimit.Total;
                 }
 
                 context.Insert(schedule);
-                return true;
+                return null;
             },
             cancellationToken
         );
         OnChanged();
-        return added;
+        return limit;
+    }
+
+    /// <summary>Stops the schedules that the user created or approved. Returns those that were active.</summary>
+    public static List<ScheduleEntity> Disown(AppDbContext context, string user)
+    {
+        var affected = context
+            .Set<ScheduleEntity>()
+            .ToList()
+            .FindAll(e => !e.OwnerDeleted && (e.Owner == user || e.GetApproval().ApprovedBy == user));
+        var active = affected.FindAll(e => e.NextRunAt is not null);
+        foreach (var schedule in affected)
+        {
+            schedule.Disown(user);
+            context.Save(schedule);
+        }
+
+        return active;
+    }
+
+    public Task DisownAsync(string user, CancellationToken cancellationToken) =>
+        db.WriteAsync(context => Disown(context, user), cancellationToken);
+
+    public Task SaveSelectionAsync(ScheduleEntity schedule, CancellationToken cancellationToken)
+    {
+        var (id, selection, targets) = (schedule.Id, schedule.Selection, schedule.Targets);
+        return db.WriteAsync(
+            context =>
+                context
+                    .Set<ScheduleEntity>()
+                    .Where(e => e.Id == id)
+                    .ExecuteUpdate(e =>
+                        e.SetProperty(s => s.Selection, selection).SetProperty(s => s.Targets, targets)
+                    ),
+            cancellationToken
+        );
     }
 
     /// <summary>Pauses the schedule if <paramref name="nextRunAt"/> is null, and otherwise resumes it.</summary>
@@ -57,7 +119,7 @@ internal sealed class ScheduleStore(AppDb db)
             context =>
                 context
                     .Set<ScheduleEntity>()
-                    .Where(e => e.Id == id && e.Paused != paused)
+                    .Where(e => e.Id == id && e.Paused != paused && e.PausedReason == null)
                     .ExecuteUpdate(e => e.SetProperty(s => s.NextRunAt, nextRunAt).SetProperty(s => s.Paused, paused)),
             cancellationToken
         );
@@ -118,11 +180,38 @@ internal sealed class ScheduleStore(AppDb db)
             cancellationToken
         );
 
-    public Task<List<ScheduleRunEntity>> ListUnfinishedRunsAsync(CancellationToken cancellationToken) =>
+    /// <summary>
+    /// Returns the runs that have not finished, and those whose outcome the gate may still determine.
+    /// </summary>
+    public Task<List<ScheduleRunEntity>> ListUnresolvedRunsAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(
-            context => context.Set<ScheduleRunEntity>().Where(e => e.Status == ScheduleRunStatus.Running).ToList(),
+            context =>
+                context
+                    .Set<ScheduleRunEntity>()
+                    .Where(e =>
+                        e.Status == ScheduleRunStatus.Running
+                        || (e.Status == ScheduleRunStatus.Unknown && e.AuditId != null)
+                    )
+                    .OrderBy(e => e.Id)
+                    .ToList(),
             cancellationToken
         );
+
+    /// <summary>Returns the warning of the schedule's last successful run before this one.</summary>
+    public Task<string?> GetPreviousWarningAsync(ScheduleRunEntity run, CancellationToken cancellationToken)
+    {
+        var (id, scheduleId) = (run.Id, run.ScheduleId);
+        return db.ReadAsync(
+            context =>
+                context
+                    .Set<ScheduleRunEntity>()
+                    .Where(e => e.ScheduleId == scheduleId && e.Id < id && e.Status == ScheduleRunStatus.Succeeded)
+                    .OrderByDescending(e => e.Id)
+                    .Select(e => e.Warning)
+                    .FirstOrDefault(),
+            cancellationToken
+        );
+    }
 
     public Task<Dictionary<string, ScheduleRunEntity>> GetLastRunsAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(

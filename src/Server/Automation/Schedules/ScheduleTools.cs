@@ -1,19 +1,26 @@
 using System.Collections.Frozen;
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Scheduling;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.Schedules;
 
 /// <summary>Tools that create, list, pause, resume and delete schedules.</summary>
-internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore channels, TimeProvider time)
+internal sealed class ScheduleTools(
+    ScheduleService schedules,
+    ScheduleAdvisor advisor,
+    ChannelStore channels,
+    TimeProvider time
+)
 {
-    private const string SnapshotTool = "create_scheduled_snapshot";
+    private const string BothDayFieldsWarning =
+        "The expression has both a day of the month and a weekday. As in crontab, it runs on days that match either.";
+
     private static readonly string[] RunLabels = ["first run", "second run", "third run"];
 
     /// <summary>Tools that need a user's browser or conversation, or that would manage schedules.</summary>
@@ -111,10 +118,7 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
         [Length(1, 64), Description("from get_schedules")] string id,
         ToolRun run,
         CancellationToken cancellationToken = default
-    ) =>
-        await schedules.SetPausedAsync(id, paused: true, run.Caller, cancellationToken) is { } error
-            ? throw new WrongStateException(error.Detail)
-            : await run.VerifyPausedAsync(schedules, id, paused: true, "Paused the schedule.");
+    ) => await SetPausedAsync(id, paused: true, run, cancellationToken);
 
     [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanResumeAsync)), ClusterWide]
     [Description("Resumes a paused schedule.")]
@@ -129,10 +133,17 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
         [Length(1, 64), Description("from get_schedules")] string id,
         ToolRun run,
         CancellationToken cancellationToken = default
+    ) => await SetPausedAsync(id, paused: false, run, cancellationToken);
+
+    private async Task<string> SetPausedAsync(
+        string id,
+        bool paused,
+        ToolRun run,
+        CancellationToken cancellationToken
     ) =>
-        await schedules.SetPausedAsync(id, paused: false, run.Caller, cancellationToken) is { } error
+        await schedules.SetPausedAsync(id, paused, run.Caller, cancellationToken) is { } error
             ? throw new WrongStateException(error.Detail)
-            : await run.VerifyPausedAsync(schedules, id, paused: false, "Resumed the schedule.");
+            : await run.VerifyPausedAsync(schedules, id, paused, $"{(paused ? "Paused" : "Resumed")} the schedule.");
 
     private async Task<Plan> PlanCreateAsync(
         string tool,
@@ -149,6 +160,7 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
         var timing = ParseArgument("schedule", () => ScheduleReader.Read(schedule, zone, now));
         var runs = ParseArgument("schedule", () => timing.RequireRuns(now, RunLabels.Length))
             .Select(timing.FormatLocal);
+        var action = SelectAction(tool, args);
         return new()
         {
             Summary = $"Run {timing.Describe()} ({timing.Zone.Id}):",
@@ -158,10 +170,12 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
                 timing.IsRecurring
                     ? "This approval covers every run until the schedule is deleted."
                     : "The run starts without asking again.",
+                .. ScheduleReader.HasBothDayFields(schedule) ? (string[])[BothDayFieldsWarning] : [],
+                .. await advisor.GetWarningsAsync(action, timing, cancellationToken),
             ],
             Undo = "delete the schedule under Automation",
             Binds = [timing.Text, timing.Zone.Id],
-            Schedules = new(SelectTool(tool, args), args.Json),
+            Schedules = new(action.Tool, args.Json) { Title = $"“{ToolTitles.Describe(action.Tool)}”" },
         };
     }
 
@@ -185,27 +199,29 @@ internal sealed class ScheduleTools(ScheduleService schedules, ChannelStore chan
         string warning,
         CancellationToken cancellationToken
     ) =>
-        await schedules.FindAsync(id, null, cancellationToken) is { } schedule
-            ? new() { Summary = $"{verb} the schedule {ScheduleService.Describe(schedule)}.", Warnings = [warning] }
-            : throw new WrongStateException("The schedule was not found. Use get_schedules to list them.", "id");
+        await schedules.DescribeInScopeAsync(id, cancellationToken) is { } description
+            ? new() { Summary = $"{verb} the schedule {description}.", Warnings = [warning] }
+            : throw new WrongStateException("The schedule was not found. List the schedules to find its ID.", "id");
 
     // Scheduled snapshots need a new name each time, and must wait for a guest's update.
-    private static string SelectTool(string tool, ToolArguments args) =>
-        tool switch
+    private static ScheduledAction SelectAction(string tool, ToolArguments args)
+    {
+        var action = new ScheduledAction(tool is "create_snapshot" ? ScheduledAction.SnapshotTool : tool, args.Json);
+        if (tool is "bulk_guests" && action.GetArgument("action") is "snapshot")
         {
-            "create_snapshot" => SnapshotTool,
-            "bulk_guests"
-                when JsonElement.Parse(args.Json).TryGetProperty("action", out var action)
-                    && $"{action}" is "snapshot" => throw new WrongStateException(
-                $"To schedule snapshots, use {SnapshotTool} with a selector.",
+            throw new WrongStateException(
+                "To schedule snapshots of several guests, schedule “Create snapshot” with a selector.",
                 "tool"
-            ),
-            _ when InteractiveTools.Contains(tool) => throw new WrongStateException(
-                $"{tool} cannot be scheduled, because it needs a user.",
+            );
+        }
+
+        return InteractiveTools.Contains(tool)
+            ? throw new WrongStateException(
+                $"“{ToolTitles.Describe(tool)}” cannot be scheduled, because it needs a user.",
                 "tool"
-            ),
-            _ => tool,
-        };
+            )
+            : action;
+    }
 
     private static T ParseArgument<T>(string name, Func<T> parse)
     {

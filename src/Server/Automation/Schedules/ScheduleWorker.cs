@@ -1,25 +1,28 @@
-using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Automation.Schedules;
 
-/// <summary>Starts due runs and records missed ones. Reads the database only after a change or when a run is due.</summary>
+/// <summary>
+/// Queues due runs and records missed ones. Reads the database only after a change or when a run is due.
+/// </summary>
 internal sealed class ScheduleWorker(
     ScheduleStore store,
     ScheduleRunner runner,
-    LiveClusters clusters,
+    ScheduleQueue queue,
+    ScheduleRunRecorder recorder,
     TimeProvider time,
     WorkerSupervisor supervisor
 ) : PeriodicWorker(supervisor, "schedules")
 {
-    private readonly Dictionary<string, Task> _running = new(StringComparer.Ordinal);
     private long? _version;
     private DateTimeOffset? _nextDue;
     private bool _isRecovered;
 
     protected override TimeSpan Period => TimeSpan.FromSeconds(10);
 
-    protected override bool IsIdle => _version == store.Version && _nextDue is null;
+    // A run is handed to the recorder before it leaves the queue, so the order of the last two matters.
+    protected override bool IsIdle =>
+        _version == store.Version && _nextDue is null && queue.IsEmpty && !recorder.HasPendingRuns;
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
@@ -29,6 +32,7 @@ internal sealed class ScheduleWorker(
 
     protected override async Task TickAsync(CancellationToken cancellationToken)
     {
+        await recorder.ProcessPendingAsync();
         var version = store.Version;
         var now = time.GetUtcNow();
         if (version == _version && !(_nextDue <= now))
@@ -42,13 +46,8 @@ internal sealed class ScheduleWorker(
             _isRecovered = true;
         }
 
-        foreach (var id in _running.Where(run => run.Value.IsCompleted).Select(run => run.Key).ToList())
-        {
-            _running.Remove(id);
-        }
-
         var schedules = await store.ListAsync(cancellationToken);
-        foreach (var schedule in schedules.Where(s => s.NextRunAt <= now && !AwaitsFirstPoll(s, now)))
+        foreach (var schedule in schedules.Where(s => s.NextRunAt <= now).OrderBy(s => s.NextRunAt))
         {
             await StartDueRunAsync(schedule, now, cancellationToken);
         }
@@ -56,11 +55,6 @@ internal sealed class ScheduleWorker(
         // These are the times before the claims, so the next tick reads the new ones.
         (_version, _nextDue) = (version, schedules.Min(s => s.NextRunAt));
     }
-
-    // Right after a start, the gate would not find the run's targets yet.
-    private bool AwaitsFirstPoll(ScheduleEntity schedule, DateTimeOffset now) =>
-        now - schedule.NextRunAt < DueRuns.MaxDelay / 2
-        && clusters.Find(schedule.Cluster) is { Entry.Paused: false, Current.View.Header.ObservedAt: null };
 
     private async Task StartDueRunAsync(
         ScheduleEntity schedule,
@@ -78,11 +72,11 @@ internal sealed class ScheduleWorker(
         {
             if (run.Status is ScheduleRunStatus.Running)
             {
-                _running[schedule.Id] = runner.RunAsync(schedule, run, cancellationToken);
+                _ = runner.RunAsync(schedule, run, cancellationToken);
             }
             else
             {
-                runner.Report(run);
+                await recorder.ReportAsync(run);
             }
         }
     }
@@ -111,7 +105,10 @@ internal sealed class ScheduleWorker(
         if (due.RunAt is { } runAt)
         {
             runs.Add(
-                CreateRun(runAt, _running.ContainsKey(schedule.Id) ? "The previous run was still in progress." : null)
+                CreateRun(
+                    runAt,
+                    queue.HasWaitingRun(schedule.Id) ? "The previous run was still waiting, and takes its place." : null
+                )
             );
         }
 
@@ -127,6 +124,7 @@ internal sealed class ScheduleWorker(
                 DueAt = dueAt,
                 Status = missedBecause is null ? ScheduleRunStatus.Running : ScheduleRunStatus.Missed,
                 Message = missedBecause,
+                WaitUntil = missedBecause is null ? dueAt + DueRuns.MaxDelay : null,
                 FinishedAt = missedBecause is null ? null : now,
             };
     }

@@ -13,7 +13,7 @@ namespace Jarvis.Server.Automation.Schedules;
 
 /// <summary>
 /// The <c>/api/schedules</c> endpoints. They work while the kill switch is on. The <c>create_schedule</c> tool creates
-/// schedules, because that needs an approval.
+/// schedules, because that needs an approval. A viewer can pause and delete only their own schedules.
 /// </summary>
 internal static class SchedulesApi
 {
@@ -42,7 +42,7 @@ internal static class SchedulesApi
             .WithSummary("Reads a time or schedule, and returns it in words with its next runs.");
         schedules
             .MapPatch("/{id}", UpdateAsync)
-            .RequireAuthorization("operator")
+            .RequireAuthorization("viewer")
             .AllowScoped()
             .WithMetadata(new RequestSizeLimitAttribute(1024))
             .ProducesProblem(400)
@@ -52,8 +52,9 @@ internal static class SchedulesApi
             .WithSummary("Pauses or resumes a schedule.");
         schedules
             .MapDelete("/{id}", DeleteAsync)
-            .RequireAuthorization("operator")
+            .RequireAuthorization("viewer")
             .AllowScoped()
+            .ProducesProblem(403)
             .ProducesProblem(404)
             .WithSummary("Deletes a schedule and revokes its approval.");
     }

@@ -18,6 +18,13 @@ internal static class SchedulesSetup
             .AddSingleton<ISnapshotExpirySource, SnapshotExpirySource>()
             .AddSingleton<ScheduleService>()
             .AddSingleton<IScheduleSource>(services => services.GetRequiredService<ScheduleService>())
+            .AddAccountData<ScheduleOwnership>()
+            .AddSingleton<ScheduleAdvisor>()
+            .AddSingleton<BackupJobTimetable>()
+            .AddSingleton<GuestLockWaiter>()
+            .AddSingleton<RunObstacleFinder>()
+            .AddSingleton<ScheduleQueue>()
+            .AddSingleton<ScheduleRunRecorder>()
             .AddSingleton<ScheduleRunner>()
             .AddWorker<ScheduleWorker>();
         builder.Services.ConfigureHttpJsonOptions(o =>

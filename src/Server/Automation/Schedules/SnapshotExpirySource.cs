@@ -13,17 +13,9 @@ internal sealed class SnapshotExpirySource(ScheduleStore store, TimeProvider tim
 
     private int? GetExpiryDays(ScheduleEntity schedule)
     {
-        var arguments = JsonElement.Parse(ScheduleService.GetApproval(schedule).Arguments);
+        var arguments = JsonElement.Parse(schedule.GetApproval().Arguments);
         var days = arguments.GetProperty("older_than_days").GetInt32();
-        try
-        {
-            // A schedule that runs only once may do so before the snapshot is old enough.
-            return schedule.GetTiming().GetNext(time.GetUtcNow().AddDays(days)) is null ? null : days;
-        }
-        catch (FormatException)
-        {
-            // A schedule whose time zone is unknown does not run.
-            return null;
-        }
+        // A schedule that runs only once may do so before the snapshot is old enough.
+        return schedule.TryGetTiming()?.GetNext(time.GetUtcNow().AddDays(days)) is null ? null : days;
     }
 }

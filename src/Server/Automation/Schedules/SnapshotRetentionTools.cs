@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Data.Common;
 using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
@@ -22,6 +23,7 @@ internal sealed class SnapshotRetentionTools(
     ProxmoxTaskRunner taskRunner,
     ManagedSnapshotStore records,
     GuestSnapshotLock snapshotLock,
+    GuestLockWaiter lockWaiter,
     TimeProvider time
 )
 {
@@ -65,7 +67,7 @@ internal sealed class SnapshotRetentionTools(
     {
         if (run.Caller is not Caller.Schedule schedule)
         {
-            throw new WrongStateException("This tool runs only from a schedule. Use create_snapshot instead.");
+            throw new WrongStateException("This action runs only from a schedule. Use “Create snapshot” instead.");
         }
 
         return await ForEachGuestAsync(run, CreateAndPruneAsync, cancellationToken);
@@ -76,7 +78,7 @@ internal sealed class SnapshotRetentionTools(
             var key = handle.Cluster.Key;
             var timestamp = time.GetUtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture);
             var snapshot = $"{name?.Value ?? "auto"}-{timestamp}";
-            await taskRunner.RunAsync(
+            await RunTaskAsync(
                 handle,
                 $"Creating a snapshot of {handle.DisplayName}",
                 token =>
@@ -93,7 +95,18 @@ internal sealed class SnapshotRetentionTools(
                 cancellationToken
             );
             await run.RequireSnapshotAsync(handle, snapshot, exists: true);
-            await records.RecordAsync(handle.Client, key, view, snapshot, schedule.Id, cancellationToken);
+            try
+            {
+                await records.RecordAsync(handle.Client, key, view, snapshot, schedule.Id, cancellationToken);
+            }
+            catch (DbException)
+            {
+                throw new TaskFailedException(
+                    $"Created {snapshot}, but could not record it, so retention will not delete it. "
+                        + "Check the free space of Jarvis's data folder."
+                );
+            }
+
             if (keep is not { } count)
             {
                 return $"Created {snapshot}.";
@@ -271,21 +284,23 @@ internal sealed class SnapshotRetentionTools(
             using var lease = await snapshotLock.AcquireAsync(key, vmid, cancellationToken);
             try
             {
-                steps.Add(
-                    new(
-                        vmid,
-                        state.Name,
-                        BulkStep.Done,
-                        await action(await GetHandleAsync(state, vmid, cancellationToken))
-                    )
-                );
+                await lockWaiter.WaitAsync(GetHandle(key, vmid), run, cancellationToken);
+                var handle = GetHandle(key, vmid);
+                await RequireSameGuestAsync(handle, state, cancellationToken);
+                steps.Add(new(vmid, state.Name, BulkStep.Done, await action(handle)));
             }
             catch (OutcomeUnknownException e)
             {
                 steps.Add(new(vmid, state.Name, BulkStep.Unknown, e.Message));
             }
             catch (Exception e)
-                when (e is TaskFailedException or WrongStateException or ProxmoxException or InvalidOperationException)
+                when (e
+                        is TaskFailedException
+                            or WrongStateException
+                            or ProxmoxException
+                            or InvalidOperationException
+                            or DbException
+                )
             {
                 steps.Add(new(vmid, state.Name, BulkStep.Failed, e.Message));
             }
@@ -297,20 +312,45 @@ internal sealed class SnapshotRetentionTools(
     }
 
     // Hours can pass after the gate's check, in which the guest may have moved or been replaced.
-    private async Task<GuestHandle> GetHandleAsync(TargetState state, int vmid, CancellationToken cancellationToken)
+    private GuestHandle GetHandle(string key, int vmid)
     {
-        var cluster = resolver.GetClusters(null).FirstOrDefault(c => c.Key == state.Target.Cluster);
-        if (cluster?.Current.Guest(vmid) is not { Missing: false } guest)
-        {
-            throw new WrongStateException("The guest no longer exists.");
-        }
-
-        var handle = resolver.CreateHandle(cluster, guest);
-        var config = await handle.Client.GetGuestConfigNowAsync(guest.Node, handle.Type, vmid, cancellationToken);
-        return GuestIdentity.FromSettings(config.Settings) == state.Identity
-            ? handle
-            : throw new WrongStateException("The guest was replaced during the run.");
+        var cluster = resolver.GetClusters(null).FirstOrDefault(c => c.Key == key);
+        return cluster?.Current.Guest(vmid) is { Missing: false } guest
+            ? resolver.CreateHandle(cluster, guest)
+            : throw new WrongStateException("The guest no longer exists.");
     }
+
+    private static async Task RequireSameGuestAsync(
+        GuestHandle handle,
+        TargetState state,
+        CancellationToken cancellationToken
+    )
+    {
+        var config = await handle.Client.GetGuestConfigNowAsync(
+            handle.Guest.Node,
+            handle.Type,
+            handle.Vmid,
+            cancellationToken
+        );
+        if (GuestIdentity.FromSettings(config.Settings) != state.Identity)
+        {
+            throw new WrongStateException("The guest was replaced during the run.");
+        }
+    }
+
+    private Task<TaskReport> RunTaskAsync(
+        GuestHandle handle,
+        string operation,
+        Func<CancellationToken, Task<Upid>> start,
+        ToolRun run,
+        CancellationToken cancellationToken
+    ) =>
+        lockWaiter.RunAsync(
+            handle,
+            run,
+            () => taskRunner.RunAsync(handle, operation, start, run, cancellationToken),
+            cancellationToken
+        );
 
     /// <summary>Returns the records whose snapshots still exist, oldest first, and deletes the other records.</summary>
     private async Task<List<ManagedSnapshotEntity>> FindExistingAsync(
@@ -351,7 +391,7 @@ internal sealed class SnapshotRetentionTools(
     {
         foreach (var snapshot in snapshots)
         {
-            await taskRunner.RunAsync(
+            await RunTaskAsync(
                 handle,
                 $"Deleting snapshot {snapshot.Name} of {handle.DisplayName}",
                 token =>

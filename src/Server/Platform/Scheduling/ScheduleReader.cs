@@ -72,6 +72,13 @@ internal static partial class ScheduleReader
         return TimePhraseParser.Parse(text)?.IsUtc is true ? $"{calendarEvent} UTC" : calendarEvent;
     }
 
+    /// <summary>Whether the text is a cron expression that runs on a day of the month and also on a weekday.</summary>
+    public static bool HasBothDayFields(string text)
+    {
+        text = Normalize(text);
+        return Cron.IsMatch(text) && Recurrence.FromCrontab(text).Split(';').Length > text.Split(';').Length;
+    }
+
     /// <summary>Whether a part of a sentence consists only of a time, even if that time is incomplete or unsupported.</summary>
     public static bool IsTime(string text) =>
         FindNotation(text) is not null || TimePhraseParser.Parse(text) is not null;

@@ -33,6 +33,12 @@ public sealed class ScheduleIntentTests
         Assert.False(mismatches.Any(), string.Join('\n', mismatches));
     }
 
+    [Theory]
+    [InlineData("back up postgres every sunday", "backup_guest postgres true | every Sunday at 02:00")]
+    [InlineData("back up postgres every night and keep 7", "needs access to the whole cluster")]
+    public void A_user_who_cannot_create_backup_jobs_gets_a_schedule_that_prunes(string text, string expected) =>
+        Assert.Contains(expected, Describe(Parse(text, canCreateJobs: false)), StringComparison.Ordinal);
+
     [Fact]
     public void A_model_cannot_run_a_scheduled_or_refused_action_now() =>
         Assert.All(PhraseFile.Read("schedule-requests.tsv").Where(row => row[1] is not "-"), row =>
@@ -98,21 +104,25 @@ public sealed class ScheduleIntentTests
         var list = await rig.AskAsync("what is scheduled for ci?", provider: "built-in");
         var cancel = await rig.AskAsync("cancel the nightly snapshot of ci");
         var job = await rig.AskAsync("back up ci every night and keep 7");
+        var nodeJob = await rig.AskAsync("back up everything on pve3 every sunday");
 
         Assert.Contains("“Create snapshot” for ci (104) every day at 03:00", Text(list), StringComparison.Ordinal);
         Assert.Contains("Delete the schedule", Text(cancel), StringComparison.Ordinal);
         Assert.Single(cancel.GetProperty("approvals").EnumerateArray());
         Assert.Contains("needs your approval: Create a backup job", Text(job), StringComparison.Ordinal);
+        Assert.Contains("needs your approval: Create a backup job", Text(nodeJob), StringComparison.Ordinal);
+        Assert.Contains("also runs while Jarvis is down", Text(nodeJob), StringComparison.Ordinal);
 
         static string? Text(JsonElement answer) => answer.GetProperty("text").GetString();
     }
 
-    internal static Intent? Parse(string text) =>
+    internal static Intent? Parse(string text, bool canCreateJobs = true) =>
         ScheduleIntentParser.Parse(
             CreateMessage(text),
             DemoLab.Resolve(text),
             action => IntentParser.Parse(action, DialogueContext.Empty, Lab.Now),
-            Lab.Now
+            Lab.Now,
+            canCreateJobs
         );
 
     private static Utterance CreateMessage(string text) => new(text, DemoLab.Clusters) { TimeZone = "Europe/Berlin" };
@@ -127,9 +137,9 @@ public sealed class ScheduleIntentTests
             return intent is Intent.Unrecognized { Miss: null } refusal ? refusal.Reply : "-";
         }
 
-        if (tool is ScheduleIntentParser.BackupJobTool)
+        if (tool is BackupJobRequest.Tool)
         {
-            return $"job {arguments["storage"]} {arguments["schedule"]} {arguments["retention"]}";
+            return $"job {arguments["storage"]} {arguments["schedule"]} {arguments["node"]}{arguments["retention"]}".TrimEnd();
         }
 
         var timing = ScheduleReader.Read(

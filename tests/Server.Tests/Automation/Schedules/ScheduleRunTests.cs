@@ -138,8 +138,17 @@ public sealed class ScheduleRunTests
         using (await snapshotLock.AcquireAsync(rig.Cluster.Clusters.All[0].Key, 104, Cancellation))
         {
             await CreateAsync(rig, Snapshot, new { guest = 104 }, EveryMinute);
-            var runs = await WaitForRunsAsync(rig, runs => runs.Count >= 2);
-            Assert.Equal((ScheduleRunStatus.Running, ScheduleRunStatus.Missed), (runs[0].Status, runs[1].Status));
+            var runs = await WaitForRunsAsync(rig, runs => runs.Count >= 3);
+
+            // One run can wait behind the one in progress, and it stands for all later ones.
+            Assert.Equal(
+                [
+                    (ScheduleRunStatus.Running, false),
+                    (ScheduleRunStatus.Running, true),
+                    (ScheduleRunStatus.Missed, false),
+                ],
+                runs.Take(3).Select(run => (run.Status, run.WaitUntil is not null))
+            );
             Assert.Equal(before, await GetSnapshotNamesAsync(rig));
         }
 
@@ -285,10 +294,13 @@ public sealed class ScheduleRunTests
             await server.AddAccountAsync("otto", Role.Operator, TestServer.Password);
         }
 
-        var run = Assert.Single(await WaitForRunsAsync(rig, runs => runs is [{ FinishedAt: not null }]));
+        var due = rig.GetNow().AddMinutes(6);
+        await rig.JumpToAsync(due.AddMinutes(-1));
 
-        Assert.Equal(ScheduleRunStatus.Refused, run.Status);
-        Assert.Contains("otto, was deleted", run.Message, StringComparison.Ordinal);
+        Assert.Empty(await WaitForRunsAsync(rig, _ => rig.GetNow() > due));
+        var schedule = Assert.Single(await rig.GetStore().ListAsync(Cancellation));
+        Assert.True(schedule is { Paused: true, OwnerDeleted: true });
+        Assert.Contains("otto, was deleted", schedule.PausedReason, StringComparison.Ordinal);
     }
 
     [Fact]

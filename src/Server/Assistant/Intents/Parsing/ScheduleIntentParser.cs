@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Scheduling;
 
@@ -12,18 +11,19 @@ namespace Jarvis.Server.Assistant.Intents.Parsing;
 internal static partial class ScheduleIntentParser
 {
     public const string Tool = "create_schedule";
-    public const string BackupJobTool = "create_backup_job";
 
     /// <summary>Returns null if the message is not an action with a time.</summary>
     /// <param name="message">The message.</param>
     /// <param name="whole">The interpretation of the message without regard to schedules.</param>
     /// <param name="parseAction">Interprets the message without its time.</param>
     /// <param name="now">The current time.</param>
+    /// <param name="canCreateJobs">Whether the user's scope includes Proxmox backup jobs.</param>
     public static Intent? Parse(
         Utterance message,
         Intent whole,
         Func<Utterance, Intent> parseAction,
-        DateTimeOffset now
+        DateTimeOffset now,
+        bool canCreateJobs = true
     )
     {
         var isImmediate = whole is Intent.ToolCalls { Action: not null } or Intent.Hypothetical;
@@ -55,7 +55,7 @@ internal static partial class ScheduleIntentParser
                     } action
             )
             {
-                return CreateIntent(message, whole, sentence, action, now);
+                return CreateIntent(message, whole, sentence, action, now, canCreateJobs);
             }
 
             if (whole is Intent.Unrecognized { DefersAction: true, Miss.Kind: MissKind.Time } miss)
@@ -98,7 +98,8 @@ internal static partial class ScheduleIntentParser
         Intent whole,
         TimedSentence sentence,
         Intent.ToolCalls action,
-        DateTimeOffset now
+        DateTimeOffset now,
+        bool canCreateJobs
     )
     {
         try
@@ -106,22 +107,30 @@ internal static partial class ScheduleIntentParser
             var schedule = ScheduleReader.ReadFromSentence(sentence.Time, now);
             var request = action.Requests[0];
             var isBackup = request.Tool is "backup_guest" || request.Arguments["action"]?.ToString() is "backup";
-            var isJob = isBackup && sentence.Keep is not null;
-            // A template would let "same for paperless" repeat the action without its time.
-            var scheduled = action with
+            var isRecurringBackup = isBackup && ScheduleReader.Read(schedule, TimeZoneInfo.Utc, now).IsRecurring;
+            var job =
+                isRecurringBackup && canCreateJobs
+                    ? BackupJobRequest.Create(message, action, schedule, sentence.Keep)
+                    : null;
+            if (isBackup && job is null && sentence.Keep is not null)
             {
-                Requests =
-                [
-                    isJob
-                        ? CreateBackupJob(message, action, schedule, sentence.Keep, now)
-                        : CreateSchedule(message, request, sentence, schedule),
-                ],
-                Preamble = isJob ? "Keeping a number of backups takes a backup job, which runs in node time." : null,
+                throw new FormatException(
+                    canCreateJobs
+                        ? "To keep a number of backups, name the guests and a repetition, such as "
+                            + "“every night and keep 7”, or create a job under Backups → Jobs."
+                        : "Keeping a number of backups takes a backup job, which needs access to the whole cluster."
+                );
+            }
+
+            // A template would let "same for paperless" repeat the action without its time.
+            return action with
+            {
+                Requests = [job ?? CreateSchedule(message, request, sentence, schedule, isRecurringBackup)],
+                Preamble = job is null ? null : BackupJobRequest.Explanation,
                 // A model that may create the job could also run the backup now.
-                BypassesModel = isJob,
+                BypassesModel = job is not null,
                 Template = null,
             };
-            return scheduled;
         }
         catch (FormatException e)
         {
@@ -141,10 +150,17 @@ internal static partial class ScheduleIntentParser
         Utterance message,
         ToolCallRequest request,
         TimedSentence sentence,
-        string schedule
+        string schedule,
+        bool isRecurringBackup
     )
     {
         var (tool, arguments) = (request.Tool, request.Arguments.DeepClone().AsObject());
+        // Without pruning, every run would be refused once the storage's retention is full.
+        if (isRecurringBackup && tool is "backup_guest")
+        {
+            arguments["prune"] = true;
+        }
+
         if (tool is "create_snapshot" || (tool is "bulk_guests" && arguments["action"]?.ToString() is "snapshot"))
         {
             tool = "create_scheduled_snapshot";
@@ -179,41 +195,6 @@ internal static partial class ScheduleIntentParser
         }
 
         return new(Tool, call);
-    }
-
-    private static ToolCallRequest CreateBackupJob(
-        Utterance message,
-        Intent.ToolCalls action,
-        string schedule,
-        int? keep,
-        DateTimeOffset now
-    )
-    {
-        if (
-            action is not { Requests: [{ Tool: "backup_guest" } request], Target: { Guest: { } guest } target }
-            || keep == 0
-            || !ScheduleReader.Read(schedule, TimeZoneInfo.Utc, now).IsRecurring
-        )
-        {
-            throw new FormatException(
-                "To keep a number of backups, name one guest and a repetition, such as “every night and keep 7”, or "
-                    + "create a job under Backups → Jobs."
-            );
-        }
-
-        var storages = message
-            .Clusters.First(c => c.Key == target.Cluster)
-            .Storages.Where(s =>
-                !s.Missing && s.Content.Contains("backup") && s.StatusOn(guest.Node) is StorageStatus.Available
-            );
-        var arguments = request.Arguments.DeepClone().AsObject();
-        arguments.Remove("guest");
-        arguments["storage"] ??= BackupStorageChoice.GetDefault(storages)?.Name
-            ?? throw new FormatException($"{guest.Node} has no backup storage.");
-        arguments["schedule"] = ScheduleReader.ReadCalendarEvent(schedule);
-        arguments["guests"] = new JsonArray(guest.Vmid);
-        arguments["retention"] = $"keep-last={keep}";
-        return new(BackupJobTool, arguments);
     }
 
     [GeneratedRegex(

@@ -6,7 +6,7 @@ import { SchemaFields } from '../../tools/SchemaFields.tsx'
 import type { FormValues, JsonSchema } from '../../tools/schema.ts'
 
 /** Optional arguments that most users set. */
-const COMMON_ARGUMENTS = ['guest', 'keep', 'delete_snapshot']
+const COMMON_ARGUMENTS = ['guest', 'keep', 'delete_snapshot', 'prune']
 
 interface Props {
   readonly cluster: string

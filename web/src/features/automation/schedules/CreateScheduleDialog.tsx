@@ -15,6 +15,7 @@ import { useTools } from '../../actions/useTools.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 import { asSchema, type JsonSchema, toFormValues, toToolArguments } from '../../tools/schema.ts'
 import { ArgumentFields } from './ArgumentFields.tsx'
+import { BackupJobOffer } from './BackupJobOffer.tsx'
 import { formatAction, SNAPSHOT_TOOL } from './scheduleDisplay.tsx'
 import { TimingFields } from './TimingFields.tsx'
 import { DEFAULT_TIMING, toSchedule } from './timing.ts'
@@ -101,6 +102,8 @@ function ScheduleForm({ cluster, draft, tools, onClose }: Props & { readonly too
   const schema = getVisibleSchema(hasTargetChoice ? withOneTarget(fullSchema, usesSelector) : fullSchema)
   const clusterKey = chosenCluster || (clusterKeys[0] ?? '')
 
+  const isBackup = tool === 'backup_guest' || (tool === 'bulk_guests' && values.action === 'backup')
+
   const submit = () => {
     const args = { ...toToolArguments(schema, values), ...(has('cluster') ? { cluster: clusterKey } : {}) }
     review.mutate({
@@ -127,7 +130,11 @@ function ScheduleForm({ cluster, draft, tools, onClose }: Props & { readonly too
           .sort((a, b) => a.label.localeCompare(b.label))}
         onChange={(name) => {
           setTool(name)
-          setValues({ guest: values.guest })
+          // Without pruning, a recurring backup is refused once the storage's retention is full.
+          setValues({
+            guest: values.guest,
+            ...(name === 'backup_guest' && timing.frequency !== 'once' ? { prune: true } : {}),
+          })
         }}
       />
       {cluster === '' && has('cluster') && (
@@ -154,6 +161,9 @@ function ScheduleForm({ cluster, draft, tools, onClose }: Props & { readonly too
       )}
       <ArgumentFields cluster={clusterKey} schema={schema} values={values} onChange={setValues} />
       <TimingFields timing={timing} timeZone={timeZone.trim()} onChange={setTiming} />
+      {isBackup && timing.frequency !== 'once' && (
+        <BackupJobOffer cluster={clusterKey} guest={values.guest} schedule={toSchedule(timing)} />
+      )}
       <Field
         label="Time zone"
         required

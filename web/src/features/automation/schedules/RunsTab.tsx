@@ -5,7 +5,7 @@ import type { ScheduleRunView, ScheduleView } from '../../../contract/rest.gen.t
 import { formatTimestamp } from '../../../lib/format.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
 import { useScheduleRuns, useSchedules } from './api.ts'
-import { formatCall, RunStatusBadge } from './scheduleDisplay.tsx'
+import { describeRunState, formatCall, RunStatusBadge } from './scheduleDisplay.tsx'
 
 const MAX_UPCOMING = 10
 
@@ -23,16 +23,21 @@ const UPCOMING_COLUMNS: readonly Column<Run>[] = [
   { id: 'cluster', header: 'Cluster', value: (run) => run.cluster || null, width: 120, hideBelow: 'md' },
 ]
 
+const formatDetails = ({ message, waitingUntil }: ScheduleRunView): string | null =>
+  waitingUntil === null
+    ? message
+    : `${message ?? ''} Waits until ${formatTimestamp(waitingUntil)} at most.`.trim()
+
 const PAST_COLUMNS: readonly Column<ScheduleRunView>[] = [
   ...UPCOMING_COLUMNS,
   {
     id: 'status',
     header: 'Result',
-    value: (run) => run.status,
-    cell: (run) => <RunStatusBadge status={run.status} />,
+    value: (run) => describeRunState(run).label,
+    cell: (run) => <RunStatusBadge run={run} />,
     width: 110,
   },
-  { id: 'message', header: 'Details', value: (run) => run.message, wrap: true },
+  { id: 'message', header: 'Details', value: formatDetails, wrap: true },
 ]
 
 const getUpcomingRuns = (schedules: readonly ScheduleView[]): Run[] =>

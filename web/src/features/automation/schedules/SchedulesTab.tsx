@@ -18,7 +18,13 @@ import { useHasRole } from '../../auth/store.ts'
 import { asSchema } from '../../tools/schema.ts'
 import { deleteSchedule, setSchedulePaused, useSchedules } from './api.ts'
 import { CreateScheduleDialog, type ScheduleDraft } from './CreateScheduleDialog.tsx'
-import { EXPIRY_TOOL, formatCall, RunStatusBadge, SNAPSHOT_TOOL } from './scheduleDisplay.tsx'
+import {
+  describeRunState,
+  EXPIRY_TOOL,
+  formatCall,
+  RunStatusBadge,
+  SNAPSHOT_TOOL,
+} from './scheduleDisplay.tsx'
 
 const SNAPSHOT_DRAFT: ScheduleDraft = { tool: SNAPSHOT_TOOL, args: { keep: 7 } }
 const EXPIRY_DRAFT: ScheduleDraft = { tool: EXPIRY_TOOL, args: { older_than_days: 14 } }
@@ -32,6 +38,7 @@ const COLUMNS: readonly Column<ScheduleView>[] = [
       <>
         {formatCall(row)}
         <ScheduleArguments schedule={row} />
+        <ScheduleNote schedule={row} />
       </>
     ),
     rowHeader: true,
@@ -49,8 +56,8 @@ const COLUMNS: readonly Column<ScheduleView>[] = [
   {
     id: 'last',
     header: 'Last run',
-    value: (row) => row.lastRun?.status,
-    cell: (row) => (row.lastRun ? <RunStatusBadge status={row.lastRun.status} /> : 'Never'),
+    value: (row) => row.lastRun && describeRunState(row.lastRun).label,
+    cell: (row) => (row.lastRun ? <RunStatusBadge run={row.lastRun} /> : 'Never'),
     width: 110,
   },
   { id: 'creator', header: 'Created by', value: (row) => row.createdBy, width: 110, hideBelow: 'md' },
@@ -67,11 +74,23 @@ function ScheduleArguments({ schedule }: { readonly schedule: ScheduleView }) {
   return <div className="dim">{formatToolArguments(Object.fromEntries(args))}</div>
 }
 
-function renderNextRun({ nextRunAt, paused }: ScheduleView) {
+/** Says why the schedule was stopped, what its run waits for, or which guests the last run left out. */
+function ScheduleNote({ schedule }: { readonly schedule: ScheduleView }) {
+  const { pausedReason, lastRun } = schedule
+  const note = pausedReason ?? (isWaiting(schedule) ? lastRun?.message : lastRun?.warning)
+  return note ? <div>{note}</div> : null
+}
+
+const isWaiting = ({ lastRun }: ScheduleView) => Boolean(lastRun?.waitingUntil)
+
+function renderNextRun({ nextRunAt, paused, lastRun }: ScheduleView) {
   if (nextRunAt !== null) {
     return formatTimestamp(nextRunAt)
   }
-  return paused ? <Badge tone="warn">Paused</Badge> : <Badge>Finished</Badge>
+  if (paused) {
+    return <Badge tone="warn">Paused</Badge>
+  }
+  return <Badge>{lastRun?.status === 'running' ? 'None' : 'Finished'}</Badge>
 }
 
 /** Other pages link to `?new=TOOL&args=JSON` to open the dialog with these values. */
@@ -102,27 +121,31 @@ export default function SchedulesTab({ cluster }: PageProps) {
     onSuccess: refresh,
   })
 
+  const hasOwn = schedules.data?.items.some(({ isOwn }) => isOwn) ?? false
   const columns = useMemo((): readonly Column<ScheduleView>[] => {
+    const canResume = (row: ScheduleView) =>
+      row.pausedReason === null && (isAdmin || (isOperator && row.isOwn))
     const actions: Column<ScheduleView> = {
       id: 'actions',
       header: 'Actions',
       hideHeader: true,
       width: 56,
-      cell: (row) => (
-        <Menu
-          label={`Actions for ${formatCall(row)}`}
-          items={() => [
-            (row.paused || row.nextRunAt !== null) && {
-              label: row.paused ? 'Resume schedule' : 'Pause schedule',
-              onSelect: () => togglePaused(row),
-            },
-            { label: 'Delete schedule…', danger: true, onSelect: () => setDeleting(row) },
-          ]}
-        />
-      ),
+      cell: (row) =>
+        (isOperator || row.isOwn) && (
+          <Menu
+            label={`Actions for ${formatCall(row)}`}
+            items={() => [
+              (row.paused ? canResume(row) : row.nextRunAt !== null || isWaiting(row)) && {
+                label: row.paused ? 'Resume schedule' : 'Pause schedule',
+                onSelect: () => togglePaused(row),
+              },
+              { label: 'Delete schedule…', danger: true, onSelect: () => setDeleting(row) },
+            ]}
+          />
+        ),
     }
-    return isOperator ? [...COLUMNS, actions] : COLUMNS
-  }, [isOperator, togglePaused])
+    return isOperator || hasOwn ? [...COLUMNS, actions] : COLUMNS
+  }, [isOperator, isAdmin, hasOwn, togglePaused])
 
   const closeDraft = () => {
     setDraft(null)

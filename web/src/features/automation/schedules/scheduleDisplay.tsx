@@ -1,5 +1,5 @@
 import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
-import type { ScheduleRunStatus } from '../../../contract/rest.gen.ts'
+import type { ScheduleRunStatus, ScheduleRunView } from '../../../contract/rest.gen.ts'
 import { capitalize } from '../../../lib/format.ts'
 import { formatToolName } from '../../actions/formatTool.ts'
 
@@ -22,6 +22,22 @@ export const formatAction = (tool: string): string =>
 export const formatCall = ({ tool, targets }: { readonly tool: string; readonly targets: string }): string =>
   targets === '' ? formatAction(tool) : `${formatAction(tool)}: ${targets}`
 
-export const RunStatusBadge = ({ status }: { readonly status: ScheduleRunStatus }) => (
-  <Badge tone={TONES[status]}>{capitalize(status)}</Badge>
-)
+type RunState = Pick<ScheduleRunView, 'status' | 'waitingUntil' | 'warning'>
+
+export function describeRunState({ status, waitingUntil, warning }: RunState): {
+  readonly label: string
+  readonly tone: BadgeTone
+} {
+  if (waitingUntil !== null) {
+    return { label: 'Waiting', tone: 'info' }
+  }
+  if (status === 'succeeded' && warning !== null) {
+    return { label: 'Incomplete', tone: 'warn' }
+  }
+  return { label: capitalize(status), tone: TONES[status] }
+}
+
+export function RunStatusBadge({ run }: { readonly run: RunState }) {
+  const { label, tone } = describeRunState(run)
+  return <Badge tone={tone}>{label}</Badge>
+}

@@ -93,11 +93,15 @@ interface Props {
   readonly job?: BackupJobView | undefined
   /** The guests that a new job starts with. */
   readonly guests?: readonly number[] | undefined
+  /** The schedule that a new job starts with. */
+  readonly schedule?: string | undefined
   readonly onClose: () => void
 }
 
-export function JobForm({ cluster, job, guests = [], onClose }: Props) {
-  const form = useFormModel(job ? toFormValues(job) : { ...NEW_JOB, guests: guests.join() })
+export function JobForm({ cluster, job, guests = [], schedule, onClose }: Props) {
+  const form = useFormModel(
+    job ? toFormValues(job) : { ...NEW_JOB, guests: guests.join(), ...(schedule && { schedule }) },
+  )
   const nodes = useNodes(cluster)
   const storages = useBackupStorages(cluster)
   const storageOptions = storages.map(({ name, shared }) => ({

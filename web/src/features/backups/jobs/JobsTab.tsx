@@ -4,6 +4,7 @@ import { DataTable } from '../../../components/DataTable.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import type { BackupJobView } from '../../../contract/rest.gen.ts'
+import { navigate } from '../../../lib/navigation.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
 import { useHasRole } from '../../auth/store.ts'
 import { useClusterStore } from '../../clusters/store.ts'
@@ -15,6 +16,16 @@ import { useBackupJobs } from './useBackupJobs.ts'
 interface Editing {
   readonly cluster: string
   readonly job?: BackupJobView
+  readonly guests?: readonly number[]
+  readonly schedule?: string
+}
+
+/** The schedule form links to `?new=SCHEDULE&guest=VMID` to open the dialog with these values. */
+function readDraftFromUrl(cluster: string): Editing | null {
+  const query = new URLSearchParams(location.search)
+  const schedule = query.get('new')
+  const vmid = Number(query.get('guest'))
+  return schedule === null || cluster === '' ? null : { cluster, schedule, guests: vmid > 0 ? [vmid] : [] }
 }
 
 const getRowId = ({ cluster, id }: BackupJobView) => `${cluster}/${id}`
@@ -25,7 +36,7 @@ export default function JobsTab({ cluster }: PageProps) {
   const clusters = useClusterStore((state) => state.clusters)
   const keys = cluster === '' ? Object.keys(clusters) : [cluster]
   const showCluster = keys.length > 1
-  const [editing, setEditing] = useState<Editing | null>(null)
+  const [editing, setEditing] = useState(() => (isOperator ? readDraftFromUrl(cluster) : null))
   const columns = useMemo(
     () => getJobColumns(showCluster, isOperator ? (job) => setEditing({ cluster: job.cluster, job }) : null),
     [showCluster, isOperator],
@@ -35,7 +46,12 @@ export default function JobsTab({ cluster }: PageProps) {
       <Plus size={14} /> Create job{showCluster && ` in ${clusters[key]?.header.name ?? key}`}…
     </button>
   ))
-  const close = () => setEditing(null)
+  const close = () => {
+    setEditing(null)
+    if (new URLSearchParams(location.search).has('new')) {
+      navigate(location.pathname, true)
+    }
+  }
   return (
     <>
       <QueryBoundary query={jobs} subject="backup jobs">
@@ -59,7 +75,7 @@ export default function JobsTab({ cluster }: PageProps) {
           wide
           onClose={close}
         >
-          <JobForm cluster={editing.cluster} job={editing.job} onClose={close} />
+          <JobForm {...editing} onClose={close} />
         </TitledDialog>
       )}
     </>

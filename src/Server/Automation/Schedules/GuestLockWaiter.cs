@@ -1,0 +1,104 @@
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Power;
+using TaskState = Jarvis.Server.Clusters.State.TaskState;
+
+namespace Jarvis.Server.Automation.Schedules;
+
+/// <summary>
+/// Makes a step of a scheduled run wait for a Proxmox lock that was taken after the run had started. Other callers
+/// do not wait, because a user is there to read the refusal.
+/// </summary>
+internal sealed class GuestLockWaiter(TimeProvider time)
+{
+    private const int MaxAttempts = 3;
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromHours(4);
+
+    /// <summary>A lock that has had no task for this long is stale.</summary>
+    private static readonly TimeSpan MaxWaitWithoutTask = TimeSpan.FromMinutes(1);
+
+    /// <summary>The lock of a hibernated VM is its state, and does not end.</summary>
+    public static bool IsBlocking(string? lockName) => lockName is not (null or PowerTransition.HibernationLock);
+
+    /// <summary>Leaves out consoles, and the tasks of an offline node, which stay in the list as running.</summary>
+    public static IEnumerable<TaskView> GetRunningTasks(ClusterView view, string node) =>
+        view.Nodes.Any(n => n.Name == node && n.Status is NodeStatus.Online)
+            ? view.Tasks.Where(task =>
+                task.State is TaskState.Running
+                && task.Node == node
+                && !task.Type.EndsWith("proxy", StringComparison.Ordinal)
+            )
+            : [];
+
+    /// <summary>A backup task of several guests names none of them, so the lock tells which one it is at.</summary>
+    public static bool HasRunningTask(ClusterView view, GuestView guest) =>
+        GetRunningTasks(view, guest.Node)
+            .Any(task =>
+                task.Target == PlanText.FormatNumber(guest.Vmid)
+                || (task.Type is BackupLog.TaskType && guest.Lock is "backup")
+            );
+
+    /// <summary>Returns when the guest is unlocked, or when waiting longer is pointless.</summary>
+    public async Task WaitAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
+    {
+        if (run.Caller is not Caller.Schedule)
+        {
+            return;
+        }
+
+        var startedAt = time.GetTimestamp();
+        var lastTaskAt = startedAt;
+        while (time.GetElapsedTime(startedAt) < MaxWait && time.GetElapsedTime(lastTaskAt) < MaxWaitWithoutTask)
+        {
+            var status = await handle.Client.GetGuestStatusNowAsync(
+                handle.Guest.Node,
+                handle.Type,
+                handle.Vmid,
+                cancellationToken
+            );
+            if (!IsBlocking(status.Lock))
+            {
+                return;
+            }
+
+            run.Progress($"Waiting for another operation on {handle.Guest.DisplayName}");
+            await Task.Delay(PollInterval, time, cancellationToken);
+            if (HasRunningTask(handle.Cluster.Unfiltered.View, handle.Guest with { Lock = status.Lock }))
+            {
+                lastTaskAt = time.GetTimestamp();
+            }
+        }
+    }
+
+    /// <summary>Sends one request. If a lock makes it fail, waits for the lock and sends it again.</summary>
+    public async Task<TaskReport> RunAsync(
+        GuestHandle handle,
+        ToolRun run,
+        Func<Task<TaskReport>> request,
+        CancellationToken cancellationToken
+    )
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                return await request();
+            }
+            catch (Exception e)
+                when (e is TaskFailedException or ProxmoxException
+                    && run.Caller is Caller.Schedule
+                    && attempt < MaxAttempts
+                    && RunObstacle.IsLockError(e.Message)
+                )
+            {
+                await Task.Delay(PollInterval, time, cancellationToken);
+                await WaitAsync(handle, run, cancellationToken);
+            }
+        }
+    }
+}

@@ -1,0 +1,51 @@
+using System.Text.RegularExpressions;
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Automation.Schedules;
+
+/// <summary>The reason why a run cannot start yet.</summary>
+/// <param name="Text">Shown while the run waits, also to viewers.</param>
+/// <param name="IsWork">Whether it is work in progress, which a run waits for beyond its usual delay.</param>
+internal sealed partial record RunObstacle(string Text, bool IsWork = false)
+{
+    /// <summary>The outcome to record if the obstacle stays. Null if the run is then missed.</summary>
+    public ToolOutcome? Outcome { get; init; }
+
+    /// <summary>Whether it took a plan or a request to find it, so that it is checked less often.</summary>
+    public bool IsRefusal { get; init; }
+
+    /// <summary>
+    /// Returns an obstacle if the call changed nothing and can succeed in a moment, and otherwise null.
+    /// </summary>
+    public static RunObstacle? FromOutcome(ScheduledAction action, ToolOutcome? outcome) =>
+        DescribeRetry(action, outcome) is { } text ? new(text) { Outcome = outcome, IsRefusal = true } : null;
+
+    /// <summary>
+    /// Whether a refusal is likely to end by itself. Others are final: if "start at 07:00" were retried because the
+    /// guest is running, it would undo a shutdown at 07:05.
+    /// </summary>
+    public static bool IsTransient(Verdict verdict) =>
+        verdict.Code is VerdictCode.DenyState or VerdictCode.DenyKill
+        && (IsLockError(verdict.Why) || TransientRefusal.IsMatch(verdict.Why));
+
+    public static bool IsLockError(string message) => LockError.IsMatch(message);
+
+    private static string? DescribeRetry(ScheduledAction action, ToolOutcome? outcome) =>
+        outcome switch
+        {
+            ToolOutcome.Refused refused when IsTransient(refused.Verdict) => refused.Why,
+            ToolOutcome.Failed failed when action.IsSingleRequest && IsLockError(failed.Why) =>
+                "The guest is locked by another operation.",
+            _ => null,
+        };
+
+    [GeneratedRegex(@"is locked \((?!suspended\))|can't lock file")]
+    private static partial Regex LockError { get; }
+
+    [GeneratedRegex(
+        @"\ACannot check the target's current state|\AChanges are blocked|\AThe targets have changed"
+            + "|A rolling update is already running|is not online|quorum"
+            + "|available backup storage|storage .{1,100} is not available|the free space on .{1,100} is unknown"
+    )]
+    private static partial Regex TransientRefusal { get; }
+}

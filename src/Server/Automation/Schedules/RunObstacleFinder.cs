@@ -1,0 +1,111 @@
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Automation.Schedules;
+
+/// <summary>Finds what a run must wait for, apart from other scheduled runs.</summary>
+internal sealed class RunObstacleFinder(
+    SafetyKernel kernel,
+    LiveClusters clusters,
+    BackupJobTimetable timetable,
+    TimeProvider time
+)
+{
+    /// <summary>A backup job that has started takes this long to appear in the task list.</summary>
+    private static readonly TimeSpan JobStartDelay = TimeSpan.FromMinutes(1);
+
+    private static readonly TimeSpan SnapshotDuration = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan UpdateDuration = TimeSpan.FromMinutes(5);
+
+    /// <summary>
+    /// Returns an obstacle while the cluster's state is unknown, as it is right after the server's start.
+    /// </summary>
+    public RunObstacle? FindUnreadCluster(string key) =>
+        clusters.Find(key) is { Entry.Paused: false, Current.View.Header: var header }
+        && (header.ObservedAt is null || header.UnreachableSince is not null)
+            ? new("The cluster is not responding.")
+            : null;
+
+    /// <summary>Finds work in progress on the guests: an action in Jarvis or a task in Proxmox.</summary>
+    public async Task<RunObstacle?> FindWorkAsync(
+        ScheduledAction action,
+        ActionGuests found,
+        CancellationToken cancellationToken
+    )
+    {
+        var (cluster, view) = (found.Cluster, found.Cluster.Unfiltered.View);
+        var calls = kernel.Invoker.ListRunning();
+        // A node runs one backup at a time, and Proxmox gives up on a backup that has waited for three hours.
+        var needsIdleNode = action.IsBackup || ScheduledAction.NodeTools.Contains(action.Tool);
+        foreach (var guest in found.Guests)
+        {
+            if (calls.FirstOrDefault(call => Affects(call, cluster, guest)) is { } running)
+            {
+                return new($"“{ToolTitles.Describe(running.Tool)}” is in progress for {guest.DisplayName}.", true);
+            }
+
+            if (GuestLockWaiter.HasRunningTask(view, guest))
+            {
+                var task = guest.Lock is "backup" ? "A backup" : "A Proxmox task";
+                return new($"{task} of {guest.DisplayName} is in progress.", IsWork: true);
+            }
+
+            if (needsIdleNode && GuestLockWaiter.GetRunningTasks(view, guest.Node).Any(IsBackup))
+            {
+                return new($"A backup is in progress on {guest.Node}.", IsWork: true);
+            }
+        }
+
+        // A job fails for a guest that is locked by a snapshot, and its lock would stop an update halfway.
+        return
+            (action.IsSnapshot || action.IsUpdate)
+            && await timetable.FindPendingGuestAsync(found, cancellationToken) is { } pending
+            ? new($"A running backup job has yet to back up {pending.DisplayName}.", IsWork: true)
+            : null;
+
+        static bool IsBackup(TaskView task) => task.Type is BackupLog.TaskType;
+    }
+
+    /// <summary>Finds a reason to delay the run. If it outlasts the delay, the run is tried regardless.</summary>
+    public async Task<RunObstacle?> FindDelayAsync(
+        ScheduledAction action,
+        ActionGuests found,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var guest in found.Guests)
+        {
+            if (found.Cluster.Unfiltered.Node(guest.Node) is not { Status: NodeStatus.Online })
+            {
+                return new($"The node of {guest.DisplayName} is not online.");
+            }
+
+            if (GuestLockWaiter.IsBlocking(guest.Lock) && action.Tool is not "unlock_guest")
+            {
+                return new($"{guest.DisplayName} is locked ({guest.Lock}).");
+            }
+        }
+
+        if (!action.IsSnapshot && !action.IsUpdate)
+        {
+            return null;
+        }
+
+        var now = time.GetUtcNow();
+        var end = now + (action.IsUpdate ? UpdateDuration : SnapshotDuration);
+        var jobs = await timetable.ListAsync(found, cancellationToken);
+        return jobs.FirstOrDefault(job => job.Timing.GetNext(now - JobStartDelay) <= end) is { } starting
+            ? new($"A backup job of {starting.Guest.DisplayName} is about to start.")
+            : null;
+    }
+
+    private static bool Affects(UnfinishedRun call, LiveCluster cluster, GuestView guest) =>
+        call.Targets.Contains(new(cluster.Key, Kind.Guest, PlanText.FormatNumber(guest.Vmid)))
+        || (
+            ScheduledAction.NodeTools.Contains(call.Tool)
+            && call.Targets.Contains(new(cluster.Key, Kind.Node, guest.Node))
+        );
+}

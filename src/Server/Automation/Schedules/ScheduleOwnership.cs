@@ -1,0 +1,102 @@
+using System.Collections.Concurrent;
+using Jarvis.Safety;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Events;
+using Jarvis.Server.Gate;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Automation.Schedules;
+
+/// <summary>Ties schedules to the accounts of their creator and approver, and ends them with those accounts.</summary>
+internal sealed class ScheduleOwnership(ScheduleStore store, AccountStore accounts, EventLog events) : IAccountData
+{
+    /// <summary>The schedules that a deletion has stopped, until it is committed.</summary>
+    private readonly ConcurrentDictionary<string, List<ScheduleEntity>> _stopped = new(StringComparer.Ordinal);
+
+    public static bool IsOwner(ScheduleEntity schedule, Caller caller) =>
+        !schedule.OwnerDeleted && schedule.Owner == caller.Person;
+
+    /// <summary>Returns the schedules that the caller can see. With a scope, those are only the caller's own.</summary>
+    public async Task<List<ScheduleEntity>> ListVisibleAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        var schedules = await store.ListAsync(cancellationToken);
+        if (caller.Access is not { } scope)
+        {
+            return schedules;
+        }
+
+        // An API key can have a narrower scope than its account, and then sees only what was created within it.
+        var hasAccountScope = await HasScopeOfAccountAsync(scope, caller.Person, cancellationToken);
+        return schedules.FindAll(s =>
+            IsOwner(s, caller) && (hasAccountScope || scope.Contains(AccessScope.FromJson(s.Scope)))
+        );
+    }
+
+    /// <summary>Whether the scope contains all that the account can access now.</summary>
+    public async Task<bool> HasScopeOfAccountAsync(
+        AccessScope scope,
+        string? user,
+        CancellationToken cancellationToken
+    ) =>
+        user is not null
+        && await accounts.FindAccountAsync(user, cancellationToken) is { } account
+        && scope.Contains(account.Scope);
+
+    /// <summary>Returns the caller for a run. If an account is gone, stops the schedule and returns null.</summary>
+    public async Task<Caller.Schedule?> CreateCallerAsync(ScheduleEntity schedule, CancellationToken cancellationToken)
+    {
+        if (schedule.PausedReason is not null)
+        {
+            return null;
+        }
+
+        var approval = schedule.GetApproval();
+        var owner = await accounts.FindAccountAsync(schedule.Owner, cancellationToken);
+        var approver = await accounts.FindAccountAsync(approval.ApprovedBy, cancellationToken);
+        if (owner is null || approver is null)
+        {
+            // The schedule was stored while the account was being deleted.
+            var name = owner is null ? schedule.Owner : approval.ApprovedBy;
+            schedule.Disown(name);
+            await store.DisownAsync(name, cancellationToken);
+            return null;
+        }
+
+        return new()
+        {
+            Id = schedule.Id,
+            Owner = schedule.Owner,
+            AccountId = owner.Id,
+            Approval = approval,
+            Role = CallerFactory.ToSafetyRole(owner.Role),
+            Access = AccessScope.Intersect(
+                AccessScope.FromJson(schedule.Scope),
+                AccessScope.Intersect(owner.Scope, approver.Scope)
+            ),
+        };
+    }
+
+    public void DeleteRows(AppDbContext context, string userName) =>
+        _stopped[userName] = ScheduleStore.Disown(context, userName);
+
+    public Task OnDeletedAsync(string userName)
+    {
+        _stopped.TryRemove(userName, out var stopped);
+        foreach (var schedule in stopped ?? [])
+        {
+            events.TryPost(
+                new()
+                {
+                    Type = "schedule.paused",
+                    Severity = Severity.Warning,
+                    Source = Source.System,
+                    Cluster = schedule.Cluster.Length == 0 ? null : schedule.Cluster,
+                    Summary = $"Paused the schedule {ScheduleService.Describe(schedule)}. {schedule.PausedReason}",
+                    Correlation = schedule.Id,
+                }
+            );
+        }
+
+        return Task.CompletedTask;
+    }
+}

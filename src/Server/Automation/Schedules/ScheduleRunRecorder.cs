@@ -1,0 +1,211 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using System.Text.RegularExpressions;
+using Jarvis.Safety;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Automation.Schedules;
+
+/// <summary>
+/// Stores and reports the outcome of runs. It tries again while the disk is full, and corrects an unknown outcome once
+/// the gate has determined it.
+/// </summary>
+internal sealed partial class ScheduleRunRecorder(
+    SafetyKernel kernel,
+    ScheduleStore store,
+    EventLog events,
+    TimeProvider time,
+    ILogger<ScheduleRunRecorder> log
+)
+{
+    private const int MaxMessageLength = 1000;
+    private const string InterruptedDetail = "the action was interrupted";
+
+    /// <summary>How long a finished run is still worth an event, and its unknown outcome is looked up.</summary>
+    private static readonly TimeSpan FollowUpTime = TimeSpan.FromDays(2);
+
+    private readonly ConcurrentQueue<PendingRun> _pending = new();
+
+    public bool HasPendingRuns => !_pending.IsEmpty;
+
+    public Task FinishAsync(ScheduleRunEntity run, ToolOutcome? outcome)
+    {
+        var (status, message) = Summarize(outcome);
+        return FinishAsync(run, status, message);
+    }
+
+    public Task FinishAsync(ScheduleRunEntity run, ScheduleRunStatus status, string? message)
+    {
+        SetResult(run, status, message);
+        return ProcessAsync(new(run));
+    }
+
+    /// <summary>Ends a waiting run whose schedule a user has stopped, which needs no notification.</summary>
+    public Task CancelAsync(ScheduleRunEntity run, string message)
+    {
+        SetResult(run, ScheduleRunStatus.Missed, message);
+        return ProcessAsync(new(run) { IsExpected = true });
+    }
+
+    /// <summary>Reports a run that was stored as finished.</summary>
+    public Task ReportAsync(ScheduleRunEntity run) => ProcessAsync(new(run) { IsSaved = true });
+
+    /// <summary>Follows up a stored run whose outcome is unknown.</summary>
+    public Task FollowUpAsync(ScheduleRunEntity run) => ProcessAsync(new(run) { IsSaved = true, IsReported = true });
+
+    public async Task ProcessPendingAsync()
+    {
+        for (var count = _pending.Count; count > 0 && _pending.TryDequeue(out var pending); count--)
+        {
+            await ProcessAsync(pending);
+        }
+    }
+
+    public async Task<bool> TrySaveAsync(ScheduleRunEntity run)
+    {
+        try
+        {
+            await store.SaveRunAsync(run, CancellationToken.None);
+            return true;
+        }
+        catch (DbException e)
+        {
+            LogNotSaved(run.ScheduleId, e.Message);
+            return false;
+        }
+    }
+
+    /// <summary>Removes the task IDs and the tool's name from a message of the gate.</summary>
+    public static string ToUserText(string tool, string message)
+    {
+        var text = TaskId.Replace(message, match =>
+            match.Groups["noun"].Success ? "a Proxmox task" : "The Proxmox task"
+        );
+        var hasInternalName = tool.Contains('_', StringComparison.Ordinal);
+        return PlainText.Shown(
+            hasInternalName ? text.Replace(tool, $"“{ToolTitles.Describe(tool)}”", StringComparison.Ordinal) : text,
+            MaxMessageLength
+        );
+    }
+
+    private static (ScheduleRunStatus Status, string? Message) Summarize(ToolOutcome? outcome) =>
+        outcome switch
+        {
+            // The gate reads nothing back after a restart, but it has seen the Proxmox task succeed.
+            ToolOutcome.Completed { Verification: { } verification }
+                when verification.Detail.StartsWith(InterruptedDetail, StringComparison.Ordinal) => (
+                ScheduleRunStatus.Succeeded,
+                $"The Proxmox task succeeded. {verification.Describe()}"
+            ),
+            ToolOutcome.Completed { Verification: { State: VerificationState.NotConfirmed } verification } => (
+                ScheduleRunStatus.Unknown,
+                verification.Describe()
+            ),
+            ToolOutcome.Completed => (ScheduleRunStatus.Succeeded, outcome.Verification?.Describe()),
+            ToolOutcome.Failed failed => (ScheduleRunStatus.Failed, failed.Why),
+            ToolOutcome.Refused refused => (ScheduleRunStatus.Refused, refused.Why),
+            ToolOutcome.Unknown unknown => (ScheduleRunStatus.Unknown, unknown.Why),
+            _ => (ScheduleRunStatus.Unknown, "The outcome was not recorded. Check the tasks."),
+        };
+
+    private void SetResult(ScheduleRunEntity run, ScheduleRunStatus status, string? message)
+    {
+        run.Status = status;
+        run.Message = message is null ? null : ToUserText(run.Tool, message);
+        run.FinishedAt ??= time.GetUtcNow();
+        run.WaitUntil = null;
+    }
+
+    private async Task ProcessAsync(PendingRun pending)
+    {
+        var run = pending.Run;
+        var isRecent = time.GetUtcNow() - run.FinishedAt < FollowUpTime;
+        var (status, message) = Summarize(IsUnresolved(run) ? kernel.Invoker.Find(run.AuditId!) : null);
+        if (status is not ScheduleRunStatus.Unknown)
+        {
+            SetResult(run, status, message);
+            pending = new(run);
+        }
+
+        pending.IsSaved = pending.IsSaved || await TrySaveAsync(run);
+        pending.IsReported = pending.IsReported || !isRecent || await TryReportAsync(pending);
+        if (!pending.IsSaved || !pending.IsReported || (isRecent && IsUnresolved(run)))
+        {
+            _pending.Enqueue(pending);
+        }
+    }
+
+    private static bool IsUnresolved(ScheduleRunEntity run) =>
+        run is { Status: ScheduleRunStatus.Unknown, AuditId: not null };
+
+    /// <summary>Posts the event of a finished run. A problem is a warning, which is notified.</summary>
+    private async Task<bool> TryReportAsync(PendingRun pending)
+    {
+        if (!events.Health.Available)
+        {
+            return false;
+        }
+
+        var run = pending.Run;
+        var subject = $"The scheduled action {ScheduleService.Describe(run.Tool, run.Targets)}";
+        // Events reach viewers and notification channels, so they leave out errors that can quote a command's output.
+        var (type, summary) = run.Status switch
+        {
+            ScheduleRunStatus.Succeeded => ("schedule.succeeded", $"{subject} succeeded."),
+            ScheduleRunStatus.Missed => ("schedule.missed", $"{subject} was missed. {run.Message}"),
+            ScheduleRunStatus.Refused => ("schedule.refused", $"{subject} was refused. {run.Message}"),
+            ScheduleRunStatus.Failed => ("schedule.failed", $"{subject} failed. See Automation → Runs."),
+            _ => ("schedule.unknown", $"{subject} has an unknown outcome. See Automation → Runs."),
+        };
+        var isProblem = run.Status is ScheduleRunStatus.Succeeded ? await HasNewWarningAsync(run) : !pending.IsExpected;
+        try
+        {
+            await events.AppendAsync(
+                new()
+                {
+                    Type = type,
+                    Severity = isProblem ? Severity.Warning : Severity.Info,
+                    Source = Source.System,
+                    Cluster = run.Cluster.Length == 0 ? null : run.Cluster,
+                    Summary = PlainText.Shown($"{summary} {run.Warning}".TrimEnd(), 400),
+                    Correlation = run.ScheduleId,
+                },
+                CancellationToken.None
+            );
+            return true;
+        }
+        catch (EventLogUnavailableException)
+        {
+            return false;
+        }
+    }
+
+    // Every run repeats its warning, but only the first one is notified.
+    private async Task<bool> HasNewWarningAsync(ScheduleRunEntity run)
+    {
+        try
+        {
+            return run.Warning is not null
+                && run.Warning != await store.GetPreviousWarningAsync(run, CancellationToken.None);
+        }
+        catch (DbException)
+        {
+            return true;
+        }
+    }
+
+    [GeneratedRegex(@"(?<noun>task )?UPID:\S+:")]
+    private static partial Regex TaskId { get; }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not save a run of schedule {Id}: {Reason}")]
+    private partial void LogNotSaved(string id, string reason);
+
+    private sealed class PendingRun(ScheduleRunEntity run)
+    {
+        public ScheduleRunEntity Run => run;
+        public bool IsExpected { get; init; }
+        public bool IsSaved { get; set; }
+        public bool IsReported { get; set; }
+    }
+}

@@ -1,0 +1,101 @@
+using System.Text.Json;
+using Jarvis.Server.Tests.Operations;
+using static Jarvis.Server.Tests.Automation.Schedules.ScheduleTestSupport;
+
+namespace Jarvis.Server.Tests.Automation.Schedules;
+
+/// <summary>The plans of new schedules. Proxmox backs up db (102) at 02:30 every night.</summary>
+public sealed class SchedulePlanTests(SharedServers shared) : IClassFixture<SharedServers>
+{
+    [Theory]
+    [InlineData(
+        "create_snapshot",
+        """{"guest":"db"}""",
+        "every hour at :35",
+        "overlaps the Proxmox backup job “nightly”",
+        true
+    )]
+    [InlineData("reboot_node", """{"node":"pve2"}""", "every hour at :35", "which backs up db (102)", true)]
+    [InlineData("create_snapshot", """{"guest":"db"}""", "every day at 14:00", "overlaps", false)]
+    [InlineData("create_snapshot", """{"guest":"ci"}""", "every hour at :35", "overlaps", false)]
+    [InlineData(
+        "create_snapshot",
+        """{"selector":{"node":"pve3"}}""",
+        "daily",
+        "will fail for one guest. Cannot create a snapshot of files (106)",
+        true
+    )]
+    [InlineData("backup_guest", """{"guest":104}""", "every sunday", "would also run while Jarvis is down", true)]
+    [InlineData("backup_guest", """{"guest":104}""", "tomorrow at 3", "Jarvis is down", false)]
+    [InlineData("delete_snapshot", """{"guest":102,"name":"before-upgrade"}""", "daily", "Only the first run", true)]
+    [InlineData("start_vm", """{"guest":104}""", "mon..fri 21:00", "start_vm", false)]
+    [InlineData(
+        "restart_vm",
+        """{"guest":104}""",
+        "0 2 1 * 1",
+        "As in crontab, it runs on days that match either",
+        true
+    )]
+    [InlineData("restart_vm", """{"guest":104}""", "0 2 1 * *;0 3 * * 1", "crontab", false)]
+    public async Task The_plan_says_what_the_runs_will_meet(
+        string tool,
+        string args,
+        string schedule,
+        string text,
+        bool isExpected
+    )
+    {
+        var rig = await shared.GetToolRigAsync();
+
+        var plan = await rig.PlanTextAsync("create_schedule", Request(tool, JsonElement.Parse(args), schedule));
+
+        Assert.True(plan.Contains(text, StringComparison.Ordinal) == isExpected, plan);
+    }
+
+    [Fact]
+    public async Task The_plan_warns_of_a_backup_without_pruning_and_of_another_schedule()
+    {
+        var rig = await shared.GetToolRigAsync();
+        await rig.PutToProxmoxAsync("/storage/local", ("prune-backups", "keep-last=3"));
+        await rig.ScheduleAsync("create_snapshot", new { guest = 103 }, "every night");
+
+        var plan = await PlanAsync(prune: false);
+
+        Assert.Contains("After 3 backups, no run can succeed for cache (103)", plan, StringComparison.Ordinal);
+        Assert.Contains("for cache (103) is scheduled for about the same time", plan, StringComparison.Ordinal);
+        Assert.DoesNotContain("no run can succeed", await PlanAsync(prune: true), StringComparison.Ordinal);
+
+        Task<string> PlanAsync(bool prune) =>
+            rig.PlanTextAsync(
+                "create_schedule",
+                Request(
+                    "backup_guest",
+                    new
+                    {
+                        guest = 103,
+                        storage = "local",
+                        prune,
+                    },
+                    "every sunday"
+                )
+            );
+    }
+
+    [Fact]
+    public async Task A_stored_schedule_with_both_day_fields_keeps_its_runs_and_its_plan_says_so()
+    {
+        var rig = await shared.GetToolRigAsync();
+        var id = await rig.ScheduleAsync("start_vm", new { guest = 105 }, "0 2 1 1 *");
+        // Earlier releases stored the expression as it was typed, and required both fields to match.
+        await rig.RunSqlAsync($"UPDATE schedules SET schedule = '0 2 13 * 5' WHERE id = '{id}'");
+        await rig.RunAsync("pause_schedule", new { id }, confirmed: true);
+
+        var plan = await rig.PlanTextAsync("resume_schedule", new { id });
+        await rig.RunAsync("resume_schedule", new { id }, confirmed: true);
+
+        Assert.Contains("on the 13th of every month, if it is a Friday, at 02:00", plan, StringComparison.Ordinal);
+        var schedule = (await rig.ListAsync("/api/schedules")).Single(s => s.GetProperty("id").GetString() == id);
+        var upcoming = schedule.GetProperty("upcoming").EnumerateArray().Select(at => at.GetDateTimeOffset());
+        Assert.Equal(Enumerable.Repeat((13, DayOfWeek.Friday), 5), upcoming.Select(at => (at.Day, at.DayOfWeek)));
+    }
+}
