@@ -41,7 +41,7 @@ public sealed class UnlockToolsTests
 
         foreach (var (vmid, command) in new[] { (102, "qm unlock 102"), (101, "pct unlock 101") })
         {
-            var fault = await LockAsync(rig.Tools, vmid, "migrate");
+            await LockAsync(rig.Tools, vmid, "migrate");
             var plan = (
                 await rig.Tools.CallAsync("unlock_guest", new { guest = vmid }, dryRun: true)
             ).Answer.GetProperty("plan");
@@ -62,7 +62,7 @@ public sealed class UnlockToolsTests
                 await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ToolRig.Cancellation);
             }
 
-            await rig.Tools.Cluster.Simulators[0].RemoveFaultAsync(fault, ToolRig.Cancellation);
+            rig.Tools.Cluster.Simulators[0].Cluster.Read(cluster => cluster.Guests[vmid].Lock = null);
             var run = await rig.Tools.WaitForSuccessAsync(started);
 
             Assert.Equal("migrate", run.GetProperty("result").GetProperty("lock").GetString());
@@ -154,9 +154,9 @@ public sealed class UnlockToolsTests
         Assert.Contains(expected, answer.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }
 
-    private static async Task<string> LockAsync(ToolRig rig, int vmid, string lockName)
+    private static async Task LockAsync(ToolRig rig, int vmid, string lockName)
     {
-        var fault = await rig
+        await rig
             .Cluster.Simulators[0]
             .AddFaultAsync(
                 "stale-lock",
@@ -167,6 +167,5 @@ public sealed class UnlockToolsTests
         await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, v =>
             v.Guests.Any(g => g.Vmid == vmid && g.Lock == lockName)
         );
-        return fault;
     }
 }
