@@ -65,7 +65,7 @@ public sealed class VoiceHubTests
         await rig.WithClockAsync(device.UntilAsync(() => device.SpeechEndCount == 2));
         Assert.InRange(device.DecodeSpeech().Length.TotalSeconds, 0.5, 4);
         Assert.Equal(
-            "Backed up cache.",
+            "Backed up cache. Verified: nfs has a new backup of cache (103).",
             (await rig.Cluster.RequestAsync($"/api/chat/sessions/{device.Session}"))
                 .GetProperty("lines")
                 .EnumerateArray()
