@@ -90,5 +90,37 @@ public sealed class BlockingSnapshotTests
         Assert.Equal([Own, "jarvis-00000002"], await rig.GetSnapshotNamesAsync(Snapshots));
     }
 
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_drain_deletes_a_scheduled_snapshot_and_reports_it()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.RunInProxmoxAsync(Snapshots, ("snapname", "auto-1"));
+        var cluster = rig.Cluster.Clusters.Only!;
+        var client = rig
+            .Cluster.Server.Services.GetRequiredService<Server.Clusters.Actions.TargetResolver>()
+            .GetClient(cluster);
+        var records = rig.Cluster.Server.Services.GetRequiredService<ManagedSnapshotStore>();
+        await rig.WithClockAsync(
+            records.RecordAsync(
+                client,
+                cluster.Key,
+                cluster.Current.Guest(104)!,
+                "auto-1",
+                "nightly",
+                ToolRig.Cancellation
+            )
+        );
+
+        var run = await rig.RunAsync("evacuate_node", new { node = "pve3", delete_snapshots = true }, confirmed: true);
+
+        var step = run.GetProperty("result")
+            .GetProperty("guests")
+            .EnumerateArray()
+            .Single(g => Read(g, "name") == "ci");
+        Assert.Equal(("done", "auto-1"), (Read(step, "outcome"), step.GetProperty("deletedSnapshots")[0].GetString()));
+        Assert.Empty(await rig.GetSnapshotNamesAsync($"/nodes/{Read(step, "target")}/qemu/104/snapshot"));
+    }
+
     private static string? Read(JsonElement element, string name) => element.GetProperty(name).GetString();
 }
