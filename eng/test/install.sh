@@ -9,7 +9,7 @@ install_debian_packages() {
   if apt-cache show chromium-headless-shell >/dev/null 2>&1; then needed+=(chromium-headless-shell); fi
   if includes_full_level; then
     needed+=(fence-agents ansible python3-proxmoxer python3-requests)
-    needed+=(tigervnc-standalone-server tigervnc-tools xterm)
+    needed+=(tigervnc-standalone-server tigervnc-tools xterm mmdebstrap)
     # RHVoice is in Debian's non-free component. Where that is not enabled, its tests are skipped.
     if apt-cache show librhvoice5 rhvoice-english >/dev/null 2>&1; then needed+=(librhvoice5 rhvoice-english); fi
   fi
@@ -72,6 +72,16 @@ unpack_glewlwyd() {
   done
 }
 
+# A minimal Debian system. The package update tests run apt, dpkg and sudo in copies of it, which needs root.
+install_debian_root() {
+  local root="$test_tools/debian-root"
+  if ((EUID != 0)) || [[ -d $root ]]; then return 0; fi
+  rm -rf --one-file-system "$root.partial"
+  mkdir -p "$test_tools"
+  timeout 600 unshare --mount mmdebstrap --quiet --variant=apt --include=mount,openssh-server,procps,sudo \
+    bookworm "$root.partial" "${DEBIAN_MIRROR:-http://deb.debian.org/debian}" && mv "$root.partial" "$root"
+}
+
 install_debian_programs() {
   local promtool=prometheus
   if apt-cache show promtool >/dev/null 2>&1; then promtool='promtool'; fi
@@ -79,6 +89,7 @@ install_debian_programs() {
   unpack_debian_program nginx nginx /usr/sbin/nginx || echo "Cannot install nginx; its tests will be skipped."
   unpack_debian_program caddy caddy /usr/bin/caddy || echo "Cannot install Caddy; its test will be skipped."
   unpack_glewlwyd || echo "Cannot install Glewlwyd; its tests will be skipped."
+  install_debian_root || echo "Cannot create a Debian root; the package update tests will be skipped."
 }
 
 install_test_tools() {

@@ -16,6 +16,7 @@ internal static class OperationsSetup
         builder.Services.AddSingleton<GuestMigrator>();
         builder.Services.AddSingleton<NewGuestFinisher>().AddSingleton<DownloadUrlChecker>();
         builder.Services.AddSingleton<ProvisioningChoicesReader>();
+        builder.Services.AddSingleton(new AptLimits()).AddSingleton<AptRunner>();
         builder.Services.AddSingleton<CephRebootGuard>().AddSingleton<QDeviceRebootGuard>();
         builder.Services.AddSingleton<PackageUpgrader>().AddSingleton<CephNooutLog>();
         builder

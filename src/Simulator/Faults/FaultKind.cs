@@ -18,6 +18,8 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
         new("guest-service-down", "guest", []),
         new("guest-bad-upgrade", "guest", []),
         new("guest-upgrade-fails", "guest", []),
+        new("guest-apt-locked", "guest", []),
+        new("guest-dead-repository", "guest", []),
         new("guest-resize-fails", "guest", []),
         new("guest-oom-loop", "guest", ["seconds"]),
         new("guest-load", "guest", ["memory", "root"]),

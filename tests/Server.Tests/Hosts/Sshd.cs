@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using Jarvis.Server.Hosts.Ssh;
 
 namespace Jarvis.Server.Tests.Hosts;
 
@@ -49,7 +50,15 @@ internal sealed class Sshd : IAsyncDisposable
         // Bash reads this before each command, so the greeting appears ahead of the command's output.
         await File.WriteAllTextAsync(server._folder.File(".bashrc"), "echo Welcome 24\n", Stop);
         // A sudo stub for test runs without root.
-        server.AddStub("sudo", "while [ \"$1\" != -- ]; do shift; done; shift; exec \"$@\"");
+        server.AddStub(
+            "sudo",
+            $"[ \"$2\" != -l ] || exec echo {string.Join(' ', NodeSetupCommand.AptEnvironment.Select(v => v.Name))}; "
+                + "while [ \"$1\" != -- ]; do shift; done; shift; exec \"$@\""
+        );
+        // An upgrade must not depend on this machine's packages, or find its services and restart them.
+        server.AddStub("apt-cache", "exit 0");
+        server.AddStub("dpkg-query", "exit 0");
+        server.AddStub("find", "[ \"$1\" = /proc ] || exec /usr/bin/find \"$@\"");
         // Normally created by Debian's ssh service, which does not run on test machines.
         if (Environment.IsPrivilegedProcess)
         {

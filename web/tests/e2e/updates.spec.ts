@@ -22,7 +22,9 @@ function writeFakeProgram(name: string, script: string): void {
 test.beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'updates-'))
   writeFakeProgram('pct', 'shift 3; exec "$@"')
-  writeFakeProgram('apt-mark', 'exit 0')
+  for (const name of ['apt-mark', 'apt-cache', 'dpkg-query', 'find']) {
+    writeFakeProgram(name, 'exit 0')
+  }
   writeFakeProgram(
     'apt-get',
     `case "$*" in

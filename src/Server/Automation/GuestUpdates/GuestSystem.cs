@@ -7,6 +7,8 @@ internal sealed partial record GuestSystem(bool UsesApt, IReadOnlyList<string> S
 {
     public const string UnsupportedReason = "It does not run Debian or Ubuntu.";
 
+    public string OsRelease { get; init; } = "";
+
     /// <summary>Parses <c>/etc/os-release</c> followed by <c>/proc/mounts</c>.</summary>
     public static GuestSystem Parse(string output) =>
         new(
@@ -17,7 +19,10 @@ internal sealed partial record GuestSystem(bool UsesApt, IReadOnlyList<string> S
                     .Select(m => $"{Sanitize(m.Groups["path"].Value)} ({m.Groups["type"].Value})")
                     .Distinct(StringComparer.Ordinal),
             ]
-        );
+        )
+        {
+            OsRelease = output,
+        };
 
     // The guest controls this text, and it appears in the plan.
     private static string Sanitize(string path) => PlainPath().IsMatch(path) ? path : "a mount point";

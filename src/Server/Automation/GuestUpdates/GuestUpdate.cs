@@ -30,6 +30,9 @@ public sealed record GuestUpdate
     /// <summary>The number of packages that apt listed for the upgrade.</summary>
     public int? Packages { get; init; }
     public bool Rebooted { get; init; }
+
+    /// <summary>Whether the guest or one of its services may still run replaced code.</summary>
+    public bool RestartPending { get; init; }
     public string? Message { get; init; }
 
     internal bool IsUnfinished() => State is GuestUpdateState.Pending or GuestUpdateState.Running;

@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Packages;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
@@ -8,6 +9,14 @@ internal sealed class GuestUpdateJob
 {
     public required ToolRun Run { get; init; }
     public required LiveCluster Cluster { get; init; }
+    public required UpgradeOptions Options { get; init; }
+    public required bool MayReboot { get; init; }
+
+    /// <summary>Whether the update needs a reboot that was not allowed, so that parts of it are not checked.</summary>
+    public bool RebootPending { get; set; }
+
+    /// <summary>Sentences about restarts, for the result.</summary>
+    public List<string> Notes { get; } = [];
 
     /// <summary>Distinguishes the approved guest from a later guest with the same VMID.</summary>
     public required string? Identity { get; init; }

@@ -7,6 +7,7 @@ using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Operations.Snapshots;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 
@@ -31,6 +32,8 @@ internal sealed class GuestUpdatePlanner(
     /// <exception cref="WrongStateException">None of the guests can be updated.</exception>
     public async Task<Plan> CreateAsync(
         IReadOnlyList<GuestHandle> guests,
+        UpgradeOptions options,
+        bool reboot,
         bool rollback,
         IReadOnlyList<VmId> scheduledRollback,
         bool deleteSnapshot,
@@ -73,8 +76,10 @@ internal sealed class GuestUpdatePlanner(
         return new()
         {
             Summary =
-                $"Update {subject}: confirm that the service checks pass, create a snapshot, upgrade all packages, "
-                + "reboot if needed, and run the checks again.",
+                $"Update {subject}: confirm that the service checks pass, create a snapshot, "
+                + (options.SecurityOnly ? "install the security updates, " : "upgrade all packages, ")
+                + (reboot ? "reboot if needed, " : "do not reboot, ")
+                + "and run the checks again.",
             Changes = [.. planned.Select(c => new Change(c.Handle.DisplayName, null, DescribeChange(c, rollback)))],
             Touches =
             [
@@ -85,6 +90,8 @@ internal sealed class GuestUpdatePlanner(
             ],
             Warnings =
             [
+                .. planned.Select(c => c.ReleaseWarning).OfType<string>(),
+                .. options.Describe(),
                 .. DescribeRollback(rollback, scheduledRollback),
                 .. planned.SelectMany(DescribeGuest),
                 deleteSnapshot
@@ -93,7 +100,7 @@ internal sealed class GuestUpdatePlanner(
                     : $"The snapshot is kept {retention}.",
                 .. planned.SelectMany(c => c.SnapshotWarnings),
                 .. skipped.Select(c => BulkPreflight.SkipPrefix(c.Handle.Guest) + c.SkipReason),
-                "apt installs the updates that are available at run time and removes no package. Services may restart.",
+                "apt installs the updates that are available at run time and removes no package. Services that use them will restart.",
             ],
             Duration = "a few minutes per guest",
             Undo = deleteSnapshot
@@ -101,6 +108,7 @@ internal sealed class GuestUpdatePlanner(
                 : "roll back to the snapshot (jarvis-…)",
             Binds =
             [
+                .. planned.Select(c => c.ReleaseWarning).OfType<string>(),
                 .. reversible.Select(c => GetRollbackBinding(c.Handle.Vmid)),
                 .. skipped.Select(c => GetSkipBinding(c.Handle.Vmid)),
             ],
@@ -198,6 +206,14 @@ internal sealed class GuestUpdatePlanner(
         {
             candidate.System = await apt.InspectAsync(candidate.Handle, cancellationToken);
             candidate.SkipReason = candidate.System.UsesApt ? null : GuestSystem.UnsupportedReason;
+            if (candidate.System.UsesApt)
+            {
+                candidate.ReleaseWarning = await apt.FindReleaseWarningAsync(
+                    candidate.Handle,
+                    candidate.System,
+                    cancellationToken
+                );
+            }
         }
         catch (Exception e) when (GuestAptRunner.IsCommandError(e))
         {
@@ -230,6 +246,7 @@ internal sealed class GuestUpdatePlanner(
         public int Checks { get; set; }
         public List<string> ExternalSettings { get; set; } = [];
         public IReadOnlyList<string> SnapshotWarnings { get; set; } = [];
+        public string? ReleaseWarning { get; set; }
         public GuestSystem? System { get; set; }
     }
 }

@@ -19,6 +19,9 @@ internal static class GuestUpdateReadBack
         var guest = ResourceRef.FormatGuest(update.Name, update.Vmid);
         return update.State switch
         {
+            GuestUpdateState.Updated when update.RestartPending => Verification.Verified(
+                $"the service checks of {guest} pass, but a restart is pending"
+            ),
             GuestUpdateState.Updated => Verification.Verified($"the service checks of {guest} pass"),
             GuestUpdateState.NotVerified => Verification.Unverifiable($"{guest} has no service check"),
             GuestUpdateState.RolledBack => Verification.Contradicted(

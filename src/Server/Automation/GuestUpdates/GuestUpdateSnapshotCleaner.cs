@@ -27,7 +27,7 @@ internal sealed class GuestUpdateSnapshotCleaner(
             return result;
         }
 
-        if (result.State is not GuestUpdateState.Updated || !job.DeleteSnapshot)
+        if (result.State is not GuestUpdateState.Updated || !job.DeleteSnapshot || job.RebootPending)
         {
             return result with { Message = $"{result.Message} Snapshot {name} is kept." };
         }

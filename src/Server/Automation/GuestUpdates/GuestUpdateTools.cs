@@ -5,6 +5,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Automation.Bulk;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Packages;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
@@ -53,6 +54,9 @@ internal sealed class GuestUpdateTools(
         [Description("on a schedule, only these VMIDs are rolled back"), MaxLength(MaxGuests)]
             IReadOnlyList<VmId>? scheduledRollback = null,
         [Description("delete the snapshot after a verified update")] bool deleteSnapshot = false,
+        [Description("reboot if the update requires it")] bool reboot = true,
+        [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
+        [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
         [Description("seconds for the checks to pass"), Range(30, 1800)] int checkTimeoutS = 180,
         [Description("skip the remaining guests after a failed upgrade")] bool stopAtFailure = true,
         ClusterKey? cluster = null,
@@ -67,6 +71,8 @@ internal sealed class GuestUpdateTools(
         {
             Run = run,
             Cluster = liveCluster,
+            Options = new(securityOnly, skipFailedRepositories) { Refresh = true, AllowRemoval = false },
+            MayReboot = reboot,
             Identity = target.Identity,
             DeleteSnapshot = deleteSnapshot,
             NoRollbackReason = FindNoRollbackReason(run, target, rollback, scheduledRollback ?? []),
@@ -153,6 +159,9 @@ internal sealed class GuestUpdateTools(
     private Task<Plan> PlanSafeUpdateGuestAsync(
         GuestRef? guest,
         GuestSelector? selector,
+        bool reboot,
+        bool securityOnly,
+        bool skipFailedRepositories,
         bool rollback,
         IReadOnlyList<VmId>? scheduledRollback,
         bool deleteSnapshot,
@@ -184,7 +193,15 @@ internal sealed class GuestUpdateTools(
         }
 
         var handles = selected.Select(g => resolver.CreateHandle(liveCluster, g)).ToList();
-        return planner.CreateAsync(handles, rollback, scheduledRollback ?? [], deleteSnapshot, cancellationToken);
+        return planner.CreateAsync(
+            handles,
+            new(securityOnly, skipFailedRepositories),
+            reboot,
+            rollback,
+            scheduledRollback ?? [],
+            deleteSnapshot,
+            cancellationToken
+        );
     }
 
     private static string? FindNoRollbackReason(

@@ -82,11 +82,12 @@ internal sealed class GuestUpdater(
             return job.Update.Finish(GuestUpdateState.Skipped, $"Skipped. {GuestSystem.UnsupportedReason}");
         }
 
-        var pending = await apt.RefreshAsync(handle, cancellationToken);
+        var pending = await apt.PrepareAsync(job, handle, cancellationToken);
         job.Update = job.Update with { Packages = pending.Steps.Count };
         if (pending.Steps.Count == 0)
         {
-            return job.Update.Finish(GuestUpdateState.UpToDate, $"No updates to install.{DescribeKeptBack(pending)}");
+            var kind = job.Options.SecurityOnly ? "security updates" : "updates";
+            return job.Update.Finish(GuestUpdateState.UpToDate, $"No {kind} to install.{DescribeNotes(job, pending)}");
         }
 
         var baseline = await checks.Value.RunAsync(job.Cluster.Key, handle.Vmid, cancellationToken);
@@ -106,8 +107,8 @@ internal sealed class GuestUpdater(
 
         using var suppression = checks.Value.SuppressAlerts(job.Cluster.Key, handle.Vmid);
         await BeginAsync(job, GuestUpdateStep.Upgrade, "Upgrading packages.", cancellationToken);
-        var error = await apt.UpgradeAsync(handle, $"{snapshot}-update.service", cancellationToken)
-            ?? await RebootIfNeededAsync(job, handle, pending, cancellationToken);
+        var error = await apt.UpgradeAsync(job, handle, pending, cancellationToken)
+            ?? await RestartAsync(job, handle, pending, cancellationToken);
 
         await BeginAsync(job, GuestUpdateStep.Verify, "Running the service checks.", cancellationToken);
         var result = await verifier.VerifyAsync(job.Update, baseline, job.CheckTimeout, cancellationToken);
@@ -128,11 +129,11 @@ internal sealed class GuestUpdater(
             ),
             (_, ServiceCheckStatus.Passing, _) => update.Finish(
                 GuestUpdateState.Updated,
-                $"{done}. The service checks pass.{DescribeKeptBack(pending)}"
+                $"{done}. The service checks pass.{DescribeNotes(job, pending)}"
             ),
             (_, _, 0) => update.Finish(
                 GuestUpdateState.NotVerified,
-                $"{done}, but not verified. {result.Detail}{DescribeKeptBack(pending)}"
+                $"{done}, but not verified. {result.Detail}{DescribeNotes(job, pending)}"
             ),
             _ => update.Finish(
                 GuestUpdateState.Unknown,
@@ -141,8 +142,8 @@ internal sealed class GuestUpdater(
         };
     }
 
-    /// <summary>Returns the error, or null if the guest rebooted or did not need to.</summary>
-    private async Task<string?> RebootIfNeededAsync(
+    /// <summary>Reboots the guest if needed and allowed, or else restarts its outdated services. Returns the error.</summary>
+    private async Task<string?> RestartAsync(
         GuestUpdateJob job,
         GuestHandle handle,
         PendingUpgrade pending,
@@ -154,9 +155,14 @@ internal sealed class GuestUpdater(
             handle.Type is GuestType.Qemu && pending.IncludesKernel
                 ? true
                 : await apt.IsRebootRequiredAsync(handle, cancellationToken);
-        if (isRequired is not true)
+        if (isRequired is null)
         {
-            return isRequired is null ? "Could not determine whether the guest needs a reboot." : null;
+            return "Could not determine whether the guest needs a reboot.";
+        }
+
+        if (!isRequired.Value || !job.MayReboot)
+        {
+            return await apt.RestartServicesAsync(job, handle, isRequired.Value, cancellationToken);
         }
 
         await BeginAsync(job, GuestUpdateStep.Reboot, "Rebooting.", cancellationToken);
@@ -241,6 +247,9 @@ internal sealed class GuestUpdater(
 
     private static string DescribeKept(GuestUpdate update) =>
         $"Jarvis did not roll back to snapshot {update.Snapshot}.";
+
+    private static string DescribeNotes(GuestUpdateJob job, PendingUpgrade pending) =>
+        string.Concat(job.Notes.Concat(pending.Remarks).Select(note => $" {note}")) + DescribeKeptBack(pending);
 
     private static string DescribeKeptBack(PendingUpgrade pending) =>
         pending.KeptBack.Count == 0

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
+using Jarvis.Server.Operations.Packages;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
 
@@ -36,9 +37,18 @@ public sealed record RollingUpdate
 }
 
 /// <summary>The arguments of <c>rolling_update</c> that also apply when it is resumed.</summary>
-public sealed record RollingUpdateChoices(bool Upgrade, bool OnlyIfNeeded, bool AllowShutdown)
+public sealed record RollingUpdateChoices(
+    bool Upgrade,
+    bool OnlyIfNeeded,
+    bool AllowShutdown,
+    bool Reboot = true,
+    bool SecurityOnly = false,
+    bool SkipFailedRepositories = false
+)
 {
     public bool DeleteSnapshots { get; init; }
+
+    internal UpgradeOptions GetUpgradeOptions() => new(SecurityOnly, SkipFailedRepositories) { Refresh = true };
 }
 
 /// <summary>One node of a rolling update.</summary>

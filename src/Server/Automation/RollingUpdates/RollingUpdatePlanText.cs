@@ -23,8 +23,17 @@ internal static class RollingUpdatePlanText
         var packages = new PendingUpgrade(
             [.. due.SelectMany(n => n.Packages?.Steps ?? []).Distinct()],
             [.. due.SelectMany(n => n.Packages?.KeptBack ?? []).Distinct(StringComparer.Ordinal)]
-        );
-        List<string> warnings = [.. nodes.SelectMany(GetWarnings), .. PackageUpgrader.GetWarnings(packages)];
+        )
+        {
+            ReleaseWarnings = [.. due.SelectMany(n => n.Packages?.ReleaseWarnings ?? [])],
+            SetupWarnings = [.. due.SelectMany(n => n.Packages?.SetupWarnings ?? [])],
+        };
+        var upgrade = due.Exists(n => n.Packages is not null) ? packages : null;
+        List<string> warnings =
+        [
+            .. nodes.SelectMany(GetWarnings),
+            .. PackageUpgrader.GetWarnings(upgrade, update.Choices.GetUpgradeOptions()),
+        ];
         List<string> binds =
         [
             $"order: {string.Join(", ", remaining.Select(n => n.Node.Name))}",
@@ -50,9 +59,11 @@ internal static class RollingUpdatePlanText
                 .. nodes.SelectMany(n => GetChanges(n, update.Choices)),
                 .. PackageUpgrader.GetChanges(packages),
             ],
-            Touches = [.. GetTargets(cluster, nodes)],
+            Touches = [.. GetTargets(cluster, nodes, update.Choices.Reboot ? Effect.Interrupts : Effect.Changes)],
             Warnings = [.. warnings.Distinct(StringComparer.Ordinal)],
-            Duration = "minutes to hours for each node, depending on the time to migrate its guests twice",
+            Duration = update.Choices.Reboot
+                ? "minutes to hours for each node, depending on the time to migrate its guests twice"
+                : "a few minutes for each node",
             Binds = binds,
         };
     }
@@ -68,12 +79,16 @@ internal static class RollingUpdatePlanText
         ];
 
     /// <summary>The gate treats the running guests of an interrupted node as targets too.</summary>
-    private static IEnumerable<PlannedTarget> GetTargets(LiveCluster cluster, IReadOnlyList<NodeUpdatePlan> nodes)
+    private static IEnumerable<PlannedTarget> GetTargets(
+        LiveCluster cluster,
+        IReadOnlyList<NodeUpdatePlan> nodes,
+        Effect effect
+    )
     {
         foreach (var name in RollingUpdateChecks.GetOnlineNodes(cluster).Order(StringComparer.Ordinal))
         {
             var isDue = nodes.Any(n => n.IsDue && n.Node.Name == name);
-            yield return new(new(Kind.Node, name, cluster.Key), isDue ? Effect.Interrupts : Effect.Adds);
+            yield return new(new(Kind.Node, name, cluster.Key), isDue ? effect : Effect.Adds);
         }
 
         var displaced = nodes
@@ -99,14 +114,19 @@ internal static class RollingUpdatePlanText
             yield break;
         }
 
-        var reboot = choices.OnlyIfNeeded ? "reboot if required" : "reboot";
-        yield return new(
-            name,
-            null,
-            plan.Packages is { Steps.Count: > 0 and var count }
-                ? $"upgrade {Plural.Format(count, "package")}, {reboot}"
-                : reboot
-        );
+        var reboot = choices switch
+        {
+            { Reboot: false } => "no reboot",
+            { OnlyIfNeeded: true } => "reboot if required",
+            _ => "reboot",
+        };
+        var upgrade = plan.Packages?.Steps.Count switch
+        {
+            null => "",
+            0 => "install any new updates, ",
+            var count => $"upgrade {Plural.Format(count.Value, "package")}, ",
+        };
+        yield return new(name, null, upgrade + reboot);
         foreach (var migration in plan.Migrations)
         {
             yield return new(Format(migration.Handle.Guest), name, $"{migration.Target} during the update");

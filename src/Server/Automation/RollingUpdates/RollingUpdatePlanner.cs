@@ -57,7 +57,7 @@ internal sealed class RollingUpdatePlanner(
         plan = policy.AddToPlan(plan, returns.Migrations.Concat(nodes.SelectMany(n => n.Migrations)));
         var startAtBoot = await checks.DescribeStartAtBootAsync(
             cluster,
-            [.. nodes.Where(n => n.IsDue).Select(n => n.Node.Name)],
+            [.. nodes.Where(n => n.IsDue && update.Choices.Reboot).Select(n => n.Node.Name)],
             cancellationToken
         );
         plan = await qdevice.AddToPlanAsync(
@@ -122,7 +122,7 @@ internal sealed class RollingUpdatePlanner(
         }
 
         var blocker = update.Choices.Upgrade ? shellService.GetUpgradeBlocker(cluster, name) : null;
-        if (blocker is not null && update.Choices.OnlyIfNeeded)
+        if (blocker is not null && (update.Choices.OnlyIfNeeded || !update.Choices.Reboot))
         {
             return Skip(plan, blocker);
         }
@@ -133,16 +133,14 @@ internal sealed class RollingUpdatePlanner(
         }
         else if (update.Choices.Upgrade)
         {
-            var host = AptHost.Create(shellService.GetShell(cluster, name));
-            plan = plan with { Packages = await upgrader.CheckAsync(host, cancellationToken) };
+            var host = upgrader.GetHost(shellService.GetShell(cluster, name));
+            var options = update.Choices.GetUpgradeOptions();
+            plan = plan with { Packages = await PackageUpgrader.CheckAsync(host, options, cancellationToken) };
         }
 
-        if (
-            update.Choices.OnlyIfNeeded
-            && plan is { Packages.Steps.Count: 0, Node.State: RollingUpdateNodeState.Pending }
-        )
+        if (!update.Choices.Reboot)
         {
-            return new(plan.Node with { State = RollingUpdateNodeState.Skipped, Notes = ["The node has no updates."] });
+            return plan;
         }
 
         var cephWarnings = await checks.RequireSafeToRebootAsync(cluster, name, cancellationToken);
@@ -167,6 +165,11 @@ internal sealed class RollingUpdatePlanner(
         CancellationToken cancellationToken
     )
     {
+        if (!choices.Reboot)
+        {
+            return;
+        }
+
         await ForEachDueAsync(nodes, PlanDrainAsync, cancellationToken);
         while (
             !choices.AllowShutdown

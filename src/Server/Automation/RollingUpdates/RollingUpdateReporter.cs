@@ -38,13 +38,19 @@ internal sealed class RollingUpdateReporter(EventLog events, CephNooutLog nooutL
         [
             await DescribeNooutAsync(cluster, update),
             Truncate(reason, MaxReasonLength),
-            List("Updated", GetNames(RollingUpdateNodeState.Done)),
+            List("Updated", GetDone(n => n.UpgradeStarted)),
+            List("Only rebooted", GetDone(n => !n.UpgradeStarted && n.RebootRequestedAt is not null)),
+            List("Unchanged", GetDone(n => !n.UpgradeStarted && n.RebootRequestedAt is null)),
+            List("Reboot pending", GetDone(n => n.NeedsReboot && n.RebootRequestedAt is null)),
             List("Not finished", GetNames(RollingUpdateNodeState.InProgress)),
             List("Not started", GetNames(RollingUpdateNodeState.Pending)),
             List("Skipped", GetNames(RollingUpdateNodeState.Skipped)),
             List("Guests on other nodes", away),
         ];
         return string.Join(' ', sentences.OfType<string>());
+
+        List<string> GetDone(Func<RollingUpdateNode, bool> condition) =>
+            [.. update.Nodes.Where(n => n.State is RollingUpdateNodeState.Done && condition(n)).Select(n => n.Name)];
 
         List<string> GetNames(RollingUpdateNodeState state) =>
             [.. update.Nodes.Where(n => n.State == state).Select(n => n.Name)];

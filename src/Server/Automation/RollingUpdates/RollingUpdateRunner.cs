@@ -134,9 +134,17 @@ internal sealed class RollingUpdateRunner(
                 await refresher.PublishAsync(cluster, resolver.GetClient(cluster));
                 cancellationToken.ThrowIfCancellationRequested();
                 await steps.RunAsync(session, step, cancellationToken);
+                // The first step skips a node that turns out to have no updates.
+                if (session.Update.FindCurrentNode() is null)
+                {
+                    break;
+                }
             }
 
-            await session.SaveAsync(session.Node with { State = RollingUpdateNodeState.Done });
+            if (session.Update.FindCurrentNode() is { } finished)
+            {
+                await session.SaveAsync(finished with { State = RollingUpdateNodeState.Done });
+            }
         }
 
         return true;
@@ -175,7 +183,7 @@ internal sealed class RollingUpdateRunner(
     private static string GetLabel(RollingUpdateStep step) =>
         step switch
         {
-            RollingUpdateStep.Check => "Check quorum and Ceph",
+            RollingUpdateStep.Check => "Check quorum, Ceph and packages",
             RollingUpdateStep.Drain => "Migrate guests away",
             RollingUpdateStep.Upgrade => "Upgrade packages",
             RollingUpdateStep.Reboot => "Reboot",

@@ -1,10 +1,8 @@
 using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 
@@ -16,8 +14,7 @@ internal sealed class RollingUpdateSteps(
     RollingUpdateGuard guard,
     EvacuationTools evacuations,
     ManagedSnapshotService snapshots,
-    NodeShellService shellService,
-    PackageUpgrader upgrader,
+    RollingUpdatePackageSteps packages,
     RebootTools reboots,
     TimeProvider time
 )
@@ -43,13 +40,21 @@ internal sealed class RollingUpdateSteps(
         await (
             step switch
             {
-                RollingUpdateStep.Check => CheckAsync(session, cancellationToken),
+                RollingUpdateStep.Check => PrepareAsync(session, cancellationToken),
+                RollingUpdateStep.Drain or RollingUpdateStep.Reboot when !session.Update.Choices.Reboot =>
+                    Task.CompletedTask,
                 RollingUpdateStep.Drain => DrainAsync(session, cancellationToken),
-                RollingUpdateStep.Upgrade => UpgradeAsync(session, cancellationToken),
+                RollingUpdateStep.Upgrade => packages.UpgradeAsync(session, cancellationToken),
                 RollingUpdateStep.Reboot => RebootAsync(session, cancellationToken),
                 _ => ReturnGuestsAsync(session, cancellationToken),
             }
         );
+    }
+
+    private async Task PrepareAsync(RollingUpdateSession session, CancellationToken cancellationToken)
+    {
+        await CheckAsync(session, cancellationToken);
+        await packages.PrepareAsync(session, cancellationToken);
     }
 
     private async Task CheckAsync(RollingUpdateSession session, CancellationToken cancellationToken)
@@ -60,7 +65,10 @@ internal sealed class RollingUpdateSteps(
             throw new WrongStateException($"{string.Join(", ", offline)} went offline after the approval.");
         }
 
-        await checks.RequireSafeToRebootAsync(session.Cluster, session.Node.Name, cancellationToken);
+        if (session.Update.Choices.Reboot)
+        {
+            await checks.RequireSafeToRebootAsync(session.Cluster, session.Node.Name, cancellationToken);
+        }
     }
 
     private async Task DrainAsync(RollingUpdateSession session, CancellationToken cancellationToken)
@@ -110,47 +118,6 @@ internal sealed class RollingUpdateSteps(
         var targets = migrations.Select(m => m.Target).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
         await session.AddNoteAsync(
             $"Migrated {Plural.Format(migrations.Count, "guest")} to {string.Join(", ", targets)}.{report.DescribeDeletions()}"
-        );
-    }
-
-    private async Task UpgradeAsync(RollingUpdateSession session, CancellationToken cancellationToken)
-    {
-        var node = session.Node;
-        if (!session.Update.Choices.Upgrade)
-        {
-            return;
-        }
-
-        if (shellService.GetUpgradeBlocker(session.Cluster, node.Name) is { } blocker)
-        {
-            await session.AddNoteAsync($"Did not upgrade the packages. {blocker}");
-            return;
-        }
-
-        var host = AptHost.Create(shellService.GetShell(session.Cluster, node.Name));
-        if (node.UpgradeStarted)
-        {
-            await PackageStateChecks.WaitUntilSettledAsync(shellService, host, session.Run, time, cancellationToken);
-        }
-
-        if ((await upgrader.CheckAsync(host, cancellationToken)).Steps.Count == 0)
-        {
-            await session.AddNoteAsync("All packages were up to date.");
-            return;
-        }
-
-        // If the result is lost, the node counts as needing a reboot.
-        await session.SaveAsync(node with { UpgradeStarted = true, NeedsReboot = true });
-        var report = await upgrader.RunAsync(host, session.Run, cancellationToken);
-        await session.SaveAsync(
-            session.Node with
-            {
-                NeedsReboot = node.NeedsReboot || report.NeedsRestart is not false,
-            }
-        );
-        var keptBack = report.KeptBack.Count > 0 ? $" Kept back: {string.Join(", ", report.KeptBack)}." : "";
-        await session.AddNoteAsync(
-            $"Upgraded {Plural.Format(report.Packages.Count + report.NotShown, "package")}.{keptBack}"
         );
     }
 

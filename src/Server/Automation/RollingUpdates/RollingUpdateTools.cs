@@ -4,6 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Operations.Packages;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
 
@@ -47,6 +48,9 @@ internal sealed class RollingUpdateTools(
         ToolRun run,
         [Description("in this order; default: all"), Length(1, 50)] IReadOnlyList<NodeName>? nodes = null,
         [Description("upgrade the packages")] bool upgrade = true,
+        [Description("if off, only upgrade: no guest is migrated")] bool reboot = true,
+        [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
+        [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
         [Description("skip nodes without updates, and reboot only if required")] bool onlyIfNeeded = false,
         [Description("shut down guests that cannot migrate, instead of skipping their node")]
             bool allowShutdown = false,
@@ -128,6 +132,9 @@ internal sealed class RollingUpdateTools(
     private async Task<Plan> PlanRollingUpdateAsync(
         IReadOnlyList<NodeName>? nodes,
         bool upgrade,
+        bool reboot,
+        bool securityOnly,
+        bool skipFailedRepositories,
         bool onlyIfNeeded,
         bool allowShutdown,
         bool deleteSnapshots,
@@ -138,6 +145,11 @@ internal sealed class RollingUpdateTools(
         if (onlyIfNeeded && !upgrade)
         {
             throw new WrongStateException("only_if_needed requires upgrade.", "only_if_needed");
+        }
+
+        if (!upgrade && !reboot)
+        {
+            throw new WrongStateException("Select the upgrade, the reboot or both.", "reboot");
         }
 
         var liveCluster = GetIdleCluster(cluster);
@@ -151,7 +163,10 @@ internal sealed class RollingUpdateTools(
             StartedAt = now,
             UpdatedAt = now,
             AuditIds = [],
-            Choices = new(upgrade, onlyIfNeeded, allowShutdown) { DeleteSnapshots = deleteSnapshots },
+            Choices = new(upgrade, onlyIfNeeded, allowShutdown, reboot, securityOnly, skipFailedRepositories)
+            {
+                DeleteSnapshots = deleteSnapshots,
+            },
             Nodes =
             [
                 .. SelectNodes(liveCluster, nodes)

@@ -17,6 +17,7 @@ internal static class RollingUpdatesSetup
             .AddSingleton<RollingUpdateChecks>()
             .AddSingleton<RollingUpdatePlanner>()
             .AddSingleton<RollingUpdateSteps>()
+            .AddSingleton<RollingUpdatePackageSteps>()
             .AddSingleton<RollingUpdateRunner>()
             .AddSingleton<Func<SafetyKernel>>(services => services.GetRequiredService<SafetyKernel>)
             .AddSingleton<IRunReconciler, RollingUpdateReconciler>();

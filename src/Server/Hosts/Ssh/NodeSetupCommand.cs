@@ -9,6 +9,20 @@ namespace Jarvis.Server.Hosts.Ssh;
 internal static class NodeSetupCommand
 {
     /// <summary>
+    /// The variables that keep apt from asking questions, which sudo must pass on. needrestart is suspended, because it
+    /// could restart the service in which apt itself runs.
+    /// </summary>
+    public static IReadOnlyList<(string Name, string Value)> AptEnvironment { get; } =
+    [("DEBIAN_FRONTEND", "noninteractive"), ("APT_LISTCHANGES_FRONTEND", "none"), ("NEEDRESTART_SUSPEND", "1")];
+
+    /// <summary>Lists the deleted files that processes have mapped. Its sudo rule allows exactly these arguments.</summary>
+    public static IReadOnlyList<string> ListDeletedMappings { get; } =
+    ["find", "/proc", "-maxdepth", "2", "-name", "maps", "-exec", "grep", "-H", "-w", "deleted", "{}", "+"];
+
+    /// <summary>Prints the account's sudo rules and settings.</summary>
+    public static IReadOnlyList<string> ListRules { get; } = ["sudo", "-n", "-l"];
+
+    /// <summary>
     /// The commands that the tools run as root. Installing packages and running commands in containers are equivalent
     /// to root access.
     /// </summary>
@@ -21,6 +35,7 @@ internal static class NodeSetupCommand
         "/usr/bin/systemctl disable *",
         "/usr/bin/apt-get update",
         "/usr/bin/apt-get -y *",
+        $"/usr/bin/{string.Join(' ', ListDeletedMappings)}",
         "/usr/sbin/pct exec *",
         "/usr/sbin/pct config *",
         "/usr/sbin/pct list",
@@ -40,6 +55,14 @@ internal static class NodeSetupCommand
         "/usr/bin/kill -TERM -- *",
         "/usr/bin/kill -KILL -- *",
     ];
+
+    /// <summary>Whether the output of <see cref="ListRules"/> lacks a setting that this release needs.</summary>
+    public static bool IsOutdated(string rules) =>
+        !AptEnvironment.All(variable => rules.Contains(variable.Name, StringComparison.Ordinal));
+
+    public static string DescribeOutdated(string node) =>
+        $"The sudo rules on {node} are outdated, so a package that asks a question can fail an upgrade. "
+        + "Run the setup command from Settings → SSH again.";
 
     /// <summary>Returns null if there is no usable key to authorize.</summary>
     public static string? Build(SshHost host)
@@ -71,6 +94,7 @@ internal static class NodeSetupCommand
             // The first two groups read the logs, and www-data reads /etc/pve except for /etc/pve/priv.
             $"usermod -aG adm,systemd-journal,www-data {user}",
             $"echo '{user} ALL=(root) NOPASSWD: {string.Join(", ", SudoCommands)}' > {draft}",
+            $"echo 'Defaults:{user} env_keep += \"{string.Join(' ', AptEnvironment.Select(v => v.Name))}\"' >> {draft}",
             $"chmod 440 {draft} && visudo -cqf {draft} && mv {draft} /etc/sudoers.d/{user}",
             .. GetKeySteps(user, publicKey),
         ];

@@ -154,12 +154,17 @@ internal sealed class SshHostService(
             }
 
             await access.EnableNodeAsync(host, userName, cancellationToken);
-            if (
-                host.IsRoot
-                || (await commands.RunAsync(host, new("sudo", "-n", "-l"), cancellationToken)).ExitCode == 0
-            )
+            if (host.IsRoot)
             {
                 return null;
+            }
+
+            var rules = await commands.RunAsync(host, new(NodeSetupCommand.ListRules), cancellationToken);
+            if (rules.ExitCode == 0)
+            {
+                return NodeSetupCommand.IsOutdated(rules.Output)
+                    ? new(NodeSetupCommand.DescribeOutdated(host.Node), IsFatal: false)
+                    : null;
             }
 
             return new(

@@ -51,6 +51,8 @@ internal sealed class MaintenanceTools(
         ToolRun run,
         [Description("upgrade the packages")] bool upgrade = true,
         bool restart = true,
+        [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
+        [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
         [Description("nodes that host the guests meanwhile; default: any online node"), MaxLength(50)]
             IReadOnlyList<NodeName>? targetNodes = null,
         [Description(SnapshotDeletionPolicy.ArgumentDescription)] bool deleteSnapshots = false,
@@ -64,6 +66,14 @@ internal sealed class MaintenanceTools(
             .Select(t => int.Parse(t.State.Target.Id, CultureInfo.InvariantCulture))
             .ToList();
         var otherNodes = RebootTools.GetOtherOnlineNodes(liveCluster, node);
+        var options = new UpgradeOptions(securityOnly, skipFailedRepositories) { Refresh = true };
+        if (upgrade && shellService.GetUpgradeBlocker(liveCluster, node.Value) is null)
+        {
+            // A failed refresh or a half-configured package must not leave the node drained.
+            var host = upgrader.GetHost(shellService.GetShell(liveCluster, node.Value));
+            await upgrader.PrepareAsync(host, options, run, cancellationToken);
+        }
+
         List<GuestView> interrupted = [];
         (string Event, Func<Task<string>> Do)[] steps =
         [
@@ -71,7 +81,9 @@ internal sealed class MaintenanceTools(
                 migratingGuests.Count == 0 ? "No guest could be migrated." : await DrainAsync()
             ),
             ("Upgrade packages", async () =>
-                upgrade ? await UpgradeAsync(liveCluster, node.Value, run, cancellationToken) : "Not requested."
+                upgrade
+                    ? await UpgradeAsync(liveCluster, node.Value, options, restart, run, cancellationToken)
+                    : "Not requested."
             ),
             ("Reboot", async () => restart ? await RebootAsync() : "Not requested."),
             ("Bring guests back", ReturnGuestsAsync),
@@ -174,6 +186,8 @@ internal sealed class MaintenanceTools(
         NodeName node,
         bool upgrade,
         bool restart,
+        bool securityOnly,
+        bool skipFailedRepositories,
         IReadOnlyList<NodeName>? targetNodes,
         bool deleteSnapshots,
         ClusterKey? cluster,
@@ -214,6 +228,7 @@ internal sealed class MaintenanceTools(
             // No guest is running on the node.
         }
 
+        var options = new UpgradeOptions(securityOnly, skipFailedRepositories) { Refresh = true };
         var packages = (PendingUpgrade?)null;
         if (upgrade && shellService.GetUpgradeBlocker(liveCluster, node.Value) is { } reason)
         {
@@ -221,8 +236,9 @@ internal sealed class MaintenanceTools(
         }
         else if (upgrade)
         {
-            packages = await upgrader.CheckAsync(
-                AptHost.Create(shellService.GetShell(node, cluster)),
+            packages = await PackageUpgrader.CheckAsync(
+                upgrader.GetHost(shellService.GetShell(node, cluster)),
+                options,
                 cancellationToken
             );
         }
@@ -250,7 +266,7 @@ internal sealed class MaintenanceTools(
             [
                 .. warnings,
                 .. evacuation?.Warnings ?? [],
-                .. PackageUpgrader.GetWarnings(packages),
+                .. PackageUpgrader.GetWarnings(packages, options),
                 .. restart ? reboot.Warnings : [],
             ],
             Duration = "minutes to hours, depending on the time to migrate the guests twice",
@@ -269,7 +285,7 @@ internal sealed class MaintenanceTools(
             if (packages is not null)
             {
                 yield return packages.Steps.Count == 0
-                    ? "skip the upgrade (no updates)"
+                    ? "install any new updates"
                     : $"upgrade {Plural.Format(packages.Steps.Count, "package")}";
             }
 
@@ -290,6 +306,8 @@ internal sealed class MaintenanceTools(
     private async Task<string> UpgradeAsync(
         LiveCluster liveCluster,
         string node,
+        UpgradeOptions options,
+        bool willReboot,
         ToolRun run,
         CancellationToken cancellationToken
     )
@@ -299,15 +317,10 @@ internal sealed class MaintenanceTools(
             return $"Skipped. {reason}";
         }
 
-        var host = AptHost.Create(shellService.GetShell(liveCluster, node));
-        if ((await upgrader.CheckAsync(host, cancellationToken)).Steps.Count == 0)
-        {
-            return "All packages were up to date.";
-        }
-
-        var report = await upgrader.RunAsync(host, run, cancellationToken);
-        var keptBack = report.KeptBack.Count > 0 ? $" Kept back: {string.Join(", ", report.KeptBack)}." : "";
-        return $"Upgraded {Plural.Format(report.Packages.Count + report.NotShown, "package")}.{keptBack}";
+        var host = upgrader.GetHost(shellService.GetShell(liveCluster, node));
+        var report = await upgrader.RunAsync(host, options, run, cancellationToken);
+        var pendingReboot = !willReboot && report.NeedsRestart is true ? " A reboot is pending." : "";
+        return report.Describe(willReboot) + pendingReboot;
     }
 
     private static string DescribeFailure(

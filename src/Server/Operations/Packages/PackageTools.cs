@@ -10,20 +10,13 @@ namespace Jarvis.Server.Operations.Packages;
 public sealed record PackageReport(string Cluster, string Node, IReadOnlyList<string> Installed, string LastWords);
 
 /// <summary>Tools that install packages on nodes and refresh their package lists.</summary>
-internal sealed class PackageTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner, NodeShellService shellService)
+internal sealed class PackageTools(
+    TargetResolver resolver,
+    ProxmoxTaskRunner taskRunner,
+    NodeShellService shellService,
+    AptRunner apt
+)
 {
-    private static readonly string[] InstallCommand =
-    [
-        "apt-get",
-        "-y",
-        "--no-remove",
-        "-o",
-        "Dpkg::Options::=--force-confdef",
-        "-o",
-        "Dpkg::Options::=--force-confold",
-        "install",
-    ];
-
     [
         Tool(
             Tier.Yellow,
@@ -61,7 +54,7 @@ internal sealed class PackageTools(TargetResolver resolver, ProxmoxTaskRunner ta
         );
     }
 
-    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 1900, Plan = nameof(PlanInstallPackageAsync))]
+    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 10_800, Plan = nameof(PlanInstallPackageAsync))]
     [Description(
         "Installs Debian packages on a node, or upgrades them. "
             + "Removes no packages and keeps modified configuration files."
@@ -83,31 +76,23 @@ internal sealed class PackageTools(TargetResolver resolver, ProxmoxTaskRunner ta
     )
     {
         var shell = shellService.GetShell(node, cluster);
-        var result = await shellService.RunCheckedAsync(
-            shell,
-            new([.. InstallCommand, .. packages.Select(p => p.Value)])
-            {
-                AsRoot = true,
-                Timeout = TimeSpan.FromMinutes(30),
-            },
-            cancellationToken
-        );
-        await run.VerifyAsync(async token =>
+        var host = new SshAptHost(shellService, shell);
+        var arguments = GetInstallArguments(packages);
+        await apt.RequireConfiguredAsync(host, run, cancellationToken);
+        var result = await apt.InstallAsync(host, arguments, run, cancellationToken);
+        if (result.Error is not null)
         {
-            var dryRun = await shellService.RunCheckedAsync(
-                shell,
-                new([.. InstallCommand, "--simulate", .. packages.Select(p => p.Value)]),
-                token
-            );
-            return PackageReadBacks.CheckInstalled(shell.Node, PackageUpgrader.ParseSimulation(dryRun.Output));
-        });
-        return new(
-            shell.Cluster.Key,
-            shell.Node,
-            [.. packages.Select(p => p.Value)],
-            NodeShellService.Tail(result.Output)
+            throw new ShellFailedException(result.Error);
+        }
+
+        await run.VerifyAsync(async token =>
+            PackageReadBacks.CheckInstalled(shell.Node, await UpgradeSelector.SimulateAsync(host, arguments, token))
         );
+        return new(shell.Cluster.Key, shell.Node, [.. packages.Select(p => p.Value)], result.Output);
     }
+
+    private static string[] GetInstallArguments(PackageName[] packages) =>
+        ["--no-remove", "install", .. packages.Select(p => p.Value)];
 
     private Plan PlanRefreshUpdates(NodeName node, ClusterKey? cluster) =>
         new() { Summary = $"Refresh the package lists of {resolver.GetNode(node, cluster).Node.Name}." };
@@ -121,11 +106,8 @@ internal sealed class PackageTools(TargetResolver resolver, ProxmoxTaskRunner ta
     {
         var shell = shellService.GetShell(node, cluster);
         var names = string.Join(", ", packages.Select(p => p.Value));
-        var dryRun = await shellService.RunAsync(
-            shell,
-            new([.. InstallCommand, "--simulate", .. packages.Select(p => p.Value)]),
-            cancellationToken
-        );
+        var host = new SshAptHost(shellService, shell);
+        var dryRun = await host.QueryAsync(AptCommands.Simulate(GetInstallArguments(packages)), cancellationToken);
         if (dryRun.ExitCode != 0)
         {
             throw new WrongStateException(
@@ -133,28 +115,19 @@ internal sealed class PackageTools(TargetResolver resolver, ProxmoxTaskRunner ta
             );
         }
 
-        // Inst NAME [OLD] (NEW SOURCE …)
-        var steps = dryRun
-            .Output.Split('\n')
-            .Where(line => line.StartsWith("Inst ", StringComparison.Ordinal))
-            .Select(line => line.Split(' '))
-            .Where(parts => parts.Length > 2)
-            .ToList();
+        var pending = AptOutput.ParseSimulation(dryRun.Output);
         return new()
         {
             Summary =
-                steps.Count == 0
+                pending.Steps.Count == 0
                     ? $"Install {names} on {shell.Node} (no change: the newest versions are already installed)."
                     : $"Install {names} and any dependencies on {shell.Node}.",
-            Changes =
+            Changes = PackageUpgrader.GetChanges(pending),
+            Warnings =
             [
-                .. steps.Select(s => new Change(
-                    s[1],
-                    s[2][0] == '[' ? s[2].Trim('[', ']') : null,
-                    s.FirstOrDefault(part => part.StartsWith('('))?.Trim('(', ')')
-                )),
+                .. await PackageUpgrader.GetSetupWarningsAsync(host, cancellationToken),
+                "Services that use these packages may restart.",
             ],
-            Warnings = ["Services that use these packages may restart."],
         };
     }
 }

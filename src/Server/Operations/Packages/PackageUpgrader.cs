@@ -1,26 +1,10 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Hosts.Commands;
+using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations.Packages;
-
-/// <summary>A system that uses apt: a node, or a container that is reached through its node.</summary>
-internal sealed record AptHost(NodeShell Shell, string DisplayName, IReadOnlyList<string> CommandPrefix)
-{
-    public static AptHost Create(NodeShell shell) => new(shell, shell.Node, []);
-
-    public static AptHost Create(NodeShell shell, GuestHandle container) =>
-        new(shell, container.DisplayName, ["pct", "exec", container.Vmid.ToString(CultureInfo.InvariantCulture), "--"]);
-
-    public bool IsContainer => CommandPrefix.Count > 0;
-
-    /// <summary>Builds a command for this system. Commands for a container always run as root on the node.</summary>
-    public RemoteCommand CreateCommand(bool asRoot, params IReadOnlyList<string> program) =>
-        new([.. CommandPrefix, .. program]) { AsRoot = asRoot || IsContainer };
-}
 
 /// <summary>
 /// A package change. <c>Before</c> is null for a new package, and <c>After</c> is null for a removed one.
@@ -41,22 +25,27 @@ public sealed record UpgradeReport(
     string? NewestKernel,
     bool? NeedsRestart,
     string LastWords
-);
+)
+{
+    /// <summary>Warnings, and the repositories and updates that were left out.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
 
-/// <summary>Plans and runs apt upgrades.</summary>
-internal sealed partial class PackageUpgrader(NodeShellService shellService)
+    /// <summary>The services that were restarted, and those that still use replaced files.</summary>
+    public IReadOnlyList<string> RestartNotes { get; init; } = [];
+
+    internal string Describe(bool willReboot)
+    {
+        var count = Packages.Count + NotShown;
+        var summary = count == 0 ? "There were no updates to install." : $"Upgraded {Plural.Format(count, "package")}.";
+        var keptBack = KeptBack.Count > 0 ? $" Kept back: {string.Join(", ", KeptBack)}." : "";
+        return string.Join(' ', [summary + keptBack, .. Notes, .. willReboot ? [] : RestartNotes]);
+    }
+}
+
+/// <summary>Plans and runs the upgrades of nodes and their containers over SSH.</summary>
+internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner apt)
 {
     private const int MaxListedPackages = 200;
-    private static readonly TimeSpan UpgradeTimeout = TimeSpan.FromHours(2);
-    private static readonly string[] UpgradeArguments =
-    [
-        "-y",
-        "-o",
-        "Dpkg::Options::=--force-confdef",
-        "-o",
-        "Dpkg::Options::=--force-confold",
-        "dist-upgrade",
-    ];
 
     /// <summary>
     /// A node cannot run guests without these packages. apt removes them if its repositories are inconsistent.
@@ -77,50 +66,54 @@ internal sealed partial class PackageUpgrader(NodeShellService shellService)
         [ ! -e /run/reboot-required ] || echo asks; apt-mark showhold | sed 's/^/held /'
         """;
 
-    /// <exception cref="WrongStateException">apt could not simulate the upgrade.</exception>
-    public async Task<PendingUpgrade> SimulateAsync(AptHost host, CancellationToken cancellationToken)
-    {
-        if (shellService.GetUpgradeBlocker(host.Shell.Cluster, host.Shell.Node) is { } reason)
-        {
-            throw new WrongStateException($"Cannot upgrade packages on {host.Shell.Node}. {reason}");
-        }
+    /// <summary>Returns a node, or one of its containers.</summary>
+    /// <exception cref="WrongStateException">apt cannot run on the node with the current setup.</exception>
+    public SshAptHost GetHost(NodeShell shell, GuestHandle? container = null) =>
+        shellService.GetUpgradeBlocker(shell.Cluster, shell.Node) is { } reason
+            ? throw new WrongStateException($"Cannot upgrade packages on {shell.Node}. {reason}")
+            : new(shellService, shell, container);
 
-        var dryRun = await shellService.RunAsync(
-            host.Shell,
-            host.CreateCommand(false, ["apt-get", "--simulate", .. UpgradeArguments]),
-            cancellationToken
-        );
-        return dryRun.ExitCode == 0
-            ? ParseSimulation(dryRun.Output)
-            : throw new WrongStateException(
-                $"apt could not list the updates for {host.DisplayName}: {NodeShellService.Tail((dryRun.Errors + dryRun.Output).Trim())}"
-            );
-    }
-
-    /// <summary>Simulates the upgrade and checks that it is safe.</summary>
+    /// <summary>Simulates the upgrade from the current package lists and checks that it is safe.</summary>
     /// <exception cref="WrongStateException">
-    /// The simulation failed, or apt would remove an essential package.
+    /// The simulation failed, packages are half-configured, or apt would remove an essential package.
     /// </exception>
-    public async Task<PendingUpgrade> CheckAsync(AptHost host, CancellationToken cancellationToken)
+    public static async Task<PendingUpgrade> CheckAsync(
+        SshAptHost host,
+        UpgradeOptions options,
+        CancellationToken cancellationToken
+    )
     {
-        var pending = await SimulateAsync(host, cancellationToken);
-        return pending.Removed.Select(s => s.Package).Intersect(EssentialPackages).ToList() is [_, ..] essential
-            ? throw new WrongStateException(
-                $"Cannot upgrade {host.DisplayName}: apt would remove {string.Join(", ", essential)}, which means that "
-                    + $"its repositories are inconsistent."
-            )
-            : pending;
+        var preview = AptRunner.PreviewAsync(host, options, cancellationToken);
+        var setupWarnings = GetSetupWarningsAsync(host, cancellationToken);
+        await Task.WhenAll(preview, setupWarnings);
+        var pending = await preview;
+        RequireEssentialPackages(host, pending);
+        return pending with { SetupWarnings = await setupWarnings };
     }
+
+    /// <summary>Warns if the node's sudo rules are those of an earlier release.</summary>
+    public static async Task<IReadOnlyList<string>> GetSetupWarningsAsync(
+        SshAptHost host,
+        CancellationToken cancellationToken
+    ) =>
+        host.UsesSudo
+        && NodeSetupCommand.IsOutdated((await host.QueryAsync(NodeSetupCommand.ListRules, cancellationToken)).Output)
+            ? [NodeSetupCommand.DescribeOutdated(host.DisplayName)]
+            : [];
 
     /// <exception cref="WrongStateException">There is nothing to upgrade, or the upgrade is not safe.</exception>
-    public async Task<Plan> PlanAsync(AptHost host, CancellationToken cancellationToken)
+    public static async Task<Plan> PlanAsync(
+        SshAptHost host,
+        UpgradeOptions options,
+        CancellationToken cancellationToken
+    )
     {
-        var pending = await CheckAsync(host, cancellationToken);
-        if (pending.Steps.Count == 0)
+        var pending = await CheckAsync(host, options, cancellationToken);
+        if (pending.Steps.Count == 0 && !options.Refresh)
         {
+            var problem = options.SecurityOnly ? "no security updates" : "nothing to upgrade";
             throw new WrongStateException(
-                $"{host.DisplayName} has nothing to upgrade. Use "
-                    + $"{(host.IsContainer ? "refresh_container_updates" : "refresh_updates")} to check for new updates."
+                $"{host.DisplayName} has {problem}. Refresh its package lists to check for new updates."
             );
         }
 
@@ -130,7 +123,7 @@ internal sealed partial class PackageUpgrader(NodeShellService shellService)
                 $"Upgrade {(pending.Steps.Count == 1 ? "1 package" : $"{pending.Steps.Count} packages")} on "
                 + $"{host.DisplayName}{(pending.SecurityCount > 0 ? $", including {pending.SecurityCount} for security" : "")}.",
             Changes = GetChanges(pending),
-            Warnings = GetWarnings(pending),
+            Warnings = GetWarnings(pending, options, host.IsContainer),
             Duration = "a few minutes",
             Binds = pending.Binds,
         };
@@ -143,14 +136,37 @@ internal sealed partial class PackageUpgrader(NodeShellService shellService)
                 .Select(s => new Change(s.Package, s.Before, s.After ?? "removed")),
         ];
 
-    public static IReadOnlyList<string> GetWarnings(PendingUpgrade? pending)
+    public static IReadOnlyList<string> GetWarnings(
+        PendingUpgrade? pending,
+        UpgradeOptions options,
+        bool isContainer = false
+    )
     {
-        if (pending is null or { Steps.Count: 0 })
+        if (pending is null)
         {
             return [];
         }
 
-        List<string> warnings = [.. pending.Removed.Select(s => $"{s.Package} will be removed.")];
+        List<string> warnings = [.. pending.ReleaseWarnings, .. pending.SetupWarnings, .. options.Describe()];
+        if (options.SecurityOnly && !isContainer)
+        {
+            warnings.Add("Proxmox does not mark security updates, so its own packages and its kernel are left out.");
+        }
+
+        if (options.Refresh)
+        {
+            warnings.Add(
+                "The package lists are refreshed first, so more packages may be installed than are listed here. "
+                    + "The upgrade stops if apt would remove a package that is not listed."
+            );
+        }
+
+        if (pending.Steps.Count == 0)
+        {
+            return warnings;
+        }
+
+        warnings.AddRange(pending.Removed.Select(s => $"{s.Package} will be removed."));
         if (pending.Steps.Count > MaxListedPackages)
         {
             warnings.Add($"{pending.Steps.Count - MaxListedPackages} more packages are not listed here.");
@@ -172,14 +188,21 @@ internal sealed partial class PackageUpgrader(NodeShellService shellService)
         return warnings;
     }
 
-    /// <summary>Runs the upgrade and checks whether it requires a reboot.</summary>
-    /// <exception cref="ShellFailedException">apt failed. The message includes its output.</exception>
-    /// <exception cref="OutcomeUnknownException">The upgrade is still running and is no longer tracked.</exception>
-    public async Task<UpgradeReport> RunAsync(AptHost host, ToolRun run, CancellationToken cancellationToken)
+    /// <summary>Lists the upgrade as it is at run time, and checks it against the approved plan.</summary>
+    /// <exception cref="WrongStateException">The upgrade is not safe, or exceeds the plan.</exception>
+    /// <exception cref="ShellFailedException">The package lists could not be refreshed.</exception>
+    public async Task<PendingUpgrade> PrepareAsync(
+        SshAptHost host,
+        UpgradeOptions options,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
     {
-        // The package lists may have changed since the approval.
-        var pending = await CheckAsync(host, cancellationToken);
-        if (pending.Binds.Except(run.Plan?.Binds ?? []).ToList() is [_, ..] unplanned)
+        var pending = await apt.PrepareAsync(host, options, run, cancellationToken);
+        RequireEssentialPackages(host, pending);
+        // A refresh often brings a new package, such as a kernel, and the plan has said so.
+        var bound = new PendingUpgrade(options.Refresh ? [.. pending.Removed] : pending.Steps, []);
+        if (bound.Binds.Except(run.Plan?.Binds ?? []).ToList() is [_, ..] unplanned)
         {
             throw new WrongStateException(
                 $"Did not upgrade {host.DisplayName}: apt would make changes that were not in the plan: "
@@ -187,27 +210,57 @@ internal sealed partial class PackageUpgrader(NodeShellService shellService)
             );
         }
 
-        var result = await shellService.RunDetachedAsync(
-            host.Shell,
-            run,
-            host.CreateCommand(true, ["apt-get", .. UpgradeArguments]) with
-            {
-                Timeout = UpgradeTimeout,
-            },
-            cancellationToken
-        );
-        await shellService.RefreshAsync(host.Shell);
-        if (result.ExitCode != 0)
+        return pending with
         {
-            throw new ShellFailedException(
-                $"apt failed to finish upgrading {host.DisplayName} ({result.ExitCode?.ToString(CultureInfo.InvariantCulture) ?? "terminated"}). "
-                    + $"Output: {NodeShellService.Tail(result.Output.Trim())}"
+            SetupWarnings = await GetSetupWarningsAsync(host, cancellationToken),
+        };
+    }
+
+    /// <summary>Prepares and installs the upgrade.</summary>
+    public async Task<UpgradeReport> RunAsync(
+        SshAptHost host,
+        UpgradeOptions options,
+        ToolRun run,
+        CancellationToken cancellationToken
+    ) => await InstallAsync(host, await PrepareAsync(host, options, run, cancellationToken), run, cancellationToken);
+
+    /// <summary>Installs a prepared upgrade and checks what needs a restart.</summary>
+    /// <exception cref="ShellFailedException">apt failed. The message includes its output.</exception>
+    /// <exception cref="OutcomeUnknownException">The upgrade is still running and is no longer tracked.</exception>
+    public async Task<UpgradeReport> InstallAsync(
+        SshAptHost host,
+        PendingUpgrade pending,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = new AptResult("", null);
+        var restarts = new ServiceRestarts([], [], null);
+        if (pending.Steps.Count > 0)
+        {
+            result = await apt.InstallAsync(host, pending.Arguments, run, cancellationToken);
+            await shellService.RefreshAsync(host.Shell);
+            if (result.Error is not null)
+            {
+                throw new ShellFailedException(result.Error);
+            }
+
+            await run.RequireAsync(async token =>
+                PackageReadBacks.CheckUpgraded(
+                    host.DisplayName,
+                    pending,
+                    await UpgradeSelector.SimulateAsync(host, pending.Arguments, token)
+                )
             );
+            restarts = host.IsContainer
+                ? await OutdatedServices.RestartAsync(host, cancellationToken)
+                : new([], await OutdatedServices.FindAsync(host, cancellationToken), null);
+            if (restarts.Error is not null)
+            {
+                throw new ShellFailedException($"Upgraded the packages of {host.DisplayName}. {restarts.Error}");
+            }
         }
 
-        await run.RequireAsync(async token =>
-            PackageReadBacks.CheckUpgraded(host.DisplayName, pending, await SimulateAsync(host, token))
-        );
         var statusOutput = await ReadStatusAsync(host, cancellationToken);
         var status = (statusOutput ?? "")
             .Split('\n')
@@ -217,6 +270,8 @@ internal sealed partial class PackageUpgrader(NodeShellService shellService)
         var kernel = status["runs"].FirstOrDefault();
         // Compare only kernels of the same flavor: a node may have Debian's kernel installed beside the Proxmox one.
         var newest = status["has"].LastOrDefault(k => k.Split('-')[^1] == kernel?.Split('-')[^1]);
+        // A replaced library alone does not justify the reboot of a node.
+        var isOutdated = host.IsContainer ? restarts.Pending?.Count > 0 : newest is not null && newest != kernel;
         return new(
             host.Shell.Cluster.Key,
             host.DisplayName,
@@ -225,61 +280,37 @@ internal sealed partial class PackageUpgrader(NodeShellService shellService)
             [.. pending.KeptBack.Union(status["held"])],
             host.IsContainer ? null : kernel,
             host.IsContainer ? null : newest,
-            statusOutput is null
-                ? null
-                : status.Contains("asks") || (!host.IsContainer && newest is not null && newest != kernel),
-            NodeShellService.Tail(result.Output.Trim())
-        );
+            statusOutput is null ? null : status.Contains("asks") || isOutdated,
+            result.Output
+        )
+        {
+            Notes = [.. pending.Remarks],
+            RestartNotes = [.. restarts.Describe()],
+        };
+    }
+
+    private static void RequireEssentialPackages(AptHost host, PendingUpgrade pending)
+    {
+        if (pending.Removed.Select(s => s.Package).Intersect(EssentialPackages).ToList() is [_, ..] essential)
+        {
+            throw new WrongStateException(
+                $"Cannot upgrade {host.DisplayName}: apt would remove {string.Join(", ", essential)}, which means that "
+                    + $"its repositories are inconsistent."
+            );
+        }
     }
 
     /// <summary>Returns null if the status cannot be read, which does not fail the upgrade.</summary>
-    private async Task<string?> ReadStatusAsync(AptHost host, CancellationToken cancellationToken)
+    private static async Task<string?> ReadStatusAsync(AptHost host, CancellationToken cancellationToken)
     {
         try
         {
-            return (
-                await shellService.RunCheckedAsync(
-                    host.Shell,
-                    host.CreateCommand(false, "sh", "-c", StatusScript),
-                    cancellationToken
-                )
-            ).Output;
+            var result = await host.QueryAsync(["sh", "-c", StatusScript], cancellationToken);
+            return result.ExitCode == 0 ? result.Output : null;
         }
         catch (Exception e) when (e is ShellFailedException or OutcomeUnknownException)
         {
             return null;
         }
     }
-
-    internal static PendingUpgrade ParseSimulation(string output)
-    {
-        var lines = output.Split('\n');
-        return new(
-            [
-                .. lines
-                    .Select(l => StepPattern().Match(l))
-                    .Where(m => m.Success)
-                    .Select(m => new PackageStep(
-                        m.Groups["name"].Value,
-                        Value(m.Groups["old"]),
-                        m.Groups["what"].Value == "Remv" ? null : Value(m.Groups["new"]),
-                        m.Groups["from"].Value.Contains("Security", StringComparison.OrdinalIgnoreCase)
-                    )),
-            ],
-            [
-                .. lines
-                    .SkipWhile(l => !l.Contains("kept back", StringComparison.Ordinal))
-                    .Skip(1)
-                    .TakeWhile(l => l.StartsWith(' '))
-                    .SelectMany(l => l.Split(' ', StringSplitOptions.RemoveEmptyEntries)),
-            ]
-        );
-
-        static string? Value(Group group) => group.Success ? group.Value : null;
-    }
-
-    [GeneratedRegex(
-        @"\A(?<what>Inst|Remv) (?<name>\S+)(?: \[(?<old>[^\]]+)\])?(?: \((?<new>\S{1,200})(?<from>[^)]{0,400})\))?"
-    )]
-    private static partial Regex StepPattern();
 }

@@ -3,11 +3,29 @@ namespace Jarvis.Server.Operations.Packages;
 /// <summary>The changes that an apt upgrade would make.</summary>
 internal sealed record PendingUpgrade(IReadOnlyList<PackageStep> Steps, IReadOnlyList<string> KeptBack)
 {
+    /// <summary>The arguments of apt-get that make these changes.</summary>
+    public IReadOnlyList<string> Arguments { get; init; } = [];
+
+    /// <summary>Sentences about the repositories and updates that are left out.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>Warnings about repositories of another major release.</summary>
+    public IReadOnlyList<string> ReleaseWarnings { get; init; } = [];
+
+    /// <summary>Whether a package would come from another major release.</summary>
+    public bool ChangesRelease { get; init; }
+
+    /// <summary>Warnings about nodes that need the setup command again.</summary>
+    public IReadOnlyList<string> SetupWarnings { get; init; } = [];
+
+    /// <summary>The sentences that the result repeats, because nobody sees the plan of a scheduled run.</summary>
+    public IEnumerable<string> Remarks => [.. ReleaseWarnings, .. SetupWarnings, .. Notes];
+
     public IEnumerable<PackageStep> Removed => Steps.Where(s => s.After is null);
 
     /// <summary>
-    /// The packages that would be added or removed. An approval covers only these, although versions may be newer by
-    /// then.
+    /// The packages that would be added or removed, and a change of release. An approval covers only these, although
+    /// versions may be newer by then.
     /// </summary>
     public IReadOnlyList<string> Binds =>
         [
@@ -15,6 +33,7 @@ internal sealed record PendingUpgrade(IReadOnlyList<PackageStep> Steps, IReadOnl
                 .Where(s => s.Before is null || s.After is null)
                 .Select(s => $"{s.Package} ({(s.After is null ? "removed" : "new")})")
                 .Order(StringComparer.Ordinal),
+            .. ReleaseWarnings,
         ];
 
     public int SecurityCount => Steps.Count(s => s.IsSecurity);

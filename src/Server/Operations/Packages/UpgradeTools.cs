@@ -17,6 +17,7 @@ internal sealed class UpgradeTools(
     TargetResolver resolver,
     NodeShellService shellService,
     PackageUpgrader upgrader,
+    AptRunner apt,
     RebootTools reboots,
     ManagedSnapshotService snapshots
 )
@@ -68,7 +69,7 @@ internal sealed class UpgradeTools(
             Tier.Yellow,
             Outside = true,
             Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = 330,
+            TimeoutSeconds = 1800,
             Plan = nameof(PlanRefreshContainerUpdates)
         ),
         Description(
@@ -85,19 +86,13 @@ internal sealed class UpgradeTools(
     [NoReadBack("package lists that were already current look the same after a refresh")]
     public async Task<ContainerUpdate> RefreshContainerUpdatesAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
+        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var (handle, host) = ResolveContainer(guest, cluster);
-        await shellService.RunCheckedAsync(
-            host.Shell,
-            host.CreateCommand(true, "apt-get", "update") with
-            {
-                Timeout = TimeSpan.FromMinutes(5),
-            },
-            cancellationToken
-        );
+        await apt.RefreshAsync(host, skipThirdParty: false, run, cancellationToken);
         return await GetContainerUpdateAsync(host.Shell, handle.Guest, cancellationToken);
     }
 
@@ -121,18 +116,25 @@ internal sealed class UpgradeTools(
         "update Proxmox on {node} and reboot if needed",
         "apply the security fixes to {node}"
     )]
-    [ReadBack("the remaining updates, and after a reboot the node's boot time")]
+    [ReadBack("the remaining updates, and after a reboot the node's boot time", MayChangeNothing = true)]
     public async Task<UpgradeReport> UpgradeNodeAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         ToolRun run,
         bool rebootIfNeeded = false,
+        [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
+        [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var shell = shellService.GetShell(node, cluster);
         var otherNodes = RebootTools.GetOtherOnlineNodes(shell.Cluster, node);
-        var report = await upgrader.RunAsync(AptHost.Create(shell), run, cancellationToken);
+        var report = await upgrader.RunAsync(
+            upgrader.GetHost(shell),
+            new(securityOnly, skipFailedRepositories),
+            run,
+            cancellationToken
+        );
         if (rebootIfNeeded && report.NeedsRestart is true)
         {
             try
@@ -144,7 +146,7 @@ internal sealed class UpgradeTools(
                 throw new TaskFailedException($"Upgraded the packages on {node}, and it needs a reboot. {e.Message}");
             }
 
-            report = report with { Kernel = report.NewestKernel, NeedsRestart = false };
+            report = report with { Kernel = report.NewestKernel, NeedsRestart = false, RestartNotes = [] };
         }
 
         return report;
@@ -166,28 +168,36 @@ internal sealed class UpgradeTools(
         "install the pending updates in {guest}",
         "patch the LXC {guest}"
     )]
-    [ReadBack("the remaining updates")]
+    [ReadBack("the remaining updates", MayChangeNothing = true)]
     public async Task<UpgradeReport> UpgradeContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,
+        [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
+        [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var (handle, host) = ResolveContainer(guest, cluster);
         using var reservation = snapshots.Reserve(handle.Cluster.Key, handle.Vmid);
-        return await upgrader.RunAsync(host, run, cancellationToken);
+        return await upgrader.RunAsync(host, new(securityOnly, skipFailedRepositories), run, cancellationToken);
     }
 
     private async Task<Plan> PlanUpgradeNodeAsync(
         NodeName node,
         bool rebootIfNeeded,
+        bool securityOnly,
+        bool skipFailedRepositories,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
     {
         var shell = shellService.GetShell(node, cluster);
-        var plan = await upgrader.PlanAsync(AptHost.Create(shell), cancellationToken);
+        var plan = await PackageUpgrader.PlanAsync(
+            upgrader.GetHost(shell),
+            new(securityOnly, skipFailedRepositories),
+            cancellationToken
+        );
         if (!rebootIfNeeded)
         {
             return plan;
@@ -206,12 +216,14 @@ internal sealed class UpgradeTools(
 
     private async Task<Plan> PlanUpgradeContainerAsync(
         GuestRef guest,
+        bool securityOnly,
+        bool skipFailedRepositories,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
     {
         var (handle, host) = ResolveContainer(guest, cluster);
-        var plan = await upgrader.PlanAsync(host, cancellationToken);
+        var plan = await PackageUpgrader.PlanAsync(host, new(securityOnly, skipFailedRepositories), cancellationToken);
         var config = await handle.Client.GetGuestConfigNowAsync(
             handle.Guest.Node,
             handle.Type,
@@ -260,7 +272,7 @@ internal sealed class UpgradeTools(
     private Plan PlanRefreshContainerUpdates(GuestRef guest, ClusterKey? cluster) =>
         new() { Summary = $"Refresh the package lists of {ResolveContainer(guest, cluster).Handle.DisplayName}." };
 
-    private (GuestHandle Handle, AptHost Host) ResolveContainer(GuestRef guest, ClusterKey? cluster)
+    private (GuestHandle Handle, SshAptHost Host) ResolveContainer(GuestRef guest, ClusterKey? cluster)
     {
         var handle = resolver.GetGuest(guest, cluster);
         if (handle.Type is not Jarvis.Proxmox.GuestType.Lxc)
@@ -271,7 +283,7 @@ internal sealed class UpgradeTools(
         }
 
         return handle.Guest.Status is GuestStatus.Running
-            ? (handle, AptHost.Create(shellService.GetContainerHostShell(handle), handle))
+            ? (handle, upgrader.GetHost(shellService.GetContainerHostShell(handle), handle))
             : throw new WrongStateException($"Cannot run apt in {handle.DisplayName}: it is not running.");
     }
 
@@ -283,8 +295,8 @@ internal sealed class UpgradeTools(
     {
         try
         {
-            var pending = await upgrader.SimulateAsync(
-                AptHost.Create(shell, resolver.CreateHandle(shell.Cluster, guest)),
+            var pending = await UpgradeSelector.ListAvailableAsync(
+                upgrader.GetHost(shell, resolver.CreateHandle(shell.Cluster, guest)),
                 cancellationToken
             );
             return new(

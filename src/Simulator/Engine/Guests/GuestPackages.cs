@@ -6,55 +6,130 @@ namespace Jarvis.Simulator.Engine.Guests;
 internal enum PackageState
 {
     Outdated,
+
+    /// <summary>Only the security update is installed.</summary>
+    Patched,
     Upgraded,
 
     /// <summary>Upgraded, and the guest's services no longer start.</summary>
     Broken,
+
+    /// <summary>A package's script failed. apt lists no upgrades until the package is configured.</summary>
+    HalfConfigured,
 }
 
-/// <summary>Simulates apt inside a guest, and the transient systemd unit in which it runs. One upgrade is available.</summary>
+/// <summary>
+/// Simulates apt and dpkg inside a guest, and the transient systemd unit in which they run. A security update of a
+/// library and a new kernel are available.
+/// </summary>
 internal static class GuestPackages
 {
-    private const string Upgrades = """
-        Inst openssl [3.5.1-1] (3.5.4-1~deb13u1 Debian-Security:13/stable-security [amd64])
-        Inst linux-image-amd64 [6.12.57-1] (6.12.63-1 Debian:13.3/stable [amd64])
+    private const string Library =
+        "Inst openssl [3.5.1-1] (3.5.4-1~deb13u1 Debian-Security:13/stable-security [amd64])\n";
+    private const string Kernel = "Inst linux-image-amd64 [6.12.57-1] (6.12.63-1 Debian:13.3/stable [amd64])\n";
+    private const string LockError =
+        "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 812 (apt-get)\n";
+    private const string DeadRepository = "https://packages.example.com/debian";
+
+    private const string Repositories = """
+        Package files:
+         500 http://deb.debian.org/debian trixie/main amd64 Packages
+             release v=13.3,o=Debian,a=stable,n=trixie,l=Debian,c=main,b=amd64
 
         """;
 
     /// <summary>Returns null for a command that is not part of an upgrade.</summary>
     public static (int Exit, string Out, string Err)? Run(VirtualCluster cluster, VirtualGuest guest, string[] words)
     {
-        var aptFails = HasFault(cluster, guest, "guest-upgrade-fails");
         switch (words)
         {
             case ["env", .., "update"] when words.Contains("apt-get"):
-                return (0, "Reading package lists...\n", "");
-            case ["env", .., "upgrade"] when words.Contains("--simulate"):
-                return (0, guest.Packages is PackageState.Outdated ? Upgrades : "", "");
-            case ["systemd-run", var unit, .., "upgrade"] when unit.StartsWith("--unit=", StringComparison.Ordinal):
-                if (HasFault(cluster, guest, "guest-bad-upgrade"))
-                {
-                    guest.Packages = PackageState.Broken;
-                }
-                else if (!aptFails)
-                {
-                    guest.Packages = PackageState.Upgraded;
-                }
-
-                guest.TransientUnits[unit["--unit=".Length..]] = aptFails ? "failed" : "exited";
+                return Refresh(cluster, guest);
+            case ["env", ..] when words.Contains("--simulate"):
+                return (0, Simulate(guest.Packages, words), "");
+            case ["env", ..] when words.Contains("apt-cache"):
+                return (0, words[^1] is "policy" ? Repositories : "", "");
+            case ["dpkg-query", ..]:
+                return (0, guest.Packages is PackageState.HalfConfigured ? "iF  openssl\n" : "ii  openssl\n", "");
+            case ["dpkg", "--configure", "-a"]:
+                guest.Packages = guest.Packages is PackageState.HalfConfigured ? PackageState.Upgraded : guest.Packages;
+                return (0, "", "");
+            case ["systemd-run", var unit, ..]
+                when words.Contains("apt-get") && unit.StartsWith("--unit=", StringComparison.Ordinal):
+                Upgrade(cluster, guest, words);
+                guest.TransientUnits[unit["--unit=".Length..]] =
+                    guest.Packages is PackageState.HalfConfigured ? "failed" : "exited";
                 return (0, "", "");
             case ["systemctl", "show", "--property=SubState", var unit]:
                 return (0, $"SubState={guest.TransientUnits.GetValueOrDefault(unit, "dead")}\n", "");
+            case ["systemctl", "show", "--property=ExecMainStatus", var unit]:
+                return (
+                    0,
+                    $"ExecMainStatus={(guest.TransientUnits.GetValueOrDefault(unit) is "failed" ? 100 : 0)}\n",
+                    ""
+                );
             case ["systemctl", "stop" or "reset-failed", var unit] when guest.TransientUnits.Remove(unit):
                 return (0, "", "");
             case ["journalctl", "-u", var unit, ..] when guest.TransientUnits.GetValueOrDefault(unit) is "failed":
                 return (0, "E: Sub-process /usr/bin/dpkg returned an error code (1)\n", "");
-            case ["test", "-e", "/run/reboot-required"]:
+            case ["test", "-e", "/run/reboot-required"] or ["pgrep", "-x", _]:
                 return (1, "", "");
+            // The script that lists the control groups of processes with a deleted library.
+            case ["\"$@\"", ..] when words.Any(word => word.Contains("/cgroup", StringComparison.Ordinal)):
+                var bootedAt = cluster.Now.AddSeconds(-guest.Sample(cluster.Now).Uptime);
+                return (0, guest.LibraryReplacedAt > bootedAt ? "0::/system.slice/nginx.service\n" : "", "");
+            case ["systemctl", "try-restart", ..]:
+                guest.LibraryReplacedAt = null;
+                return (0, "", "");
             default:
                 return null;
         }
     }
+
+    private static (int Exit, string Out, string Err) Refresh(VirtualCluster cluster, VirtualGuest guest)
+    {
+        if (HasFault(cluster, guest, "guest-apt-locked"))
+        {
+            return (100, "", LockError);
+        }
+
+        return HasFault(cluster, guest, "guest-dead-repository")
+            ? (
+                100,
+                $"Err:2 {DeadRepository} stable InRelease\n  Could not resolve 'packages.example.com'\n",
+                $"E: Failed to fetch {DeadRepository}/dists/stable/InRelease  Could not resolve 'packages.example.com'\n"
+            )
+            : (0, "Reading package lists...\n", "");
+    }
+
+    private static string Simulate(PackageState state, string[] words) =>
+        state switch
+        {
+            PackageState.Outdated => IsOnlyLibrary(words) ? Library : Library + Kernel,
+            PackageState.Patched => Kernel,
+            PackageState.HalfConfigured => "1 not fully installed or removed.\n",
+            _ => "",
+        };
+
+    private static void Upgrade(VirtualCluster cluster, VirtualGuest guest, string[] words)
+    {
+        if (guest.Packages is PackageState.Outdated)
+        {
+            guest.LibraryReplacedAt = cluster.Now;
+        }
+
+        guest.Packages = IsOnlyLibrary(words) ? PackageState.Patched : PackageState.Upgraded;
+        if (HasFault(cluster, guest, "guest-upgrade-fails"))
+        {
+            guest.Packages = PackageState.HalfConfigured;
+        }
+        else if (HasFault(cluster, guest, "guest-bad-upgrade"))
+        {
+            guest.Packages = PackageState.Broken;
+        }
+    }
+
+    private static bool IsOnlyLibrary(string[] words) => words is [.., "install", "openssl"];
 
     private static bool HasFault(VirtualCluster cluster, VirtualGuest guest, string kind) =>
         cluster.Faults.OfKind(kind).Any(f => FaultKind.FindGuest(cluster, f.Target) == guest);

@@ -108,6 +108,9 @@ internal sealed class VirtualGuest
     public Dictionary<int, AgentCommand> AgentCommands { get; } = [];
     public PackageState Packages { get; set; }
 
+    /// <summary>When an upgrade replaced a library. The guest's service uses the old one until it restarts.</summary>
+    public DateTimeOffset? LibraryReplacedAt { get; set; }
+
     /// <summary>The sub-state of each unit that systemd-run has started.</summary>
     public Dictionary<string, string> TransientUnits { get; } = new(StringComparer.Ordinal);
 

@@ -16,7 +16,7 @@ public sealed class GuestUpdateTests
     /// <summary>Answers for a container whose upgrade breaks its service. It runs none of the commands.</summary>
     private const string PctStub = """
         here=$(dirname "$0")
-        echo "$*" >> "$here/pct.log"
+        printf '%s\n' "$*" >> "$here/pct.log"
         case "$*" in
           *os-release*) printf 'ID=debian\nnas:/zones /mnt/zones nfs4 rw 0 0\n';;
           *--simulate*) echo "Inst unbound [1.0] (1.1 Debian:13.2/stable [amd64])";;
@@ -330,6 +330,55 @@ public sealed class GuestUpdateTests
 
         var items = (await rig.Cluster.RequestAsync("/api/guest-updates")).GetProperty("items");
         Assert.Equal(102, Assert.Single(items.EnumerateArray()).GetProperty("vmid").GetInt32());
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Without_a_reboot_the_services_are_restarted_and_a_pending_reboot_is_reported()
+    {
+        await using var rig = await StartAsync(102, 104);
+        await rig.FaultAsync("guest-dead-repository", "104");
+
+        await rig.ApproveAsync(Tool, new { guest = 102, reboot = false });
+        var kernel = await WaitForEndAsync(rig, 102);
+        await rig.ApproveAsync(
+            Tool,
+            new
+            {
+                guest = 104,
+                security_only = true,
+                skip_failed_repositories = true,
+            }
+        );
+        var library = await WaitForEndAsync(rig, 104);
+
+        Assert.True(
+            kernel is { State: GuestUpdateState.Updated, Rebooted: false, RestartPending: true },
+            kernel.Message
+        );
+        Assert.Contains("Restarted nginx. A reboot is pending", kernel.Message, StringComparison.Ordinal);
+        Assert.True(
+            library is { State: GuestUpdateState.Updated, Packages: 1, RestartPending: false },
+            library.Message
+        );
+        Assert.Contains("Restarted nginx. Skipped repositories", library.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_half_configured_or_locked_guest_is_blocked_instead_of_up_to_date()
+    {
+        await using var rig = await StartAsync();
+        await rig.FaultAsync("guest-upgrade-fails", "102");
+        await rig.FaultAsync("guest-apt-locked", "104");
+        await rig.WaitForRunAsync(await rig.ApproveAsync(Tool, new { guest = 102 }), ClockStep);
+
+        var run = await rig.WaitForRunAsync(await rig.ApproveAsync(Tool, new { selector = BothGuests }), ClockStep * 5);
+
+        Assert.Matches(
+            "Not updated. db .* half-configured packages: openssl.* Not updated. Another package manager",
+            run.GetProperty("why").GetString()
+        );
     }
 
     private static async Task<ToolRig> StartAsync(params int[] guestsWithCheck)

@@ -19,7 +19,8 @@ internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDispos
     private const string AptStub = """
         here=$(dirname "$0")
         case "$*" in
-          *--simulate*) [ -e "$here/upgraded" ] || echo "Inst alpha [1.0] (1.1 Debian:13.2/stable [all])";;
+          *--simulate*) [ -e "$here/upgraded" ] || [ -e "$here/stale" ] || echo "Inst alpha [1.0] (1.1 Debian:13.2/stable [all])";;
+          *update) [ ! -e "$here/offline" ] || { echo "E: No space left"; exit 100; }; rm -f "$here/stale";;
           *) [ ! -e "$here/broken" ] || { echo "E: dpkg failed"; exit 100; }; touch "$here/upgraded";;
         esac
         """;
@@ -49,12 +50,12 @@ internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDispos
         if (host is not null)
         {
             host.AddStub("apt-mark", "exit 0");
-            host.AddStub("dpkg", "exit 0");
             host.AddStub("pgrep", "exit 1");
             foreach (var (index, node) in NodeNames.Index())
             {
                 Directory.CreateDirectory(Path.Combine(host.StubFolder, node));
                 host.AddStub($"{node}/apt-get", AptStub);
+                host.AddStub($"{node}/dpkg-query", """[ ! -e "$(dirname "$0")/unfinished" ] || echo "iF  alpha" """);
                 settings.AddRange(
                     host.Settings(node, index)
                         .Select(s =>
@@ -96,7 +97,10 @@ internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDispos
         return rig;
     }
 
-    /// <summary>Returns a file of the node's apt stub: <c>upgraded</c> or <c>broken</c>.</summary>
+    /// <summary>
+    /// Returns a file of the node's apt stub: <c>upgraded</c>, <c>broken</c> (the upgrade fails), <c>offline</c> (the
+    /// refresh fails), <c>stale</c> (only a refresh shows the upgrade) or <c>unfinished</c> (a half-configured package).
+    /// </summary>
     public string GetAptFile(string node, string name) => Path.Combine(host!.StubFolder, node, name);
 
     /// <summary>Approves a call that starts or resumes an update, and waits until the run has recorded itself.</summary>

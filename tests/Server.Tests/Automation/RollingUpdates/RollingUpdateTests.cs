@@ -100,7 +100,10 @@ public sealed class RollingUpdateTests
         Assert.All(lists, list =>
             Assert.Equal("completed", list.GetProperty("items")[0].GetProperty("state").GetString())
         );
-        await rig.Tools.AssertRefusedAsync("rolling_update", new { only_if_needed = true }, "has no updates");
+        await rig.ApproveAsync(args: new { only_if_needed = true });
+        Assert.All((await rig.WaitForEndAsync()).Nodes, node =>
+            Assert.Equal((RollingUpdateNodeState.Skipped, "The node has no updates."), (node.State, node.Notes[0]))
+        );
     }
 
     [Fact]
@@ -124,6 +127,7 @@ public sealed class RollingUpdateTests
         update = await rig.WaitForEndAsync();
 
         Assert.True(update.State is RollingUpdateState.Completed, update.Message);
+        Assert.Equal("The update has finished. Only rebooted: node002, node003.", update.Message);
         Assert.Equal(["node002", "node003"], await rig.GetRebootedNodesAsync());
         Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
     }

@@ -172,7 +172,7 @@ public sealed class SshAccountTests
         );
         keys.AddStub(
             "packages",
-            $"case \"$*\" in *--simulate*) echo 'Inst alpha [1.0] (1.1 Debian:13.2/stable [all])';; "
+            $"case \"$*\" in *--simulate*) [ -e {shared.File("upgraded")} ] || echo 'Inst alpha [1.0] (1.1 Debian:13.2/stable [all])';; "
                 + $"*) echo \"$(id -un) $*\" >> {shared.File("upgraded")};; esac"
         );
         keys.AddStub("guests", "echo \"$(id -un) $*\"");

@@ -75,7 +75,7 @@ public sealed class MaintenanceToolsTests
         await using var rig = await HostRig.StartAsync(null, LongSessionSetting);
         rig.Host.AddStub(
             "apt-get",
-            """case "$*" in *--simulate*) echo "Inst alpha [1.0] (1.1 Debian:13.2/stable [all])";; *) echo "E: Sub-process dpkg returned an error code (1)"; exit 100;; esac"""
+            """case "$*" in *--simulate*) echo "Inst alpha [1.0] (1.1 Debian:13.2/stable [all])";; *update) ;; *) echo "E: Sub-process dpkg returned an error code (1)"; exit 100;; esac"""
         );
         var (before, bootTime) = (await rig.Tools.GetGuestStatesAsync(), await GetBootTimeAsync(rig.Tools));
 

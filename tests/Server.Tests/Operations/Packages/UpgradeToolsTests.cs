@@ -276,6 +276,7 @@ public sealed class UpgradeToolsTests
             $$"""
             case "$*" in
               *--simulate*) [ -e {{startedFile}}.ended ] || echo "Inst alpha [1.0] (1.1 Debian:13.2/stable [all])";;
+              *update) ;;
               *) echo working; touch {{startedFile}}; until [ -e {{releaseFile}} ] || [ ! -e {{startedFile}} ]; do sleep 0.05; done; echo all done; touch {{startedFile}}.ended;;
             esac
             """

@@ -5,6 +5,7 @@ import { PrivilegesDialog } from '../../features/actions/dialogs/PrivilegesDialo
 import { ProvisioningActionDialog } from '../../features/actions/dialogs/ProvisioningActionDialog.tsx'
 import { RestoreBackupDialog } from '../../features/actions/dialogs/RestoreBackupDialog.tsx'
 import { RestoreDrillDialog } from '../../features/actions/dialogs/RestoreDrillDialog.tsx'
+import { UpgradeActionDialog } from '../../features/actions/dialogs/UpgradeActionDialog.tsx'
 import { type ActionDialogState, closeActionDialog } from '../../features/actions/store.ts'
 import { ApprovalDialog } from '../../features/approvals/ApprovalDialog.tsx'
 import { BreakGlassDialog } from '../../features/approvals/BreakGlassDialog.tsx'
@@ -41,6 +42,9 @@ export default function DialogSwitch({ dialog }: { readonly dialog: ActionDialog
     case 'evacuate':
     case 'maintenance':
       return <NodeActionDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />
+    case 'upgradeNode':
+    case 'upgradeContainer':
+      return <UpgradeActionDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />
     default:
       return <GuestActionDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />
   }

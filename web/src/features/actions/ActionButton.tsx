@@ -33,6 +33,8 @@ const dialogTools: Readonly<Record<ActionDialog['kind'], string>> = {
   download: 'download_template',
   evacuate: 'evacuate_node',
   maintenance: 'maintain_node',
+  upgradeNode: 'upgrade_node',
+  upgradeContainer: 'upgrade_container',
 }
 
 function getCall({ request, dialog }: Props): Pick<ToolRequest, 'tool' | 'args'> {

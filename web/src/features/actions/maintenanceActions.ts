@@ -1,4 +1,9 @@
-import type { ResourceAction } from './store.ts'
+import type { ResourceAction, UpgradeDialog } from './store.ts'
+
+const withOptions = (upgrade: ResourceAction, dialog: UpgradeDialog): readonly ResourceAction[] => [
+  upgrade,
+  { ...upgrade, label: 'Select updates…', dialog },
+]
 
 export const getMaintenanceAction = (cluster: string, node: string): ResourceAction => ({
   label: 'Update and reboot…',
@@ -17,7 +22,12 @@ export function getNodeUpdateActions(
   const common = { args: { node, cluster }, danger: false }
   return [
     { ...common, label: 'Refresh', title: `Check ${node} for updates`, tool: 'refresh_updates' },
-    ...(hasUpdates ? [{ ...common, label: 'Upgrade', title: `Upgrade ${node}`, tool: 'upgrade_node' }] : []),
+    ...(hasUpdates
+      ? withOptions(
+          { ...common, label: 'Upgrade', title: `Upgrade ${node}`, tool: 'upgrade_node' },
+          { kind: 'upgradeNode', cluster, node },
+        )
+      : []),
     getMaintenanceAction(cluster, node),
   ]
 }
@@ -32,7 +42,10 @@ export function getContainerUpdateActions(
   return [
     { ...common, label: 'Refresh', title: `Check ${name} for updates`, tool: 'refresh_container_updates' },
     ...(hasUpdates
-      ? [{ ...common, label: 'Upgrade', title: `Upgrade ${name}`, tool: 'upgrade_container' }]
+      ? withOptions(
+          { ...common, label: 'Upgrade', title: `Upgrade ${name}`, tool: 'upgrade_container' },
+          { kind: 'upgradeContainer', cluster, vmid: guest, name },
+        )
       : []),
   ]
 }

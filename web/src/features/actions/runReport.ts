@@ -40,6 +40,8 @@ interface ToolResult {
   readonly exitStatus?: string
   readonly guests?: readonly GuestStep[]
   readonly needsRestart?: boolean | null
+  readonly notes?: readonly string[]
+  readonly restartNotes?: readonly string[]
   readonly steps?: readonly { readonly what: string; readonly told: string }[]
 }
 
@@ -70,6 +72,7 @@ function getWarnings(result: ToolResult): readonly string[] {
     outcome === 'warnings' && `The task ended with ${exitStatus}; see its log.`,
     needsRestart === true && 'A reboot is required.',
     needsRestart === null && 'Could not determine whether a reboot is required.',
+    ...(needsRestart === undefined ? [] : (result.notes ?? [])),
   ].filter((warning) => typeof warning === 'string')
 }
 
@@ -85,6 +88,7 @@ export function parseRunReport(value: unknown): RunReport {
   const sentences = [
     vmid !== undefined && task && `The new guest has ID ${vmid}.`,
     ...warnings,
+    ...(result.restartNotes ?? []),
     previous && `Previous values: ${previous}.`,
     steps.length > 0 && summarizeSteps(steps),
     ...phases.map(({ what: label, told: message }) => `${label}: ${message}`),

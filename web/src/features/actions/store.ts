@@ -76,7 +76,22 @@ export interface NodeDialog {
   readonly node: string
 }
 
-export type ActionDialog = GuestDialog | RestoreDialog | DrillDialog | ProvisioningDialog | NodeDialog
+export type UpgradeDialog =
+  | { readonly kind: 'upgradeNode'; readonly cluster: string; readonly node: string }
+  | {
+      readonly kind: 'upgradeContainer'
+      readonly cluster: string
+      readonly vmid: number
+      readonly name: string
+    }
+
+export type ActionDialog =
+  | GuestDialog
+  | RestoreDialog
+  | DrillDialog
+  | ProvisioningDialog
+  | NodeDialog
+  | UpgradeDialog
 
 export interface ResourceAction extends ToolRequest {
   readonly label: string

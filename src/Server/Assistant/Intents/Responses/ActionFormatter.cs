@@ -43,7 +43,7 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
     }
 
     /// <summary>
-    /// Summarizes an upgrade with counts only, and says whether a restart is needed. Returns null for any other call.
+    /// Summarizes an upgrade with counts and notes, and says whether a restart is needed. Returns null for any other call.
     /// </summary>
     public static string? DescribeUpgrade(ToolAnswer answer)
     {
@@ -63,7 +63,8 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
             false => "",
             null => " It is unknown whether a restart is needed.",
         };
-        return $" {changed} changed{keptBack}.{restartNote}";
+        var notes = report.ReadRows("notes").Concat(report.ReadRows("restartNotes")).Select(note => $" {note}");
+        return $" {changed} changed{keptBack}.{restartNote}{string.Concat(notes)}";
     }
 
     private static string DescribeApproval(Approval approval)

@@ -6,6 +6,8 @@ import { CheckboxInput } from '../form/inputs.tsx'
 import type { NodeDialog } from '../store.ts'
 import { DeleteSnapshotsInput, getDeleteSnapshots } from './DeleteSnapshotsInput.tsx'
 import { describeNode, useNodes } from './pickers.tsx'
+import { UpgradeOptions } from './UpgradeOptions.tsx'
+import { getUpgradeArgs } from './upgradeArgs.ts'
 
 interface Props {
   readonly dialog: NodeDialog
@@ -44,7 +46,11 @@ export function NodeActionDialog({ dialog: { kind, cluster, node }, onClose }: P
   }
   const label = getMaintenanceLabel(upgrade, restart)
   const request = isMaintenance
-    ? { title: `${label} ${node}`, tool: 'maintain_node', args: { ...args, upgrade, restart } }
+    ? {
+        title: `${label} ${node}`,
+        tool: 'maintain_node',
+        args: { ...args, upgrade, restart, ...getUpgradeArgs(form) },
+      }
     : { title: `Migrate all guests off ${node}`, tool: 'evacuate_node', args }
   return (
     <TitledDialog title={isMaintenance ? `Update and reboot ${node}` : request.title} wide onClose={onClose}>
@@ -58,6 +64,7 @@ export function NodeActionDialog({ dialog: { kind, cluster, node }, onClose }: P
           <>
             <p>Running guests move to other nodes first, and return afterwards.</p>
             <CheckboxInput name="upgrade" label="Install updates" />
+            {upgrade && <UpgradeOptions />}
             <CheckboxInput name="restart" label="Reboot" />
           </>
         )}

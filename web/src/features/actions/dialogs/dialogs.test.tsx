@@ -275,6 +275,18 @@ it.each([
     'maintain_node',
     { restart: true },
   ],
+  [
+    { kind: 'upgradeNode', cluster: 'lab', node: 'pve1' },
+    'Install updates',
+    'upgrade_node',
+    { node: 'pve1', security_only: false, reboot_if_needed: false },
+  ],
+  [
+    { kind: 'upgradeContainer', cluster: 'lab', vmid: 101, name: 'web' },
+    'Install updates',
+    'upgrade_container',
+    { guest: 101, skip_failed_repositories: false },
+  ],
 ] as const)(
   '%j needs no input, and is not confirmed when the gate allows it',
   async (dialog, label, tool, args) => {

@@ -2,6 +2,8 @@ import { Link } from '@tanstack/react-router'
 import { Checkbox } from '../../../components/Checkbox.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import { scopedPath } from '../../../lib/paths.ts'
+import { UpgradeOptions } from '../../actions/dialogs/UpgradeOptions.tsx'
+import { getUpgradeArgs } from '../../actions/dialogs/upgradeArgs.ts'
 import { ActionForm } from '../../actions/form/ActionForm.tsx'
 import { useFormModel } from '../../actions/form/FormModel.ts'
 import { CheckboxInput, NumberInput, TextInput } from '../../actions/form/inputs.tsx'
@@ -17,7 +19,13 @@ const selectField = (vmid: number) => `select ${vmid}`
 const optInField = (vmid: number) => `opt in ${vmid}`
 
 export function GuestUpdateDialog({ cluster, name, onClose }: Props) {
-  const form = useFormModel({ filter: '', rollback: true, stop_at_failure: true, check_timeout_s: '180' })
+  const form = useFormModel({
+    filter: '',
+    reboot: true,
+    rollback: true,
+    stop_at_failure: true,
+    check_timeout_s: '180',
+  })
   const allGuests = useClusterStore(({ clusters }) => clusters[cluster]?.guests)
   const guests = [...(allGuests?.values() ?? [])]
     .filter(({ missing, template }) => !missing && !template)
@@ -37,6 +45,8 @@ export function GuestUpdateDialog({ cluster, name, onClose }: Props) {
   const vmids = selected.map(({ vmid }) => vmid)
   const args = {
     selector: { names: vmids },
+    ...getUpgradeArgs(form),
+    reboot: form.flag('reboot'),
     rollback,
     delete_snapshot: form.flag('delete_snapshot'),
     stop_at_failure: form.flag('stop_at_failure'),
@@ -58,6 +68,8 @@ export function GuestUpdateDialog({ cluster, name, onClose }: Props) {
         submitLabel="Update guests"
         onClose={onClose}
       >
+        <UpgradeOptions />
+        <CheckboxInput name="reboot" label="Reboot if required" />
         <CheckboxInput name="rollback" label="Roll back if a service check fails" />
         <CheckboxInput name="delete_snapshot" label="Delete the snapshot after a verified update" />
         <CheckboxInput name="stop_at_failure" label="Skip the remaining guests after a failure" />

@@ -19,7 +19,7 @@ const tones: Readonly<Record<RollingUpdateState, BadgeTone>> = {
 }
 
 const stepLabels: Readonly<Record<RollingUpdateStep, string>> = {
-  check: 'Check quorum and Ceph',
+  check: 'Check quorum, Ceph and packages',
   drain: 'Migrate guests away',
   upgrade: 'Upgrade packages',
   reboot: 'Reboot',

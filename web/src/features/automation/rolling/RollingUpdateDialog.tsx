@@ -4,6 +4,8 @@ import { TitledDialog } from '../../../components/TitledDialog.tsx'
 import { scopedPath } from '../../../lib/paths.ts'
 import { DeleteSnapshotsInput, getDeleteSnapshots } from '../../actions/dialogs/DeleteSnapshotsInput.tsx'
 import { useNodes } from '../../actions/dialogs/pickers.tsx'
+import { UpgradeOptions } from '../../actions/dialogs/UpgradeOptions.tsx'
+import { getUpgradeArgs } from '../../actions/dialogs/upgradeArgs.ts'
 import { ActionForm } from '../../actions/form/ActionForm.tsx'
 import { useFormModel } from '../../actions/form/FormModel.ts'
 import { CheckboxInput } from '../../actions/form/inputs.tsx'
@@ -17,16 +19,19 @@ interface Props {
 const excludeField = (node: string) => `exclude ${node}`
 
 export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
-  const form = useFormModel({ upgrade: true, only_if_needed: false, allow_shutdown: false })
+  const form = useFormModel({ upgrade: true, reboot: true, only_if_needed: false, allow_shutdown: false })
   const nodes = useNodes(cluster).map((node) => node.name)
   const selected = nodes.filter((node) => !form.flag(excludeField(node)))
   if (selected.length === 0) {
     form.prompts.push('Select at least one node.')
   }
   const upgrade = form.flag('upgrade')
+  const reboot = !upgrade || form.flag('reboot')
   const args = {
     nodes: selected.length < nodes.length ? selected : undefined,
     upgrade,
+    reboot,
+    ...getUpgradeArgs(form),
     only_if_needed: upgrade && form.flag('only_if_needed'),
     allow_shutdown: form.flag('allow_shutdown'),
     delete_snapshots: getDeleteSnapshots(form),
@@ -42,8 +47,14 @@ export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
         submitLabel="Start rolling update"
         onClose={onClose}
       >
-        <p>One node at a time: its running guests move away, the node reboots, and the guests return.</p>
+        <p>
+          {reboot
+            ? 'One node at a time: its running guests move away, the node reboots, and the guests return.'
+            : 'One node at a time. The guests stay on their nodes.'}
+        </p>
         <CheckboxInput name="upgrade" label="Install updates" />
+        {upgrade && <UpgradeOptions />}
+        {upgrade && <CheckboxInput name="reboot" label="Reboot the nodes" />}
         {upgrade && (
           <CheckboxInput name="only_if_needed" label="Skip up-to-date nodes, and reboot only if required" />
         )}

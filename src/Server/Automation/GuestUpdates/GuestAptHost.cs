@@ -1,0 +1,100 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Hosts.Commands;
+using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Operations.Packages;
+
+namespace Jarvis.Server.Automation.GuestUpdates;
+
+/// <summary>A container or VM with systemd.</summary>
+internal sealed class GuestAptHost(GuestCommandRunner commands, GuestHandle handle, TimeProvider time) : AptHost
+{
+    private static readonly TimeSpan MaxUnreachableTime = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
+
+    public override string DisplayName => handle.Guest.DisplayName;
+
+    public override async Task<CommandResult> RunAsync(
+        IReadOnlyList<string> command,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = await commands.RunAsync(handle, command, timeout, cancellationToken);
+        return new(result.ExitCode, TimedOut: false, result.Output, result.Errors, result.BytesLeftOut);
+    }
+
+    /// <summary>Uses a transient systemd unit, which also survives an upgrade of the guest agent.</summary>
+    public override async Task<CommandResult> RunDetachedAsync(
+        IReadOnlyList<string> command,
+        TimeSpan timeout,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var unit = $"jarvis-{RandomNumberGenerator.GetHexString(8, lowercase: true)}-update.service";
+        string[] start = ["systemd-run", $"--unit={unit}", "--remain-after-exit", "--", .. command];
+        // If the response is lost, the unit's state tells whether apt started.
+        if (await TryQueryAsync(start, cancellationToken) is { ExitCode: not (0 or null) } refused)
+        {
+            throw new ShellFailedException($"systemd-run could not start apt: {AptOutput.Tail(refused)}");
+        }
+
+        if (await WaitForUnitAsync(unit, timeout, cancellationToken))
+        {
+            await TryQueryAsync(["systemctl", "stop", unit], cancellationToken);
+            return new(0, TimedOut: false, "", "", 0);
+        }
+
+        var status = await TryQueryAsync(["systemctl", "show", "--property=ExecMainStatus", unit], cancellationToken);
+        var log = await TryQueryAsync(["journalctl", "-u", unit, "-n", "12", "-o", "cat"], cancellationToken);
+        await TryQueryAsync(["systemctl", "reset-failed", unit], cancellationToken);
+        var isKnown = int.TryParse(status?.Output.Split('=')[^1], CultureInfo.InvariantCulture, out var code);
+        var output = $"{log?.Output.Trim().ReplaceLineEndings(" / ")} (see journalctl -u {unit})";
+        return new(isKnown && code != 0 ? code : null, TimedOut: false, output, "", 0);
+    }
+
+    /// <summary>Returns null if the guest does not answer.</summary>
+    public async Task<CommandResult?> TryQueryAsync(IReadOnlyList<string> command, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await QueryAsync(command, cancellationToken);
+        }
+        catch (Exception e) when (GuestAptRunner.IsCommandError(e))
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            return null;
+        }
+    }
+
+    private async Task<bool> WaitForUnitAsync(string unit, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var startedAt = time.GetTimestamp();
+        var seenAt = startedAt;
+        while (true)
+        {
+            await Task.Delay(PollInterval, time, cancellationToken);
+            var result = await TryQueryAsync(["systemctl", "show", "--property=SubState", unit], cancellationToken);
+            switch (result?.Output.Trim())
+            {
+                case "SubState=exited":
+                    return true;
+                case "SubState=failed":
+                    return false;
+                case "SubState=running":
+                    seenAt = time.GetTimestamp();
+                    break;
+            }
+
+            if (time.GetElapsedTime(seenAt) > MaxUnreachableTime || time.GetElapsedTime(startedAt) > timeout)
+            {
+                throw new OutcomeUnknownException(
+                    $"The result of apt is unknown, and it may still be running. Run \"journalctl -u {unit}\" in the guest."
+                );
+            }
+        }
+    }
+}

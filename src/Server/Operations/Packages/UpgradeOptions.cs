@@ -1,0 +1,32 @@
+namespace Jarvis.Server.Operations.Packages;
+
+/// <summary>Selects the packages of an upgrade.</summary>
+internal sealed record UpgradeOptions(bool SecurityOnly = false, bool SkipFailedRepositories = false)
+{
+    public const string SecurityOnlyDescription = "install only security updates";
+    public const string SkipFailedRepositoriesDescription = "continue without third-party repositories that fail";
+
+    /// <summary>Whether the package lists are refreshed first. Only a refresh shows which repositories fail.</summary>
+    public bool Refresh
+    {
+        get => field || SkipFailedRepositories;
+        init;
+    }
+
+    /// <summary>Off if the approval is given before the list of packages is known.</summary>
+    public bool AllowRemoval { get; init; } = true;
+
+    /// <summary>The sentences that a plan needs about these options.</summary>
+    public IEnumerable<string> Describe()
+    {
+        if (SecurityOnly)
+        {
+            yield return "Only security updates and their dependencies will be installed.";
+        }
+
+        if (SkipFailedRepositories)
+        {
+            yield return "A third-party repository that cannot be refreshed will be skipped, with its updates.";
+        }
+    }
+}
