@@ -150,9 +150,10 @@ internal sealed class ArgumentFiller(MatchRequest request, CapabilityVocabulary 
     {
         var values = parameter.Schema.ReadRows("enum").Select(v => v.GetString() ?? "").ToList();
         var value = values.Contains("week") ? QuantityParser.ParseMetricRange(request.Message.Corrected) : null;
-        // "Disk write" is more specific than "disk".
+        // "Disk write" is more specific than "disk", and "outgoing traffic" than "traffic".
         value ??= values
             .OrderByDescending(v => v.Count(c => c == '_'))
+            .ThenByDescending(v => v.EndsWith("_out", StringComparison.Ordinal))
             .FirstOrDefault(v => !vocabulary.IsInName(v) && FindWords(v.Split('_'), $"value.{v}"));
         return values.Contains(value ?? "") ? value : null;
     }
