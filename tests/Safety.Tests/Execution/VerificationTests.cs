@@ -96,7 +96,7 @@ public sealed class VerificationTests : IDisposable
         while (outcome is ToolOutcome.Running)
         {
             _rig.Time.Advance(TimeSpan.FromSeconds(2));
-            await Task.Delay(1, Rig.Cancellation);
+            await Task.Delay(TimeSpan.FromMilliseconds(1), TimeProvider.System, Rig.Cancellation);
             outcome = _rig.Kernel.Invoker.Find(outcome.AuditId)!;
         }
 
@@ -131,7 +131,7 @@ public sealed class VerificationTests : IDisposable
         }
 
         [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Changes three things."), ReadBack("each")]
-        public void Several(ToolRun run)
+        public static void Several(ToolRun run)
         {
             run.Report(Verification.Verified("a is on"));
             run.Report(Verification.NotConfirmed("b is unread"));
@@ -139,20 +139,20 @@ public sealed class VerificationTests : IDisposable
         }
 
         [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Fails later."), ReadBack("each")]
-        public void Halfway(ToolRun run)
+        public static void Halfway(ToolRun run)
         {
             run.Report(Verification.Verified("a is on"));
             throw new InvalidOperationException("b is missing.");
         }
 
         [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Declares nothing.")]
-        public string Undeclared() => "done";
+        public static string Undeclared() => "done";
 
         [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Sends."), NoReadBack("nothing answers")]
-        public string Send() => "done";
+        public static string Send() => "done";
 
         [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Does not read."), ReadBack("the state")]
-        public string Forgetful() => "done";
+        public static string Forgetful() => "done";
 
         [
             Tool(Tier.Yellow, Outside = false),
@@ -160,10 +160,10 @@ public sealed class VerificationTests : IDisposable
             Description("Has no work."),
             ReadBack("the state", MayChangeNothing = true)
         ]
-        public string Idle() => "done";
+        public static string Idle() => "done";
 
         [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Only reads."), ChangesNothing]
-        public string Look() => "done";
+        public static string Look() => "done";
     }
 
     public sealed record CleanResult : IStructuredResult
@@ -174,6 +174,6 @@ public sealed class VerificationTests : IDisposable
     public sealed class AmbiguousTools
     {
         [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Both."), ReadBack("it"), NoReadBack("no")]
-        public string Both() => "done";
+        public static string Both() => "done";
     }
 }

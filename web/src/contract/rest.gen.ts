@@ -11095,6 +11095,8 @@ export interface components {
              */
             readonly packages: null | number;
             readonly rebooted: boolean;
+            /** @description Whether the guest or one of its services may still run replaced code. */
+            readonly restartPending: boolean;
             readonly message: null | string;
         };
         readonly GuestUpdateList: {
@@ -12901,6 +12903,12 @@ export interface components {
             readonly upgrade: boolean;
             readonly onlyIfNeeded: boolean;
             readonly allowShutdown: boolean;
+            /** @default true */
+            readonly reboot: boolean;
+            /** @default false */
+            readonly securityOnly: boolean;
+            /** @default false */
+            readonly skipFailedRepositories: boolean;
             readonly deleteSnapshots: boolean;
         };
         /** @description Rolling updates, newest first. */

@@ -188,7 +188,11 @@ internal static class IntentParser
                     Preamble = NoAction,
                     ExtraFacets = ["prohibition"],
                 }
-                : new Intent.DirectReply(NoAction) { Subject = query.Target, ExtraFacets = [.. Facets.FromIntent(query), "prohibition"] };
+                : new Intent.DirectReply(NoAction)
+                {
+                    Subject = query.Target,
+                    ExtraFacets = [.. Facets.FromIntent(query), "prohibition"],
+                };
         }
 
         // "Snapshots?" after a message about nas asks for the snapshots of nas.

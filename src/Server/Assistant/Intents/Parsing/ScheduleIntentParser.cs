@@ -123,7 +123,7 @@ internal static partial class ScheduleIntentParser
             }
 
             // A template would let "same for paperless" repeat the action without its time.
-            return action with
+            Intent scheduled = action with
             {
                 Requests = [job ?? CreateSchedule(message, request, sentence, schedule, isRecurringBackup)],
                 Preamble = job is null ? null : BackupJobRequest.Explanation,
@@ -131,6 +131,7 @@ internal static partial class ScheduleIntentParser
                 BypassesModel = job is not null,
                 Template = null,
             };
+            return scheduled;
         }
         catch (FormatException e)
         {

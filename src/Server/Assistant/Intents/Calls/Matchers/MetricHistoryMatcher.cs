@@ -89,7 +89,9 @@ internal sealed class MetricHistoryMatcher(QueryContext context)
 
         if (context.Input.HasAny("network", "traffic", "bandwidth"))
         {
-            return context.Input.HasAny("out", "outgoing", "outbound", "egress", "upload", "sent") ? "net_out" : "net_in";
+            return context.Input.HasAny("out", "outgoing", "outbound", "egress", "upload", "sent")
+                ? "net_out"
+                : "net_in";
         }
 
         return subject.Storage is not null && subject.Guest is null && subject.Node is null ? "disk" : null;
