@@ -29,6 +29,17 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
             ["tasks"] = ("get_recent_tasks", "get_recent_tasks", ""),
         }.ToFrozenDictionary(StringComparer.Ordinal);
 
+    /// <summary>Optional arguments that the list of write tools has no room for. A call can still use them.</summary>
+    private static readonly string[] UnlistedArguments =
+    [
+        "cluster",
+        "delete_snapshot",
+        "delete_snapshots",
+        "reboot",
+        "security_only",
+        "skip_failed_repositories",
+    ];
+
     private readonly Lazy<IReadOnlyList<AITool>> _all = new(() =>
         [
             new DispatchDeclaration(
@@ -166,7 +177,7 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
             schema
                 .GetProperty("properties")
                 .EnumerateObject()
-                .Where(p => p.Name != "cluster")
+                .Where(p => !UnlistedArguments.Contains(p.Name))
                 .Select(p => required.Contains(p.Name) ? p.Name + "*" : p.Name)
         );
     }
