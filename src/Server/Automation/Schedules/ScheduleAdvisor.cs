@@ -1,3 +1,4 @@
+using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Bulk;
 using Jarvis.Server.Backups.Actions;
@@ -123,14 +124,37 @@ internal sealed class ScheduleAdvisor(
         }
 
         var permissions = await resolver.GetClient(found.Cluster).GetPermissionsAsync(cancellationToken);
-        if (permissions.Values.Any(granted => granted.ContainsKey(privilege)))
+        // The VMID of a drill's temporary guest is not known yet.
+        var denied = found
+            .Guests.Where(guest =>
+                action.IsDrill
+                    ? !permissions.Values.Any(granted => granted.ContainsKey(privilege))
+                    : !PermissionEvaluator.HasPrivilege(permissions, GetPath(guest), privilege)
+            )
+            .ToList();
+        if (denied.Count == 0)
         {
             return [];
         }
 
-        var path = privilege.StartsWith("VM.", StringComparison.Ordinal) ? "/vms" : "/nodes";
-        var denial = PermissionDenial.ForPrivileges(resolver.GetTokenId(found.Cluster), path, [privilege]);
-        return [$"No run can succeed. {denial.Message}"];
+        var result =
+            denied.Count == found.Guests.Count
+                ? "No run can succeed"
+                : $"Every run will fail for {SelectionHistory.FormatNames(denied.ConvertAll(g => g.DisplayName))}";
+        var denial = PermissionDenial.ForPrivileges(
+            resolver.GetTokenId(found.Cluster),
+            GetPath(denied[0]),
+            [privilege]
+        );
+        return [$"{result}. {denial.Message}"];
+
+        string GetPath(GuestView guest) =>
+            action switch
+            {
+                { IsDrill: true } => "/vms",
+                { Tool: "reboot_node" } => $"/nodes/{guest.Node}",
+                _ => string.Create(CultureInfo.InvariantCulture, $"/vms/{guest.Vmid}"),
+            };
     }
 
     // The tool's own plan refuses a single guest that cannot have snapshots.

@@ -31,7 +31,7 @@ internal sealed partial class ScheduleRunRecorder(
 
     public Task FinishAsync(ScheduleRunEntity run, ToolOutcome? outcome)
     {
-        var (status, message) = Summarize(outcome);
+        var (status, message) = Summarize(run.Tool, outcome);
         return FinishAsync(run, status, message);
     }
 
@@ -89,14 +89,15 @@ internal sealed partial class ScheduleRunRecorder(
         );
     }
 
-    private static (ScheduleRunStatus Status, string? Message) Summarize(ToolOutcome? outcome) =>
+    internal static (ScheduleRunStatus Status, string? Message) Summarize(string tool, ToolOutcome? outcome) =>
         outcome switch
         {
             // The gate reads nothing back after a restart, but it has seen the Proxmox task succeed.
             ToolOutcome.Completed { Verification: { } verification }
-                when verification.Detail.StartsWith(InterruptedDetail, StringComparison.Ordinal) => (
+                when verification.Detail.StartsWith(InterruptedDetail, StringComparison.Ordinal)
+                    && ScheduledAction.IsDoneWhenReconciled(tool) => (
                 ScheduleRunStatus.Succeeded,
-                $"The Proxmox task succeeded. {verification.Describe()}"
+                $"The action completed. {verification.Describe()}"
             ),
             ToolOutcome.Completed { Verification: { State: VerificationState.NotConfirmed } verification } => (
                 ScheduleRunStatus.Unknown,
@@ -121,7 +122,7 @@ internal sealed partial class ScheduleRunRecorder(
     {
         var run = pending.Run;
         var isRecent = time.GetUtcNow() - run.FinishedAt < FollowUpTime;
-        var (status, message) = Summarize(IsUnresolved(run) ? kernel.Invoker.Find(run.AuditId!) : null);
+        var (status, message) = Summarize(run.Tool, IsUnresolved(run) ? kernel.Invoker.Find(run.AuditId!) : null);
         if (status is not ScheduleRunStatus.Unknown)
         {
             SetResult(run, status, message);

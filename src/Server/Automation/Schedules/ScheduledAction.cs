@@ -75,6 +75,14 @@ internal sealed class ScheduledAction(string tool, string arguments)
         }
     }
 
+    /// <summary>
+    /// Whether an interrupted call has had its effect if the gate later finds it completed. For other tools, the gate
+    /// may have seen only one step: a VM's reboot task ends with the VM off, and a migration can first delete snapshots.
+    /// </summary>
+    public static bool IsDoneWhenReconciled(string tool) =>
+        tool is SnapshotTool or "backup_guest" or "delete_snapshot" or "safe_update_guest" or "test_restore"
+        || (PowerTools.Contains(tool) && tool is not "restart_vm");
+
     /// <summary>Returns an argument as text, or null if it is not set.</summary>
     public string? GetArgument(string name) => GetText(_arguments, name);
 

@@ -1,4 +1,6 @@
 using System.Text.Json;
+using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Clusters.Privileges;
 using Jarvis.Server.Tests.Operations;
 using static Jarvis.Server.Tests.Automation.Schedules.ScheduleTestSupport;
 
@@ -79,6 +81,26 @@ public sealed class SchedulePlanTests(SharedServers shared) : IClassFixture<Shar
                     "every sunday"
                 )
             );
+    }
+
+    [Fact]
+    public async Task The_plan_warns_of_a_privilege_that_the_token_has_only_for_other_guests()
+    {
+        await using var rig = new ToolRig { Cluster = await ClusterRig.StartAsync() };
+        var host = await rig.Cluster.SimulateAsync(1);
+        await rig.Cluster.AddAsync("lab", host, host.RunPveum(DocumentedCommands.Get("monitor", "9")));
+        host.RunPveum("pveum acl modify /vms/104 --roles PVEVMAdmin --users jarvis@pve --tokens 'jarvis@pve!jarvis'");
+
+        var granted = await PlanAsync("restart_vm", """{"guest":104}""");
+        var denied = await PlanAsync("restart_vm", """{"guest":102}""");
+        var partial = await PlanAsync("create_snapshot", """{"selector":{"names":[102,104]}}""");
+
+        Assert.DoesNotContain("lacks", granted, StringComparison.Ordinal);
+        Assert.Matches(@"No run can succeed\. .* lacks VM\.PowerMgmt on /vms/102", denied);
+        Assert.Matches(@"Every run will fail for db \(102\)\. .* lacks VM\.Snapshot on /vms/102", partial);
+
+        Task<string> PlanAsync(string tool, string args) =>
+            rig.PlanTextAsync("create_schedule", Request(tool, JsonElement.Parse(args), "daily"));
     }
 
     [Fact]
