@@ -172,6 +172,7 @@ public static class HostingSetup
         app.UseAuthentication();
         app.UseRateLimits();
         app.UseAuthorization();
+        app.UseMiddleware<EnumListMiddleware>();
         return app;
     }
 

@@ -14,6 +14,12 @@ internal static partial class InvalidValues
     /// <summary>Returns the error message for a field of the body, or null if the exception has another cause.</summary>
     public static string? DescribeField(JsonException exception, Endpoint? endpoint, JsonSerializerOptions options)
     {
+        if (MissingMessage().Match(exception.Message) is { Success: true } missing)
+        {
+            var parent = exception.Path is ['$', '.', .. var name] && name.Length < MaxPathLength ? name : "The body";
+            return $"{parent} must contain {missing.Groups["names"].Value}.";
+        }
+
         // The exception has the field's path, but often names the type of the enclosing record.
         if (
             !exception.Message.StartsWith("The JSON value could not be converted", StringComparison.Ordinal)
@@ -62,6 +68,33 @@ internal static partial class InvalidValues
         return null;
     }
 
+    /// <summary>Returns the error message for the first field that has a list in place of one enum value, or null.</summary>
+    public static string? DescribeEnumList(JsonElement value, Type? type, string path, JsonSerializerOptions options)
+    {
+        if (type is null || !options.TryGetTypeInfo(Nullable.GetUnderlyingType(type) ?? type, out var info))
+        {
+            return null;
+        }
+
+        var messages = value.ValueKind switch
+        {
+            JsonValueKind.Object => value
+                .EnumerateObject()
+                .Select(field =>
+                    DescribeEnumList(field.Value, FindMemberType(info, field.Name), $"{path}.{field.Name}", options)
+                ),
+            JsonValueKind.Array => value
+                .EnumerateArray()
+                .Select((item, index) => DescribeEnumList(item, info.ElementType, $"{path}[{index}]", options)),
+            JsonValueKind.String when info.Type.IsEnum && value.ToString().Contains(',', StringComparison.Ordinal) =>
+            [
+                $"{path.TrimStart('.')} must be {DescribeType(type, options)}.",
+            ],
+            _ => [],
+        };
+        return messages.FirstOrDefault(message => message is not null);
+    }
+
     private static bool IsFromQuery(IParameterBindingMetadata parameter, Endpoint? endpoint) =>
         (endpoint as RouteEndpoint)?.RoutePattern.GetParameter(parameter.Name) is null
         && !parameter.ParameterInfo.GetCustomAttributes(inherit: true).OfType<IFromHeaderMetadata>().Any();
@@ -94,4 +127,7 @@ internal static partial class InvalidValues
 
     [GeneratedRegex(@"\['(?<name>.*?)'\]|\[[0-9]+\]|\.(?<name>[^.\[]+)")]
     private static partial Regex PathSegment();
+
+    [GeneratedRegex(@"\AJSON deserialization for type .* was missing required properties[^:]*: (?<names>'.*')")]
+    private static partial Regex MissingMessage();
 }

@@ -18,6 +18,17 @@ public sealed class InvalidValuesTests(SharedServers shared) : IClassFixture<Sha
         """{"grants":[{"targets":[{"kind":"vm"}]}]}""",
         "grants[0].targets[0].kind must be one of: "
     )]
+    [InlineData(
+        "/api/service-checks",
+        """{"vmid":100,"settings":{"name":"a, b","kind":"tcp, dns","target":"a"}}""",
+        "settings.kind must be one of: http, tcp, dns, ping, systemd, docker."
+    )]
+    [InlineData(
+        "/api/keys",
+        """{"grants":[{"targets":[{"kind":"guest,node"}]}]}""",
+        "grants[0].targets[0].kind must be one of: "
+    )]
+    [InlineData("/api/keys", """{"name":"robot","role":"viewer"}""", "The body must contain 'ceiling'.")]
     [InlineData("/api/service-checks?vmid=web", null, "The parameter vmid must be a whole number")]
     [InlineData("/api/audit/actions?result=great", null, "succeeded")]
     [InlineData("/api/schedules/preview?text=daily", null, "The parameter timeZone is required.")]
