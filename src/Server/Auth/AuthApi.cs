@@ -77,7 +77,10 @@ internal static class AuthApi
                 result,
                 "LOGIN_REFUSED",
                 "Incorrect username or password",
-                "The username or password is incorrect."
+                accounts.DatabaseError is null
+                    ? "The username or password is incorrect."
+                    : "The database is unavailable, so only the administrator from the password file can sign in. "
+                        + "See the server log for the cause."
             );
         }
 

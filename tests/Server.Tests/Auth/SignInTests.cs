@@ -151,7 +151,12 @@ public sealed class SignInTests(SharedServers shared) : IClassFixture<SharedServ
         using var wrong = await server.LoginAsync(password: "wrong");
         await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", wrong);
         using var other = await server.LoginAsync(user: "root");
-        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", other);
+        var refusal = await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", other);
+        Assert.StartsWith(
+            "The database is unavailable",
+            refusal.GetProperty("detail").GetString(),
+            StringComparison.Ordinal
+        );
         var session = await server.SignInAsync();
         Assert.True(session.Body.GetProperty("emergency").GetBoolean());
         using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", session.Access);

@@ -17,10 +17,18 @@ public sealed class SessionStore(AppDb db)
         CancellationToken cancellationToken
     )
     {
-        await db.WriteAsync(
-            context => context.Set<SessionEntity>().Where(e => e.ExpiresAt <= now).ExecuteDelete(),
-            cancellationToken
-        );
+        try
+        {
+            await db.WriteAsync(
+                context => context.Set<SessionEntity>().Where(e => e.ExpiresAt <= now).ExecuteDelete(),
+                cancellationToken
+            );
+        }
+        catch (DbException e) when (StorageFailure.IsDatabaseFull(e))
+        {
+            // A full disk must not sign users out. An expired session is refused when it is used.
+        }
+
         return await ListSessionsAsync(cancellationToken);
     }
 

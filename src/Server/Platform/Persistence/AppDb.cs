@@ -18,6 +18,7 @@ public sealed partial class AppDb(DataFolder folder, TimeProvider time, ILogger<
     private readonly SqliteFile _file = new(folder.File(Name), time)
     {
         Guard = guard,
+        OpensOnFullDisk = true,
         Migrate = connection => AppDbMigrator.Migrate(connection, AppDbMigrator.Migrations, time),
     };
     private readonly SemaphoreSlim _writeLock = new(1, 1);

@@ -15,6 +15,9 @@ public sealed class SqliteFile(string path, TimeProvider time, params IReadOnlyL
     /// <summary>Migrates a database that is not described by schemas.</summary>
     public Action<SqliteConnection>? Migrate { get; init; }
 
+    /// <summary>Whether a writer also opens on a full disk, so that the data can be read. Its writes then fail.</summary>
+    public bool OpensOnFullDisk { get; init; }
+
     private string Name => System.IO.Path.GetFileName(path);
 
     /// <summary>Opens the database for writing, and creates or migrates it if necessary.</summary>
@@ -39,10 +42,11 @@ public sealed class SqliteFile(string path, TimeProvider time, params IReadOnlyL
                 File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite);
             }
 
+            EnableAutoVacuum(connection);
             Pragma(
                 connection,
                 $"""
-                PRAGMA auto_vacuum = INCREMENTAL; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL;
+                PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL;
                 PRAGMA foreign_keys = ON; PRAGMA cache_size = -{cacheKiB}; PRAGMA journal_size_limit = 8388608;{(
                     autoCheckpoint ? "" : " PRAGMA wal_autocheckpoint = 0;"
                 )}
@@ -111,6 +115,18 @@ public sealed class SqliteFile(string path, TimeProvider time, params IReadOnlyL
     {
         using var connection = new SqliteConnection(GetConnectionString(SqliteOpenMode.ReadOnly, pooling: true));
         SqliteConnection.ClearPool(connection);
+    }
+
+    private void EnableAutoVacuum(SqliteConnection connection)
+    {
+        try
+        {
+            Pragma(connection, "PRAGMA auto_vacuum = INCREMENTAL");
+        }
+        catch (SqliteException e) when (OpensOnFullDisk && StorageFailure.IsDatabaseFull(e))
+        {
+            // The pragma writes even if the file already has the setting. A new file fails at its next write.
+        }
     }
 
     private string GetConnectionString(SqliteOpenMode mode, bool pooling) =>

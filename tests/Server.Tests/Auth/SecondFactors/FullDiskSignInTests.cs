@@ -1,6 +1,10 @@
 using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json;
 using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Tests.Events;
+using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -66,6 +70,58 @@ public sealed class FullDiskSignInTests : IDisposable
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Codes_sessions_and_API_keys_work_after_a_restart_on_a_full_disk()
+    {
+        using var disk = TmpfsMount.Tmpfs(_folder.Path, "32m");
+        var data = _folder.File("data");
+        await using var other = new SqliteConnection($"Data Source={data}/{AppDb.Name};Mode=ReadOnly;Pooling=False");
+        string recoveryCode;
+        string[] tokens;
+        await using (var server = await TestServer.StartAsync(data: data))
+        {
+            var access = (await server.SignInAsync()).Access;
+            var (_, recoveryCodes) = await new FactorClient(server, access).AddTotpAsync();
+            recoveryCode = recoveryCodes[0];
+            var request = JsonElement.Parse("""{"name":"robot","role":"viewer","ceiling":"green"}""");
+            using var created = await server.SendAsync(HttpMethod.Post, "/api/keys", request, access);
+            var key = await created.Content.ReadFromJsonAsync<JsonElement>(Cancellation);
+            tokens = [access, key.GetProperty("secret").GetString()!];
+            await server
+                .Services.GetRequiredService<AppDb>()
+                .WriteAsync(
+                    context =>
+                        context.Database.ExecuteSqlRaw(
+                            """
+                            CREATE TEMP TABLE expired AS SELECT * FROM sessions;
+                            UPDATE expired SET id = randomblob(16), expires_at = 0;
+                            INSERT INTO sessions SELECT * FROM expired;
+                            """
+                        ),
+                    Cancellation
+                );
+
+            // An open connection keeps SQLite's index file, as a crash or a stop on a full disk does.
+            await other.OpenAsync(Cancellation);
+            Assert.True(other.HasTable("sessions"));
+        }
+
+        await FillFileSystemAsync();
+        await using var restarted = await TestServer.StartAsync(data: data);
+        await FillFileSystemAsync();
+
+        using var signedIn = await new FactorClient(restarted).LoginAsync(recoveryCode);
+        Assert.Equal(HttpStatusCode.OK, signedIn.StatusCode);
+        var session = (await SignedInUser.ReadAsync(signedIn)).Body;
+        Assert.Contains("disk is full", session.GetProperty("storageError").GetString(), StringComparison.Ordinal);
+        foreach (var token in tokens)
+        {
+            using var tools = await restarted.SendAsync(HttpMethod.Get, "/api/tools", token);
+            Assert.Equal(HttpStatusCode.OK, tools.StatusCode);
+        }
+    }
+
+    [Fact]
     public void Without_a_file_only_a_new_authenticator_code_is_accepted()
     {
         var time = new TestClock(new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero));
@@ -94,6 +150,17 @@ public sealed class FullDiskSignInTests : IDisposable
             return attempts.Record(ReadRow(), row => TotpCodes.Verify(row, secret, code, time.GetUtcNow()));
         }
     }
+
+    private Task<IOException> FillFileSystemAsync() =>
+        Assert.ThrowsAsync<IOException>(async () =>
+        {
+            await using var filler = new FileStream(_folder.File("filler"), FileMode.Append);
+            var block = new byte[4096];
+            while (true)
+            {
+                await filler.WriteAsync(block, Cancellation);
+            }
+        });
 
     /// <summary>Makes SQLite report a full disk for every change to a second factor and for every new session.</summary>
     private static Task<int> FillDiskAsync(TestServer server) =>
