@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Jarvis.Server.Operations.Packages;
 
-/// <summary>One suite of a repository.</summary>
+/// <summary>One suite of a repository. The suite of a flat repository (<c>deb URL /</c>) is empty.</summary>
 internal sealed record AptSource(string Url, string Suite)
 {
     /// <summary>Drops the component from a suite such as <c>trixie/main</c> or <c>buster/updates/main</c>.</summary>
@@ -108,7 +108,7 @@ internal static partial class AptPolicy
         ?? "";
 
     [GeneratedRegex(
-        @"^ *(?<priority>-?[0-9]{1,6}) (?<url>\S+) (?<suite>\S+) .*Packages\n +release (?<fields>.*)",
+        @"^ *(?<priority>-?[0-9]{1,6}) (?<url>\S+) (?<suite>\S*) .*Packages\n +release (?<fields>.*)",
         RegexOptions.Multiline
     )]
     private static partial Regex RepositoryPattern();
@@ -122,7 +122,7 @@ internal static partial class AptPolicy
     [GeneratedRegex(@"^ (?:(?<installed>\*\*\*)|   ) (?<version>\S+) .*\n(?: {6}.*\n)*", RegexOptions.Multiline)]
     private static partial Regex VersionPattern();
 
-    [GeneratedRegex(@"^ +-?[0-9]+ (?<url>\S+) (?<suite>\S+) .*Packages$", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^ +-?[0-9]+ (?<url>\S+) (?<suite>\S*) .*Packages$", RegexOptions.Multiline)]
     private static partial Regex SourcePattern();
 
     [GeneratedRegex(@"^(?<key>[A-Z_]+)=[""']?(?<value>[a-z0-9.]{1,20})[""']?$", RegexOptions.Multiline)]

@@ -56,7 +56,7 @@ internal static partial class FailedRepositories
     private static string GetHost(AptSource source) =>
         Uri.TryCreate(source.Url, UriKind.Absolute, out var uri) ? uri.Host : "";
 
-    [GeneratedRegex(@"^(?:Err:[0-9]+ |E: Repository ')(?<url>\S{1,300}) (?<suite>\S+) ", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^(?:Err:[0-9]+ |E: Repository ')(?<url>\S{1,300}) (?<suite>\S*) ", RegexOptions.Multiline)]
     private static partial Regex SourcePattern();
 
     [GeneratedRegex("^[EW]: .*", RegexOptions.Multiline)]

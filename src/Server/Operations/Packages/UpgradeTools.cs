@@ -278,7 +278,7 @@ internal sealed class UpgradeTools(
         if (handle.Type is not Jarvis.Proxmox.GuestType.Lxc)
         {
             throw new WrongStateException(
-                $"{handle.DisplayName} is not a container. Use execute_in_guest to run commands in a virtual machine."
+                $"{handle.DisplayName} is not a container. Update a VM under Automation → Guest updates."
             );
         }
 

@@ -75,7 +75,6 @@ internal sealed class ManagedSnapshotService(
             cancellationToken
         );
         await run.RequireSnapshotAsync(handle, snapshot.Name, exists: false);
-        await run.RequireSnapshotAsync(handle, snapshot.Name, exists: false);
         try
         {
             await records.DeleteAsync(snapshot.Id, cancellationToken);

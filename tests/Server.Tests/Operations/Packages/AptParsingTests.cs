@@ -67,6 +67,23 @@ public sealed class AptParsingTests
         Assert.Empty(FailedRepositories.Parse($"{dead}E: Write error - write (28: No space left on device)\n"));
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("./")]
+    public void A_flat_repository_that_failed_is_recognized_with_its_packages(string suite)
+    {
+        const string url = "http://a.example/flat";
+        var refresh = $"Err:1 {url} {suite} InRelease\nE: Failed to fetch {url}/InRelease  Could not connect\n";
+        var policy =
+            "tool:\n  Installed: 1\n  Candidate: 2\n  Version table:\n     2 500\n"
+            + $"        500 {url} {suite} Packages\n *** 1 100\n        100 /var/lib/dpkg/status\n";
+
+        var failed = Assert.Single(FailedRepositories.Parse(refresh));
+
+        Assert.Equal(url, failed.Url);
+        Assert.Equal([failed], AptPolicy.ParseCandidates(policy)["tool"].Sources);
+    }
+
     [Fact]
     public void Removed_and_held_packages_are_not_unfinished() =>
         Assert.Equal(
