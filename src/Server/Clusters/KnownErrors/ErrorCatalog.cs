@@ -33,6 +33,14 @@ internal sealed class ErrorCatalog(UserEntryFile? userFile = null)
     public IReadOnlyList<ErrorExplanation> ScanJournal(IEnumerable<string> lines) =>
         new LogScan(GetEntries(), LogScopes.Journal, [.. lines]).FindMatches();
 
+    /// <summary>Returns the matches that have a severity, one for each disk, adapter or process that they name.</summary>
+    public IReadOnlyList<ErrorExplanation> FindSeriousErrors(IEnumerable<string> journalLines)
+    {
+        var scan = new LogScan(GetEntries(), LogScopes.Journal, [.. journalLines]);
+        var matches = scan.FindMatches().FindAll(match => match.Severity is not null);
+        return [.. matches, .. matches.SelectMany(scan.FindFurtherCauses)];
+    }
+
     /// <summary>Returns the journal lines that report an error and match no entry, without their time and host.</summary>
     public IReadOnlyList<string> FindUnknownErrors(IEnumerable<string> journalLines) =>
         new LogScan(GetEntries(), LogScopes.Journal, [.. journalLines]).FindUnknownErrors();

@@ -8,6 +8,8 @@ internal sealed partial class LogScan
 {
     private const int EntriesPerFilter = 16;
     private const int MinFilteredLines = 200;
+    private const int MaxComparedLines = 500;
+    private const int MaxFurtherCauses = 3;
 
     private readonly PatternMatcher _matcher = new();
     private readonly ILookup<EntryKind, CatalogEntry> _entries;
@@ -42,6 +44,26 @@ internal sealed partial class LogScan
                 .OrderByDescending(explanation => explanation.Specificity)
                 .ThenBy(explanation => explanation.LineIndex),
         ];
+
+    /// <summary>Returns the other causes among the lines of a match, such as a second disk with the same error.</summary>
+    public IEnumerable<ErrorExplanation> FindFurtherCauses(ErrorExplanation match)
+    {
+        var entry = _entries[EntryKind.Error].First(e => e.Id == match.Id);
+        if (!EntryTemplates.FindNames(entry.Cause).Any())
+        {
+            return [];
+        }
+
+        return Enumerable
+            .Range(match.LineIndex + 1, match.LastLineIndex - match.LineIndex)
+            .Select(index => Explain(entry, [index]))
+            .OfType<ErrorExplanation>()
+            .Take(MaxComparedLines)
+            .Where(other => other.Cause != match.Cause)
+            .GroupBy(other => other.Cause)
+            .Take(MaxFurtherCauses)
+            .Select(lines => lines.First() with { Count = lines.Count() });
+    }
 
     /// <summary>Returns the first line that reports an error, preferably one that says more than "it failed".</summary>
     public ErrorExplanation? FindUnusualLine()

@@ -111,7 +111,9 @@ internal sealed class JournalPatrol(
     private AlertCondition CreateCondition(string node, List<ErrorExplanation> errors)
     {
         var main = errors[0];
-        var others = errors.Skip(1).Take(MaxOtherErrors).ToList();
+
+        // One error on many disks or processes must not push a different error off the list.
+        var others = errors.DistinctBy(error => error.Id).Union(errors).Skip(1).Take(MaxOtherErrors).ToList();
         var titles = string.Join("; ", others.Prepend(main).Select(error => error.Title).Distinct());
         return new(
             Kind,
@@ -160,7 +162,7 @@ internal sealed class JournalPatrol(
                 Sightings.Remove(id);
             }
 
-            foreach (var error in digest.Known.Where(error => error.Severity is not null))
+            foreach (var error in digest.Known)
             {
                 Sightings[error.Summary] = Sightings.TryGetValue(error.Summary, out var earlier)
                     ? new(

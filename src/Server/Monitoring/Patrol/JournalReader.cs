@@ -6,7 +6,7 @@ namespace Jarvis.Server.Monitoring.Patrol;
 /// <summary>What the lines that are new since the previous read contain. The lines themselves are not kept.</summary>
 /// <param name="ReadAt">When the journal was requested.</param>
 /// <param name="LineHashes">Identifies the lines that the next read may return again.</param>
-/// <param name="Known">The matches in the catalog.</param>
+/// <param name="Known">The matches in the catalog that have a severity.</param>
 /// <param name="Unknown">The errors that the catalog does not have.</param>
 internal sealed record JournalDigest(
     DateTimeOffset ReadAt,
@@ -54,7 +54,7 @@ internal static class JournalReader
         return new(
             now,
             lines.TakeLast(MaxRememberedLines).Select(GetHash).ToHashSet(),
-            catalog.ScanJournal(newLines),
+            catalog.FindSeriousErrors(newLines),
             UnknownError.Group(catalog.FindUnknownErrors(newLines))
         );
     }

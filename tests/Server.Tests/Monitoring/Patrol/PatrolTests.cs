@@ -63,6 +63,24 @@ public sealed class PatrolTests
                 );
     }
 
+    [Fact]
+    public async Task Disks_that_fail_together_are_named_and_do_not_hide_another_error()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        foreach (var disk in (string[])["sda1", "sdb1", "sdc1", "sdd1"])
+        {
+            await WriteAsync(lab.Simulator, $"md/raid1:md0: Disk failure on {disk}, disabling device.", times: 1);
+        }
+
+        await WriteAsync(lab.Simulator, "Write-error on swap-device (251:0:16318728)", times: 3);
+        await PatrolAsync(lab);
+
+        var alert = Assert.Single(await PatrolAsync(lab));
+        Assert.Contains("Swap cannot be written", alert.Summary, StringComparison.Ordinal);
+        Assert.Contains(alert.Evidence, item => item.Value.Contains("sda1", StringComparison.Ordinal));
+        Assert.Contains(alert.Evidence, item => item.Value.Contains("sdb1", StringComparison.Ordinal));
+    }
+
     [Theory]
     [InlineData("sshd[7]: Invalid user Kernel BUG at from 192.0.2.9", "sshd[7]:")]
     [InlineData("sshd-session[7]: Invalid user Kernel BUG at", "sshd-session[7]:")]
