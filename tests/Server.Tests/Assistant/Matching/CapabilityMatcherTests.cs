@@ -46,6 +46,19 @@ public sealed class CapabilityMatcherTests
         "set_network_interface",
         """{"guest":"jellyfin","device":"net0","firewall":false}"""
     )]
+    [InlineData("safely update immich with no reboot", "safe_update_guest", """{"guest":"immich","reboot":false}""")]
+    [InlineData("safely update immich without a reboot", "safe_update_guest", """{"guest":"immich","reboot":false}""")]
+    [InlineData(
+        "safely update immich with no rollback",
+        "safe_update_guest",
+        """{"guest":"immich","rollback":false}"""
+    )]
+    [InlineData("rolling update and skip the reboot", "rolling_update", """{"reboot":false}""")]
+    [InlineData(
+        "migrate gitea to atlas and delete the snapshots",
+        "migrate_guest",
+        """{"guest":"gitea","target_node":"atlas","delete_snapshots":true}"""
+    )]
     [InlineData("attach a second 50 GB disk to nextcloud", "add_disk", """{"guest":"nextcloud","size_gib":50}""")]
     [InlineData(
         "create a container called Wiki on hermes with 2 cores and 1 GB of RAM",
@@ -75,6 +88,14 @@ public sealed class CapabilityMatcherTests
     [InlineData("resize the disk of gitea to 100 GB", "add_gib")]
     [InlineData("shrink the disk of gitea by 2 GB", "add_gib")]
     [InlineData("turn off the quiet hours", "silence_alert")]
+    [InlineData("skip jellyfin in the nightly backup", "guests")]
+    [InlineData("omit jellyfin from the nightly backup", "guests")]
+    [InlineData("take 2 GB of memory away from gitea", "memory_mib")]
+    [InlineData("take one core away from gitea", "cores")]
+    [InlineData("give gitea 2 GB less memory", "memory_mib")]
+    [InlineData("subtract 1 GB of RAM from gitea", "memory_mib")]
+    [InlineData("clear the VLAN 20 of jellyfin", "vlan")]
+    [InlineData("install the updates on atlas but skip security updates", "security_only")]
     public async Task The_opposite_of_a_request_is_not_offered(string text, string opposite)
     {
         var intent = await MatchLab.ResolveAsync(text);

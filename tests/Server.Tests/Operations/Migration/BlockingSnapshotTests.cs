@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Operations.Migration;
@@ -54,6 +55,21 @@ public sealed class BlockingSnapshotTests
         Assert.Empty(await rig.GetSnapshotNamesAsync("/nodes/pve1/qemu/104/snapshot"));
         var records = rig.Cluster.Server.Services.GetRequiredService<ManagedSnapshotStore>();
         Assert.Empty(await records.ListAllAsync(cluster, ToolRig.Cancellation));
+    }
+
+    [Fact]
+    public async Task The_chat_says_how_to_request_the_deletion()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        await rig.Tools.CreateSafetySnapshotAsync(104, Own);
+
+        var answer = await rig.AskAsync("migrate 104 to pve1", provider: "built-in");
+
+        Assert.Contains(
+            "repeat the request with “and delete the snapshots”",
+            Read(answer, "text"),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

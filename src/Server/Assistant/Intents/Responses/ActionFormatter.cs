@@ -3,6 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Migration;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
@@ -34,7 +35,8 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
             ToolStatus.Queued => $"Queued: {description}.",
             ToolStatus.Refused when answer.Verdict is ActionStep.SkippedVerdict =>
                 $"Not run: {description}. {answer.Text}",
-            ToolStatus.Refused when answer.Verdict is "DENY_STATE" => $"Cannot {description}: {answer.Text}",
+            ToolStatus.Refused when answer.Verdict is "DENY_STATE" =>
+                $"Cannot {description}: {answer.Text}{GetSnapshotHint(answer)}",
             ToolStatus.Unknown => $"The outcome of “{description}” is unknown: {answer.Text}",
             ToolStatus.Failed when answer.IsUnconfirmed => $"Failed to {description}. {answer.Text}",
             ToolStatus.Failed => $"Failed to {description}: {answer.Text}",
@@ -66,6 +68,12 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
         var notes = report.ReadRows("notes").Concat(report.ReadRows("restartNotes")).Select(note => $" {note}");
         return $" {changed} changed{keptBack}.{restartNote}{string.Concat(notes)}";
     }
+
+    /// <summary>The refusal names a check box, which the chat does not have.</summary>
+    private static string GetSnapshotHint(ToolAnswer answer) =>
+        answer.Text?.Contains(SnapshotDeletionPolicy.OptionLabel, StringComparison.Ordinal) is true
+            ? " In the chat, repeat the request with “and delete the snapshots”."
+            : "";
 
     private static string DescribeApproval(Approval approval)
     {
