@@ -96,6 +96,12 @@ internal sealed class TestServer : IAsyncDisposable
             configure?.Invoke(builder);
         }) ?? throw new InvalidOperationException(startupOutput.ToString());
         await app.StartAsync(Cancellation);
+        if (password is not null && data is null)
+        {
+            // The account is added in the background, which deletes whatever a test has stored under its name.
+            await app.Services.GetRequiredService<PasswordAuthenticator>().EnsureAdminAsync(Cancellation);
+        }
+
         return new(app, time, folder, log, consoleOutput);
     }
 

@@ -50,6 +50,18 @@ internal sealed class ScheduleAdvisor(
             );
         }
 
+        if (
+            action.Tool is "upgrade_node" or "upgrade_container"
+            && !action.IsTrue("refresh")
+            && !action.IsTrue("skip_failed_repositories")
+        )
+        {
+            warnings.Add(
+                "The package lists are not refreshed, so a run can miss updates, and is refused if it finds none. "
+                    + "Turn on Refresh."
+            );
+        }
+
         if (action.FindGuests(resolver) is not { Cluster.Entry.Paused: false } found)
         {
             return warnings;

@@ -4,6 +4,7 @@ namespace Jarvis.Server.Operations.Packages;
 internal sealed record UpgradeOptions(bool SecurityOnly = false, bool SkipFailedRepositories = false)
 {
     public const string SecurityOnlyDescription = "install only security updates";
+    public const string RefreshDescription = "refresh the package lists first";
     public const string SkipFailedRepositoriesDescription = "continue without third-party repositories that fail";
 
     /// <summary>Whether the package lists are refreshed first. Only a refresh shows which repositories fail.</summary>

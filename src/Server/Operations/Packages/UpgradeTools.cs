@@ -123,6 +123,7 @@ internal sealed class UpgradeTools(
         bool rebootIfNeeded = false,
         [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
         [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
+        [Description(UpgradeOptions.RefreshDescription)] bool refresh = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -131,7 +132,7 @@ internal sealed class UpgradeTools(
         var otherNodes = RebootTools.GetOtherOnlineNodes(shell.Cluster, node);
         var report = await upgrader.RunAsync(
             upgrader.GetHost(shell),
-            new(securityOnly, skipFailedRepositories),
+            new(securityOnly, skipFailedRepositories) { Refresh = refresh },
             run,
             cancellationToken
         );
@@ -174,13 +175,19 @@ internal sealed class UpgradeTools(
         ToolRun run,
         [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
         [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
+        [Description(UpgradeOptions.RefreshDescription)] bool refresh = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var (handle, host) = ResolveContainer(guest, cluster);
         using var reservation = snapshots.Reserve(handle.Cluster.Key, handle.Vmid);
-        return await upgrader.RunAsync(host, new(securityOnly, skipFailedRepositories), run, cancellationToken);
+        return await upgrader.RunAsync(
+            host,
+            new(securityOnly, skipFailedRepositories) { Refresh = refresh },
+            run,
+            cancellationToken
+        );
     }
 
     private async Task<Plan> PlanUpgradeNodeAsync(
@@ -188,6 +195,7 @@ internal sealed class UpgradeTools(
         bool rebootIfNeeded,
         bool securityOnly,
         bool skipFailedRepositories,
+        bool refresh,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -195,7 +203,7 @@ internal sealed class UpgradeTools(
         var shell = shellService.GetShell(node, cluster);
         var plan = await PackageUpgrader.PlanAsync(
             upgrader.GetHost(shell),
-            new(securityOnly, skipFailedRepositories),
+            new(securityOnly, skipFailedRepositories) { Refresh = refresh },
             cancellationToken
         );
         if (!rebootIfNeeded)
@@ -218,12 +226,17 @@ internal sealed class UpgradeTools(
         GuestRef guest,
         bool securityOnly,
         bool skipFailedRepositories,
+        bool refresh,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
     {
         var (handle, host) = ResolveContainer(guest, cluster);
-        var plan = await PackageUpgrader.PlanAsync(host, new(securityOnly, skipFailedRepositories), cancellationToken);
+        var plan = await PackageUpgrader.PlanAsync(
+            host,
+            new(securityOnly, skipFailedRepositories) { Refresh = refresh },
+            cancellationToken
+        );
         var config = await handle.Client.GetGuestConfigNowAsync(
             handle.Guest.Node,
             handle.Type,

@@ -278,13 +278,14 @@ public sealed class InterruptedChatTests
             method: removed ? HttpMethod.Delete : HttpMethod.Patch
         );
         Assert.True((int)changed < 300, $"{changed}");
-        paused.Resume.SetResult();
+        paused.Resume.TrySetResult();
 
+        // Deleting the account also stops its answer, so the model's call is never made.
         var (status, answer) = await request;
         Assert.Equal(HttpStatusCode.OK, status);
         Assert.Equal(
-            "DENY_ROLE",
-            Assert.Single(answer.GetProperty("tools").EnumerateArray()).GetProperty("verdict").GetString()
+            removed ? [] : ["DENY_ROLE"],
+            answer.GetProperty("tools").EnumerateArray().Select(call => call.GetProperty("verdict").GetString())
         );
         Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
     }

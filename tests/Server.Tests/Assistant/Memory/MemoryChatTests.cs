@@ -23,7 +23,7 @@ public sealed class MemoryChatTests
 
         var saved = await rig.AskAsync("Jarvis, please remember that Backups of db go to the Tank pool.");
         Assert.Equal(
-            ("built-in", "I'll remember that."),
+            ("built-in", "I'll remember that. Verified: the memory is stored."),
             (saved.GetProperty("provider").GetString(), saved.GetProperty("text").GetString())
         );
         // Also in another conversation.
@@ -43,7 +43,7 @@ public sealed class MemoryChatTests
             (await rig.AskAsync("what do you remember about the backups of db?")).GetProperty("text").GetString()
         );
         Assert.Equal(
-            "Restored that memory.",
+            "Restored that memory. Verified: the memory is stored.",
             (await rig.AskAsync("undo that", recalled)).GetProperty("text").GetString()
         );
         Assert.Empty(rig.Llm.Requests);

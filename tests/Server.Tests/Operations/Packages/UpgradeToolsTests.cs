@@ -60,6 +60,22 @@ public sealed class UpgradeToolsTests
     }
 
     [Fact]
+    public async Task A_refresh_finds_updates_that_the_lists_lacked_and_succeeds_without_any()
+    {
+        await using var rig = await HostRig.StartAsync();
+        await AptRoot.CreateForNodeAsync(rig, ("alpha", "1.0", "1.1", ""));
+        await AssertNothingToUpgradeAsync(rig);
+
+        foreach (var expected in (int[])[1, 0])
+        {
+            var (_, answer) = await rig.ApproveAsync("upgrade_node", new { node = "pve1", refresh = true }, () => { }, Second);
+
+            Assert.Equal("completed", answer.GetProperty("outcome").GetString());
+            Assert.Equal(expected, answer.GetProperty("result").GetProperty("packages").GetArrayLength());
+        }
+    }
+
+    [Fact]
     [CoversTools("get_container_updates", "refresh_container_updates", "upgrade_container")]
     public async Task Container_updates_are_listed_and_installed()
     {

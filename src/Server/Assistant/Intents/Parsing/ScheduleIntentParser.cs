@@ -162,6 +162,12 @@ internal static partial class ScheduleIntentParser
             arguments["prune"] = true;
         }
 
+        // Today's package lists are out of date when the run is due.
+        if (tool is "upgrade_node" or "upgrade_container")
+        {
+            arguments["refresh"] = true;
+        }
+
         if (tool is "create_snapshot" || (tool is "bulk_guests" && arguments["action"]?.ToString() is "snapshot"))
         {
             tool = "create_scheduled_snapshot";

@@ -134,6 +134,8 @@ function ScheduleForm({ cluster, draft, tools, onClose }: Props & { readonly too
           setValues({
             guest: values.guest,
             ...(name === 'backup_guest' && timing.frequency !== 'once' ? { prune: true } : {}),
+            // Today's package lists are out of date when the run is due.
+            ...(name === 'upgrade_node' || name === 'upgrade_container' ? { refresh: true } : {}),
           })
         }}
       />
