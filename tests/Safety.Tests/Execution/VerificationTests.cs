@@ -114,6 +114,8 @@ public sealed class VerificationTests : IDisposable
 
     public sealed class ReadBackTools
     {
+        private readonly string _result = "done";
+        private readonly Verification _first = Verification.Verified("a is on");
         private int _attempts;
 
         public Func<int, CancellationToken, Task<Verification>>? Read { get; set; }
@@ -131,28 +133,28 @@ public sealed class VerificationTests : IDisposable
         }
 
         [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Changes three things."), ReadBack("each")]
-        public static void Several(ToolRun run)
+        public void Several(ToolRun run)
         {
-            run.Report(Verification.Verified("a is on"));
+            run.Report(_first);
             run.Report(Verification.NotConfirmed("b is unread"));
             run.Report(Verification.NotConfirmed("c is unread"));
         }
 
         [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Fails later."), ReadBack("each")]
-        public static void Halfway(ToolRun run)
+        public void Halfway(ToolRun run)
         {
-            run.Report(Verification.Verified("a is on"));
+            run.Report(_first);
             throw new InvalidOperationException("b is missing.");
         }
 
         [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Declares nothing.")]
-        public static string Undeclared() => "done";
+        public string Undeclared() => _result;
 
         [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Sends."), NoReadBack("nothing answers")]
-        public static string Send() => "done";
+        public string Send() => _result;
 
         [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Does not read."), ReadBack("the state")]
-        public static string Forgetful() => "done";
+        public string Forgetful() => _result;
 
         [
             Tool(Tier.Yellow, Outside = false),
@@ -160,10 +162,10 @@ public sealed class VerificationTests : IDisposable
             Description("Has no work."),
             ReadBack("the state", MayChangeNothing = true)
         ]
-        public static string Idle() => "done";
+        public string Idle() => _result;
 
         [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Only reads."), ChangesNothing]
-        public static string Look() => "done";
+        public string Look() => _result;
     }
 
     public sealed record CleanResult : IStructuredResult
@@ -173,7 +175,9 @@ public sealed class VerificationTests : IDisposable
 
     public sealed class AmbiguousTools
     {
+        private readonly string _result = "done";
+
         [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Both."), ReadBack("it"), NoReadBack("no")]
-        public static string Both() => "done";
+        public string Both() => _result;
     }
 }
