@@ -5,12 +5,12 @@ namespace Jarvis.Server.Monitoring.Patrol;
 
 /// <summary>What the lines that are new since the previous read contain. The lines themselves are not kept.</summary>
 /// <param name="ReadAt">When the journal was requested.</param>
-/// <param name="LineHashes">Identifies the lines that the next read may return again.</param>
+/// <param name="LineHashes">Counts the lines that the next read may return again, by hash.</param>
 /// <param name="Known">The matches in the catalog that have a severity.</param>
 /// <param name="Unknown">The errors that the catalog does not have.</param>
 internal sealed record JournalDigest(
     DateTimeOffset ReadAt,
-    IReadOnlySet<int> LineHashes,
+    IReadOnlyDictionary<int, int> LineHashes,
     IReadOnlyList<ErrorExplanation> Known,
     IReadOnlyList<UnknownError> Unknown
 );
@@ -47,16 +47,31 @@ internal static class JournalReader
             lines = await client.GetJournalAsync(node, FallbackLines, CancellationToken.None);
         }
 
-        var newLines = lines
-            .Where(line => previous?.LineHashes.Contains(GetHash(line)) is not true)
-            .Select(RemoteText.Remove)
-            .ToList();
+        var newLines = SelectNew(lines, previous).Select(RemoteText.Remove).ToList();
         return new(
             now,
-            lines.TakeLast(MaxRememberedLines).Select(GetHash).ToHashSet(),
+            lines.TakeLast(MaxRememberedLines).CountBy(GetHash).ToDictionary(),
             catalog.FindSeriousErrors(newLines),
             UnknownError.Group(catalog.FindUnknownErrors(newLines))
         );
+    }
+
+    /// <summary>Lines of one second can be identical, and a read can fall between them.</summary>
+    private static IEnumerable<string> SelectNew(IReadOnlyList<string> lines, JournalDigest? previous)
+    {
+        var seen = previous?.LineHashes.ToDictionary() ?? [];
+        foreach (var line in lines)
+        {
+            var hash = GetHash(line);
+            if (seen.GetValueOrDefault(hash) > 0)
+            {
+                seen[hash]--;
+            }
+            else
+            {
+                yield return line;
+            }
+        }
     }
 
     private static int GetHash(string line) => line.GetHashCode(StringComparison.Ordinal);

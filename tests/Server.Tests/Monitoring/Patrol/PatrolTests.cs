@@ -35,6 +35,18 @@ public sealed class PatrolTests
     }
 
     [Fact]
+    public async Task Identical_lines_of_one_second_all_count_if_a_read_falls_between_them()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        await WriteAsync(lab.Simulator, Hang, times: 1);
+        Assert.DoesNotContain(await lab.RunRoutineAsync(), alert => alert.Kind is JournalPatrol.Kind);
+
+        await WriteAsync(lab.Simulator, Hang, times: 2);
+
+        Assert.Equal("node/pve2", Assert.Single(await PatrolAsync(lab)).Target);
+    }
+
+    [Fact]
     public async Task A_further_error_is_named_and_ends_an_acknowledgement()
     {
         await using var lab = await CheckHarness.StartAsync();

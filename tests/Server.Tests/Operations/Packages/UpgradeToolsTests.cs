@@ -68,7 +68,12 @@ public sealed class UpgradeToolsTests
 
         foreach (var expected in (int[])[1, 0])
         {
-            var (_, answer) = await rig.ApproveAsync("upgrade_node", new { node = "pve1", refresh = true }, () => { }, Second);
+            var (_, answer) = await rig.ApproveAsync(
+                "upgrade_node",
+                new { node = "pve1", refresh = true },
+                () => { },
+                Second
+            );
 
             Assert.Equal("completed", answer.GetProperty("outcome").GetString());
             Assert.Equal(expected, answer.GetProperty("result").GetProperty("packages").GetArrayLength());
