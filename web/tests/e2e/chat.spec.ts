@@ -95,11 +95,13 @@ test('offers an unparsed change as a filled-in dialog, and runs nothing before i
 
   const dialog = page.getByRole('dialog', { name: 'Set network interface' })
   await expect(dialog.getByLabel('Guest')).toHaveValue('web')
-  await expect(dialog.getByLabel('Vlan')).toHaveValue('20')
+  await expect(dialog.getByLabel('VLAN')).toHaveValue('20')
+  await expect(dialog.getByLabel('Device')).toHaveValue('net0')
   await expect(page.getByRole('list', { name: 'Tool calls' })).toHaveCount(0)
   await checkAccessibility(page, 'offer dialog')
   // A new interface would need a bridge. The refusal leaves the dialog open.
   const submit = dialog.getByRole('button', { name: 'Set network interface' })
+  await dialog.getByLabel('Device').clear()
   await submit.click()
   await expect(dialog.getByRole('alert')).toBeVisible()
   await dialog.getByLabel('Device').fill('net0')

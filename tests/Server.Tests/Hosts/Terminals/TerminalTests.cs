@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Hosts.Terminals;
 using Jarvis.Server.Platform.Persistence;
@@ -298,7 +299,8 @@ public sealed class TerminalTests
             });
         }
 
-        Assert.Equal(2, ids.Count(id => sessions.Find(id, new("admin", Role.Admin, Guid.Empty, false)) is not null));
+        var admin = await GetAdminAsync(rig.Tools.Cluster);
+        Assert.Equal(2, ids.Count(id => sessions.Find(id, admin) is not null));
     }
 
     [Fact]
@@ -420,14 +422,22 @@ public sealed class TerminalTests
         Assert.Equal("SSH_LOST", await terminal.WaitForEndAsync());
     }
 
+    private static async Task<CurrentUser> GetAdminAsync(ClusterRig cluster)
+    {
+        var accounts = cluster.Server.Services.GetRequiredService<AccountStore>();
+        var account = await accounts.FindAccountAsync("admin", ToolRig.Cancellation);
+        return new("admin", Role.Admin, Guid.Empty, false) { AccountId = account!.Id };
+    }
+
     /// <summary>Advances the clock until the detached terminal expires, and asserts that it is gone.</summary>
     private static async Task AssertExpiresAsync(ClusterRig cluster, string id)
     {
         var sessions = cluster.Server.Services.GetRequiredService<TerminalSessionRegistry>();
+        var admin = await GetAdminAsync(cluster);
         await WaitAsync(() =>
         {
             cluster.Server.Time.Advance(TimeSpan.FromSeconds(5));
-            return Task.FromResult(sessions.Find(id, new("admin", Role.Admin, Guid.Empty, false)) is null);
+            return Task.FromResult(sessions.Find(id, admin) is null);
         });
         await using var late = await TestTerminal.AttachAsync(cluster, id, 0);
         Assert.Equal("TERMINAL_GONE", await late.WaitForEndAsync());
