@@ -77,6 +77,12 @@ internal static class ConsistencySteps
 
     private static async Task<string?> CancelBackupAsync(ConsistencyWorld world)
     {
+        // Proxmox would fail the backup of a locked guest before the user could cancel it.
+        if (world.Rig.Simulator.Cluster.Read(cluster => cluster.Guests[100].Lock is not null))
+        {
+            return null;
+        }
+
         var tools = world.Rig.Tools;
         var upid = await tools.PostToProxmoxAsync("/nodes/pve1/vzdump", ("vmid", "100,101"), ("storage", "nfs"));
         await world.Rig.AdvanceAsync(TimeSpan.FromSeconds(3));
