@@ -13,10 +13,14 @@ internal sealed class CallBudget(TimeProvider clock)
     private const int SlotCount = 6;
     private const int SlotSeconds = 10;
 
+    /// <summary>How long other calls may leave no capacity at all for background checks.</summary>
+    private const int MaxStarvedSlots = 3 * SlotCount;
+
     private readonly AsyncLocal<Purpose> _purpose = new();
     private readonly (long Slot, int Calls, int Background)[] _window = new (long, int, int)[SlotCount];
     private readonly Lock _lock = new();
     private long _lastRefusedSlot = -SlotCount;
+    private long? _starvedSinceSlot;
 
     private enum Purpose
     {
@@ -101,13 +105,35 @@ internal sealed class CallBudget(TimeProvider clock)
     /// <summary>Whether the calls may be made now. Only background work is ever refused.</summary>
     public bool AllowsCalls(int nodeCount, int calls = 1)
     {
-        if (_purpose.Value is not Purpose.Background || calls <= GetBackgroundCapacity(nodeCount))
+        if (_purpose.Value is not Purpose.Background || FitsInBackground(nodeCount, calls))
         {
             return true;
         }
 
         Volatile.Write(ref _lastRefusedSlot, CurrentSlot());
         return false;
+    }
+
+    /// <summary>
+    /// Constant activity causes so many extra polls that nothing is left. After three minutes of that, background checks
+    /// get their usual share in addition, so that they do not stop.
+    /// </summary>
+    private bool FitsInBackground(int nodeCount, int calls)
+    {
+        lock (_lock)
+        {
+            var slot = CurrentSlot();
+            var fits = calls <= GetBackgroundCapacity(nodeCount);
+            if (fits)
+            {
+                _starvedSinceSlot = null;
+                return true;
+            }
+
+            _starvedSinceSlot ??= slot;
+            var share = MaxPerMinute(nodeCount) - (FixedCallsPerPoll * SlotCount) - SumLastMinute(e => e.Background);
+            return slot - _starvedSinceSlot >= MaxStarvedSlots && calls <= share;
+        }
     }
 
     /// <summary>Reserves a full minute of fixed polls, even if fewer have been made so far.</summary>
