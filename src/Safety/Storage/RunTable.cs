@@ -39,7 +39,8 @@ internal sealed record StoredRun
 internal sealed class RunTable(StatementCache sql)
 {
     private const string Columns =
-        "audit, state, tool, arguments, targets, kind, actor, channel, tier, verdict, why, approval, digest, at, upid, text, snapshot, json, trusted, verification";
+        "audit, state, tool, arguments, targets, kind, actor, channel, tier, verdict, why, approval, digest, "
+        + "at, upid, text, snapshot, json, trusted, verification";
 
     public void Insert(StoredRun run) =>
         sql.Execute(

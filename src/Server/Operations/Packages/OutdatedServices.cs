@@ -36,9 +36,9 @@ internal sealed record ServiceRestarts(IReadOnlyList<string> Restarted, IReadOnl
 internal static partial class OutdatedServices
 {
     /// <summary>Prints the control groups of the processes that have deleted code mapped.</summary>
-    private const string ScanScript = """
-        "$@" 2> /dev/null | sed -nE 's,^(/proc/[0-9]+)/maps:\S+ ..x. .* /(usr|lib|lib64|bin|sbin|opt)/.* \(deleted\)$,\1/cgroup,p' | uniq | xargs -r cat 2> /dev/null | sort -u
-        """;
+    private const string ScanScript =
+        @"""$@"" 2> /dev/null | sed -nE 's,^(/proc/[0-9]+)/maps:\S+ ..x. .* /(usr|lib|lib64|bin|sbin|opt)/.* \(deleted\)$,\1/cgroup,p' "
+        + "| uniq | xargs -r cat 2> /dev/null | sort -u";
 
     private static readonly TimeSpan RestartTimeout = TimeSpan.FromMinutes(10);
 
