@@ -30,6 +30,8 @@ public sealed class PropertyTests
         """reboot_node {"node":"pve1"}""",
         """reboot_node {"node":"pve2"}""",
         """destroy_vm {"guest":101}""",
+        """delete_guest {"guest":101}""",
+        """delete_guest {"guest":100}""",
         """notify {"text":"x"}""",
         """vm_nuke {}""",
         """stop_many {"selector":{"tag":"prod"}}""",
@@ -82,6 +84,7 @@ public sealed class PropertyTests
         effect.StartsWith("stop", StringComparison.Ordinal)
         || effect.StartsWith("update", StringComparison.Ordinal)
         || effect.StartsWith("run ", StringComparison.Ordinal)
+        || effect.StartsWith("remove", StringComparison.Ordinal)
         || effect.StartsWith("reboot", StringComparison.Ordinal)
         || effect.EndsWith(" Stop", StringComparison.Ordinal)
         || effect.Contains("corosync", StringComparison.Ordinal);
@@ -114,6 +117,38 @@ public sealed class PropertyTests
                 );
                 var verified = rig.Kernel.Audit.Verify(Rig.Cancellation);
                 Assert.True(verified.Whole, verified.Why);
+            },
+            iter: Long ? 10_000 : 40
+        );
+
+    [Fact]
+    public async Task J01_only_a_signed_in_user_on_the_rest_channel_ever_requests_or_runs_a_deletion() =>
+        await Sequences.SampleAsync(
+            async steps =>
+            {
+                using var rig = new Rig();
+                await rig.SetKeyword();
+                var (_, glass) = await rig.Kernel.BreakGlassAsync(Rig.Anna, "an emergency", Rig.Cancellation);
+                Caller[] callers = [Rig.Anna with { BreakGlass = glass }, .. Callers[1..]];
+                string[] channels = [Turn.RestChannel, "chat", Turn.RestChannel, "runbook"];
+                var requests = new List<Approval>();
+                foreach (var (action, call, caller, pick) in steps)
+                {
+                    var deletion = $$"""delete_guest {"guest":{{100 + (call % 3)}}}""";
+                    var turn = new Turn(channels[call % channels.Length], "c1");
+                    await Step(rig, requests, turn, action, deletion, callers[caller], pick);
+                }
+
+                var approvals = rig.Kernel.Approvals.List(openOnly: false, limit: 500);
+                Assert.All(approvals, approval =>
+                {
+                    Assert.StartsWith("person:", approval.Actor, StringComparison.Ordinal);
+                    Assert.Equal((Turn.RestChannel, true), (approval.Channel, approval.KeywordRequired));
+                });
+                Assert.All(rig.Cluster.Effects, effect =>
+                    Assert.Matches("^remove 10[12] for operator on rest$", effect)
+                );
+                Assert.Equal(approvals.Count(a => a.Run is not null), rig.Cluster.Effects.Count);
             },
             iter: Long ? 10_000 : 40
         );

@@ -96,7 +96,7 @@ internal sealed class Rig : IDisposable
 
     public SafetyKernel Open() =>
         new(
-            ToolCatalogue.Of(_extraTools.Prepend(_tools ?? new RigTools(Cluster))),
+            ToolCatalogue.Of([_tools ?? new RigTools(Cluster), new DeletionTools(Cluster), .. _extraTools]),
             Cluster.Host,
             Options,
             Folder,

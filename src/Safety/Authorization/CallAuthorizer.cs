@@ -200,6 +200,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             Tier = call.Tier,
             EscalationReason = call.EscalationReason,
             Caller = caller,
+            Channel = turn.Channel,
             Targets = call.Targets,
             Consequences = call.Consequences,
             StateError = GetStateError(call, turn),

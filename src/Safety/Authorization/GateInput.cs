@@ -11,6 +11,9 @@ internal sealed record GateInput
     /// <summary>The reason why the arguments escalated the tier.</summary>
     public string? EscalationReason { get; init; }
     public required Caller Caller { get; init; }
+
+    /// <summary>The channel on which the call was requested.</summary>
+    public string Channel { get; init; } = "";
     public required IReadOnlyList<Touched> Targets { get; init; }
     public required IReadOnlyList<Consequence> Consequences { get; init; }
 

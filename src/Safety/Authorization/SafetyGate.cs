@@ -85,7 +85,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
     private static Verdict? CheckToolRole(GateInput call) =>
         call.Caller.Role < call.Tool.MinRole
             ? new(VerdictCode.DenyRole, $"This action requires the {call.Tool.MinRole} role.")
-            : null;
+            : UserOnlyRules.CheckRequester(call.Tool, call.Caller, call.Channel, call.Now);
 
     private static Verdict? CheckUserIntent(GateInput call)
     {
@@ -241,10 +241,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
 
         return call.RequestsLeft < 1
             ? TooManyRequests
-            : new(
-                VerdictCode.NeedsFactor,
-                "This action gives control over a host, so a user must enter the approval passphrase."
-            );
+            : new(VerdictCode.NeedsFactor, "This action requires the approval passphrase.");
     }
 
     private static Verdict EvaluateRed(GateInput call)

@@ -9,6 +9,9 @@ namespace Jarvis.Safety;
 /// </summary>
 public sealed class Turn(string channel, string conversation)
 {
+    /// <summary>The channel of the dashboard and the REST API.</summary>
+    public const string RestChannel = "rest";
+
     private ImmutableList<string> _taints = [];
     private ImmutableHashSet<(string Tool, Target? Target)> _requestedCalls = [];
 

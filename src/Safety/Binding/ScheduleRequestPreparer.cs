@@ -55,6 +55,7 @@ internal sealed class ScheduleRequestPreparer(
         {
             null => $"There is no tool named {PlainText.Shown(name, 60)}.",
             { Tier: Tier.Green } => "This action is read-only, so there is nothing to schedule.",
+            { UserOnly: true } => "This action cannot be scheduled: only a signed-in user can request it.",
             _ when tool.Parameters.Members.Any(m => m.Type == typeof(ToolArguments)) =>
                 "A schedule cannot create schedules.",
             _ => null,

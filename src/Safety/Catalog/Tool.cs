@@ -35,6 +35,7 @@ public sealed class Tool
         Unrecorded = attribute.Unrecorded;
         SnapshotFirst = attribute.SnapshotFirst;
         MinRole = attribute.MinRole;
+        UserOnly = attribute.UserOnly;
         Scope = attribute.Scope;
         Timeout = TimeSpan.FromSeconds(attribute.TimeoutSeconds);
         ReadBack = GetReadBackDeclarations(declaration).FirstOrDefault();
@@ -55,6 +56,9 @@ public sealed class Tool
     public bool Sends { get; }
     public bool ClusterWide { get; }
     public bool SnapshotFirst { get; }
+
+    /// <inheritdoc cref="ToolAttribute.UserOnly"/>
+    public bool UserOnly { get; }
 
     /// <summary>Whether the tool only reads its targets, and is therefore called for its result.</summary>
     public bool Reads => Parameters.Members.All(m => m.Target is null or { Effect: Effect.Reads });

@@ -30,6 +30,12 @@ public sealed class ToolAttribute(Tier tier) : Attribute
     /// <summary>The lowest role that can call the tool. Tools above GREEN need the operator role in any case.</summary>
     public Role MinRole { get; set; }
 
+    /// <summary>
+    /// Whether only a signed-in user can request and approve the tool, on <see cref="Turn.RestChannel"/> and outside
+    /// break-glass mode. It cannot be scheduled. The tier must be ORANGE, which no grant or voice command can approve.
+    /// </summary>
+    public bool UserOnly { get; set; }
+
     /// <summary>Which callers with a scope can use the tool. By default, none can.</summary>
     public ScopeAccess Scope { get; set; }
 

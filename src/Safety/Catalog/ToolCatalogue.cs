@@ -120,6 +120,7 @@ public sealed class ToolCatalogue
             !attribute.SnapshotFirst || objectType.Members.Any(m => m.Target?.Kind == Kind.Guest),
             "SnapshotFirst requires a guest target"
         );
+        Require(!attribute.UserOnly || attribute.Tier == Tier.Orange, "UserOnly requires the tier Orange");
         Require(
             objectType.Members.Count(m => m.Type == typeof(ClusterKey)) <= 1,
             "a tool can take at most one cluster"

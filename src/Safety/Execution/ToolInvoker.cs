@@ -45,7 +45,7 @@ public sealed class ToolInvoker
             );
         }
 
-        var (call, refusal) = await PrepareAsync(definition, argumentsJson, caller, cancellationToken);
+        var (call, refusal) = await PrepareAsync(definition, argumentsJson, caller, turn, cancellationToken);
         if (call is null)
         {
             return Refuse(id, tool, definition, caller, turn, refusal!);
@@ -135,7 +135,7 @@ public sealed class ToolInvoker
             );
         }
 
-        var (call, refusal) = await PrepareAsync(definition, argumentsJson, caller, cancellationToken);
+        var (call, refusal) = await PrepareAsync(definition, argumentsJson, caller, turn, cancellationToken);
         if (call is null)
         {
             return new(refusal!, null);
@@ -295,9 +295,16 @@ public sealed class ToolInvoker
         Tool tool,
         ReadOnlyMemory<byte> json,
         Caller caller,
+        Turn turn,
         CancellationToken cancellationToken
     )
     {
+        // The gate checks this too. Refusing here keeps the plan, and hints about the arguments, from such callers.
+        if (UserOnlyRules.CheckRequester(tool, caller, turn.Channel, _context.Clock.Now) is { } refusal)
+        {
+            return (null, refusal);
+        }
+
         try
         {
             _context.InjectFault(FaultPoint.Prepare);
