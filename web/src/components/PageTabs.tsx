@@ -1,4 +1,5 @@
 import { Link } from '@tanstack/react-router'
+import { useEffect, useRef } from 'react'
 
 interface Props {
   readonly label: string
@@ -7,8 +8,19 @@ interface Props {
 
 /** The sections of a page, each with its own URL. */
 export function PageTabs({ label, tabs }: Props) {
+  const nav = useRef<HTMLElement>(null)
+  const currentIndex = tabs.findIndex(({ current }) => current)
+  // In a row that scrolls, the current tab can be out of view.
+  useEffect(() => {
+    const row = nav.current
+    const tab = row?.children[currentIndex]
+    if (row && tab) {
+      const { left, width } = tab.getBoundingClientRect()
+      row.scrollLeft += left - row.getBoundingClientRect().left - (row.clientWidth - width) / 2
+    }
+  }, [currentIndex])
   return (
-    <nav className="page-tabs" aria-label={label}>
+    <nav ref={nav} className="page-tabs" aria-label={label}>
       {tabs.map(({ title, href, current }) => (
         <Link
           key={href}

@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
+import { checkAccessibility, collectPageErrors, openConsole, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 let lab: Simulator
@@ -39,7 +39,7 @@ const readSize = async (page: Page) => {
 test('the serial console of a VM moves to another browser tab and back', async ({ page }) => {
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/guest/104')
-  await page.getByRole('button', { name: 'Serial console on ci' }).click()
+  await openConsole(page, 'Text console')
   await expect(screenText(page)).toContainText('root@ci:~#')
   await expect(page.getByText('Proxmox keeps the console signed in')).toBeVisible()
   const size = await readSize(page)
@@ -76,7 +76,7 @@ test('the serial console of a VM moves to another browser tab and back', async (
   await other.goto(`${server.url}/c/lab/guest/104`)
   await expect(screenText(other)).toContainText('root@ci:~#')
 
-  await page.getByRole('button', { name: 'Serial console on ci' }).click()
+  await openConsole(page, 'Text console')
   await page.getByRole('button', { name: 'Resume here' }).click()
   await expect(screenText(page)).toContainText('root@ci:~#')
   await expect(other.getByText('was moved to another tab')).toBeVisible()

@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
+import { checkAccessibility, collectPageErrors, openConsole, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 import { VncServer } from '../support/vncServer.ts'
 
@@ -50,7 +50,7 @@ const countPixels = (page: Page, color: 'black' | 'white') =>
 test('a key press changes the picture of a real VNC server', async ({ page, context }) => {
   await signIn(page, server.url, '/c/lab/guest/100')
   const opened = context.waitForEvent('page')
-  await page.getByRole('link', { name: 'Console', exact: true }).click()
+  await openConsole(page, 'Graphical console')
   const popup = await opened
   const errors = collectPageErrors(popup)
   await expectConnected(popup)

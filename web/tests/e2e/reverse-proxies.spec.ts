@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { type Browser, chromium, expect, type Page, test } from '@playwright/test'
 import { chromiumForHttps } from '../support/chromium.ts'
 import { FastClock } from '../support/clock.ts'
-import { collectPageErrors, liveIndicator, signIn } from '../support/pageHelpers.ts'
+import { collectPageErrors, liveIndicator, openConsole, signIn } from '../support/pageHelpers.ts'
 import { proxmoxRequest } from '../support/proxmox.ts'
 import {
   findProxy,
@@ -79,7 +79,8 @@ for (const [kind, port] of [
 
     const name = `${kind}-${port}`
     await proxmoxRequest(lab, 'PUT', '/nodes/pve3/qemu/104/config', { name })
-    await page.getByRole('button', { name: `Serial console on ${name}` }).click()
+    await expect(page.getByRole('heading', { name, level: 1 })).toBeVisible()
+    await openConsole(page, 'Text console')
     const screen = page.locator('.pane .xterm-accessibility-tree')
     await expect(screen).toContainText(':~#')
     await page.keyboard.type('uname\n')

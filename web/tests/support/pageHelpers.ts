@@ -85,3 +85,9 @@ export async function checkAccessibility(page: Page, where: string): Promise<voi
   const found = violations.flatMap((rule) => rule.nodes.map((node) => `${rule.id}: ${node.html}`))
   expect(found, where).toEqual([])
 }
+
+/** Opens a console from the header of a guest's page. */
+export async function openConsole(page: Page, name: 'Graphical console' | 'Text console'): Promise<void> {
+  await page.getByRole('button', { name: 'Console', exact: true }).click()
+  await page.getByRole('menuitem', { name }).click()
+}

@@ -5,7 +5,7 @@ import { MissingPrivilegesButton } from './MissingPrivilegesButton.tsx'
 import { runTool } from './runTool.ts'
 import type { ActionDialog, ToolRequest } from './store.ts'
 import { useActionsBlocked } from './useActionsBlocked.ts'
-import { useDenial } from './useDeniedActions.ts'
+import { isScopeDenial, useDenial } from './useDeniedActions.ts'
 
 interface Props {
   readonly cluster: string
@@ -45,7 +45,7 @@ function getCall({ request, dialog }: Props): Pick<ToolRequest, 'tool' | 'args'>
   return { tool: dialogTools[dialog.kind], args: { guest: vmid, node } }
 }
 
-/** Runs a tool or opens its dialog. Hidden from viewers; disabled, with the reason, when it cannot run. */
+/** Runs a tool or opens its dialog. Hidden if the user's role or scope excludes it; otherwise disabled, with the reason, when it cannot run. */
 export function ActionButton(props: Props) {
   return useHasRole('operator') ? <OperatorButton {...props} /> : null
 }
@@ -55,6 +55,9 @@ function OperatorButton(props: Props) {
   const { tool, args } = getCall(props)
   const denial = useDenial(cluster, tool, args)
   const disabledReason = useActionsBlocked() ?? props.disabledReason ?? denial?.reason
+  if (isScopeDenial(denial)) {
+    return null
+  }
   const start = () => {
     if (dialog) {
       openActionDialog(dialog)

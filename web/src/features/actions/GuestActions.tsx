@@ -1,36 +1,49 @@
 import { ChevronDown } from 'lucide-react'
-import { Menu } from '../../components/Menu.tsx'
+import { Menu, type MenuEntry } from '../../components/Menu.tsx'
 import type { GuestView } from '../../contract/hubs.gen.ts'
+import { useIsPhone } from '../../hooks/useIsPhone.ts'
 import { useHasRole } from '../auth/store.ts'
 import { MissingPrivilegesButton } from './MissingPrivilegesButton.tsx'
 import { getGuestManagementActions, getGuestPowerActions } from './resourceActions.ts'
 import { startAction } from './startAction.ts'
+import type { ResourceAction } from './store.ts'
 import { useGuestActions } from './useGuestActions.ts'
 import './actions.css'
 
-const menuTools = new Set([
-  'suspend_vm',
-  'resize_disk',
-  'clone_guest',
-  'create_snapshot',
-  'rollback_snapshot',
-  'backup_guest',
-  'restore_backup',
-])
+const commonTools = new Set(['unlock_guest', 'migrate_guest', 'update_guest'])
 
-/** The buttons of a guest's page. Less common actions are in the "More" menu. */
-export function GuestActions({ cluster, guest }: { readonly cluster: string; readonly guest: GuestView }) {
+interface Props {
+  readonly cluster: string
+  readonly guest: GuestView
+  /** Added to the end of the menu. */
+  readonly extraItems?: readonly MenuEntry[]
+}
+
+/** The buttons of a guest's page. Less common actions are in the "More" menu; a phone has one button. */
+export function GuestActions({ cluster, guest, extraItems = [] }: Props) {
   const isOperator = useHasRole('operator')
-  const { getDisabledReason, getDenials, toMenuItem } = useGuestActions(cluster, guest, isOperator)
-  const actions = [...getGuestPowerActions(cluster, guest), ...getGuestManagementActions(cluster, guest)]
+  const isPhone = useIsPhone()
+  const { isInScope, getDisabledReason, getDenials, toMenuItem } = useGuestActions(cluster, guest, isOperator)
+  const power = getGuestPowerActions(cluster, guest)
+  const management = getGuestManagementActions(cluster, guest).filter(isInScope)
+  const actions = [...power, ...management]
   if (!isOperator || actions.length === 0) {
     return null
   }
-  const menuActions = guest.template ? [] : actions.filter(({ tool }) => menuTools.has(tool))
-  const buttonActions = actions.filter((action) => !menuActions.includes(action))
+  const isCommon = (action: ResourceAction) => {
+    if (guest.template) {
+      return action.tool === 'clone_guest'
+    }
+    if (isPhone) {
+      return action === power[0]
+    }
+    return power.includes(action) ? action.tool !== 'suspend_vm' : commonTools.has(action.tool)
+  }
+  const getMenuItems = (group: readonly ResourceAction[]) =>
+    group.filter((action) => !isCommon(action)).map(toMenuItem)
   return (
     <fieldset className="action-group" aria-label={`Actions for ${guest.name}`}>
-      {buttonActions.map((action) => (
+      {actions.filter(isCommon).map((action) => (
         <button
           key={action.label}
           type="button"
@@ -42,7 +55,7 @@ export function GuestActions({ cluster, guest }: { readonly cluster: string; rea
           {action.label}
         </button>
       ))}
-      {menuActions.length > 0 && (
+      {(extraItems.length > 0 || !actions.every(isCommon)) && (
         <Menu
           label="More actions"
           trigger={
@@ -50,7 +63,13 @@ export function GuestActions({ cluster, guest }: { readonly cluster: string; rea
               More <ChevronDown size={14} />
             </>
           }
-          items={menuActions.map(toMenuItem)}
+          items={[
+            ...getMenuItems(power),
+            'separator',
+            ...getMenuItems(management),
+            'separator',
+            ...extraItems,
+          ]}
         />
       )}
       <MissingPrivilegesButton denials={getDenials(actions)} />

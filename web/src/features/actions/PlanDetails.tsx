@@ -3,12 +3,18 @@ import type { ShownPlan } from '../../contract/rest.gen.ts'
 import { capitalize } from '../../lib/format.ts'
 import './plan.css'
 
+interface Props {
+  readonly plan: ShownPlan
+  /** The heading above the plan. A summary that only repeats it is left out. */
+  readonly title?: string
+}
+
 /** The gate's plan for a call. Only the row "Assistant's reason" contains text from a language model. */
-export function PlanDetails({ plan }: { readonly plan: ShownPlan }) {
+export function PlanDetails({ plan, title }: Props) {
   const { changes, targets, warnings, undo } = plan
   return (
     <div className="plan">
-      <p className="plan-summary">{plan.summary}</p>
+      {plan.summary.replace(/\.$/, '?') !== title && <p className="plan-summary">{plan.summary}</p>}
       {changes.length > 0 && (
         <table className="plan-changes">
           <thead className="sr-only">

@@ -33,6 +33,10 @@ const scopeDenials: readonly DeniedAction[] = [
   commands: [],
 }))
 
+/** An action outside the user's scope is hidden. One for which the API token lacks a privilege is explained. */
+export const isScopeDenial = (denial: DeniedAction | null | undefined): boolean =>
+  scopeDenials.some((scopeDenial) => scopeDenial === denial)
+
 /** These run over SSH and do not depend on the API token. */
 const sshTools = new Set(['refresh_container_updates', 'upgrade_container'])
 
@@ -81,7 +85,7 @@ export function useDenial(cluster: string, tool: string, { guest, node }: Target
   const denial = useDeniedActions(cluster, target).find((denied) => denied.tool === tool) ?? null
   // A privilege that is missing on one node or storage may be granted on another.
   const isLocal = denial?.missing.every(({ path }) => /^\/(nodes|storage)\//.test(path))
-  if (needsAnyNode && denial && isLocal && !scopeDenials.includes(denial)) {
+  if (needsAnyNode && denial && isLocal && !isScopeDenial(denial)) {
     return null
   }
   return denial

@@ -3,7 +3,7 @@ import type { GuestView } from '../../contract/hubs.gen.ts'
 import { startAction } from './startAction.ts'
 import type { ResourceAction } from './store.ts'
 import { useActionsBlocked } from './useActionsBlocked.ts'
-import { useDeniedActions } from './useDeniedActions.ts'
+import { isScopeDenial, useDeniedActions } from './useDeniedActions.ts'
 
 /** Which of a guest's actions are disabled, and why. Privileges are loaded only while `enabled`. */
 export function useGuestActions(cluster: string, guest: GuestView, enabled = true) {
@@ -14,6 +14,7 @@ export function useGuestActions(cluster: string, guest: GuestView, enabled = tru
     guestDenials.find((denied) => denied.tool === tool) ?? nodeDenials.find((denied) => denied.tool === tool)
   const getDisabledReason = (action: ResourceAction) => blockedReason ?? findDenial(action)?.reason
   return {
+    isInScope: (action: ResourceAction) => !isScopeDenial(findDenial(action)),
     getDisabledReason,
     getDenials: (actions: readonly ResourceAction[]) => actions.flatMap((action) => findDenial(action) ?? []),
     toMenuItem: (action: ResourceAction): MenuItem => {

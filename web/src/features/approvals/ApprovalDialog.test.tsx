@@ -133,10 +133,10 @@ it('shows the new plan after the arguments are edited', async () => {
     },
   })
   await open(approval)
-  await press('Edit arguments')
+  await press('Edit')
   fireEvent.change(screen.getByRole('textbox'), { target: { value: '{"guest":102}' } })
   await press('Review new plan')
-  await waitFor(() => expect(screen.getByText('Force stop db (102).')).toBeTruthy())
+  await waitFor(() => expect(screen.getByRole('dialog', { name: 'Force stop db (102)?' })).toBeTruthy())
   expect(requests.find(({ method }) => method === 'POST')?.body).toEqual({
     decision: 'approve',
     args: { guest: 102 },

@@ -5,22 +5,16 @@ import { Form } from '../../components/Form.tsx'
 import { TextArea } from '../../components/TextArea.tsx'
 import { TitledDialog } from '../../components/TitledDialog.tsx'
 import type { ApprovalView, DecisionRequest } from '../../contract/rest.gen.ts'
-import { formatDuration } from '../../lib/format.ts'
 import { ActionError } from '../actions/ActionError.tsx'
-import { formatToolName } from '../actions/formatTool.ts'
 import { PlanDetails } from '../actions/PlanDetails.tsx'
 import { submitApprovalDecision } from '../actions/runTool.ts'
-import { TierBadge } from '../actions/TierBadge.tsx'
 import { PasskeyApproval } from '../auth/second-factors/PasskeyApproval.tsx'
 import { formatRequester } from '../safety/formatActor.ts'
 import { useGateStore, useKillSwitchActive } from '../safety/store.ts'
+import { formatApprovalTitle, formatExpiry } from './approvalText.ts'
 import { useSecondsLeft } from './useSecondsLeft.ts'
 
-const modes = {
-  approve: { title: 'Approve', DecisionForm: ApproveForm },
-  deny: { title: 'Deny', DecisionForm: DenyForm },
-  edit: { title: 'Edit', DecisionForm: EditForm },
-} as const
+const decisionForms = { approve: ApproveForm, deny: DenyForm, edit: EditForm } as const
 
 type Mode = 'approve' | 'deny' | 'edit'
 
@@ -40,18 +34,16 @@ export function ApprovalDialog({ approval, onClose }: Props) {
     pendingApprovals?.every(({ id }) => id !== approval.id),
   )
   const isClosed = !decide.isPending && (secondsLeft === 0 || isDecided)
-  const { title, DecisionForm } = modes[mode]
+  const DecisionForm = decisionForms[mode]
+  const title = formatApprovalTitle(approval)
   return (
-    <TitledDialog title={`${title} request: ${formatToolName(approval.tool)}`} onClose={onClose}>
+    <TitledDialog title={title} onClose={onClose}>
       <div className="stack">
-        <p className="inline">
-          <TierBadge tier={approval.tier} />
-          <span className="dim">{secondsLeft > 0 ? `${formatDuration(secondsLeft)} left` : 'Expired'}</span>
+        <p className="dim">
+          {formatRequester(approval)} · {formatExpiry(secondsLeft)}
         </p>
-        <p>
-          {formatRequester(approval)}. {approval.why}
-        </p>
-        <PlanDetails plan={approval.plan} />
+        <p>{approval.why}</p>
+        <PlanDetails plan={approval.plan} title={title} />
         {approval.twoPersons && (
           <p className="dim">Two-person approval: the requester cannot approve this request.</p>
         )}
@@ -101,7 +93,7 @@ interface DecisionFormProps {
 }
 
 function ApproveForm({
-  approval: { id, seen: planDigest, keywordRequired: needsPassphrase },
+  approval: { id, seen: planDigest, keywordRequired: needsPassphrase, plan },
   busy,
   onDecide,
   onMode,
@@ -136,14 +128,16 @@ function ApproveForm({
       )}
       <div className="dialog-actions">
         <button type="button" className="btn btn-bare" disabled={busy} onClick={() => onMode('edit')}>
-          Edit arguments
+          Edit
         </button>
         <button type="button" className="btn" disabled={busy} onClick={() => onMode('deny')}>
           Deny…
         </button>
         <button
           type="submit"
-          className="btn btn-danger"
+          className={
+            plan.targets.some(({ effect }) => effect === 'removes') ? 'btn btn-danger' : 'btn btn-strong'
+          }
           disabled={busy || (needsPassphrase && passphrase === '')}
         >
           {busy ? 'Approving…' : 'Approve'}
@@ -194,7 +188,7 @@ function EditForm({ approval, busy, onDecide, onMode }: DecisionFormProps) {
         spellCheck={false}
         value={json}
         onChange={(event) => setJson(event.target.value)}
-        hint="The edited call gets a new plan and needs a new approval."
+        hint="The edited request gets a new plan and needs a new approval."
         error={args === null ? 'Enter a JSON object.' : null}
       />
     </Form>

@@ -3,16 +3,15 @@ import { Link } from '@tanstack/react-router'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
 import type { ApprovalView, PendingFix } from '../../contract/rest.gen.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
-import { formatDuration } from '../../lib/format.ts'
 import { scopedPath } from '../../lib/paths.ts'
 import { getApproval } from '../actions/api.ts'
 import { openApprovalDialog } from '../actions/store.ts'
-import { TierBadge } from '../actions/TierBadge.tsx'
 import { type ProposedFixes, proposedFixes, useHealthStore } from '../clusters/healthStore.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import { planFix } from '../problems/api.ts'
 import { formatRequester } from '../safety/formatActor.ts'
 import { selectOpenApprovals, useGateStore } from '../safety/store.ts'
+import { formatExpiry } from './approvalText.ts'
 import { useSecondsLeft } from './useSecondsLeft.ts'
 import './approvals.css'
 
@@ -52,9 +51,8 @@ function ApprovalRow({ approval }: { readonly approval: ApprovalView }) {
       <div>
         <p className="approval-summary">{approval.plan.summary}</p>
         <p className="dim">
-          {formatRequester(approval)} · {formatDuration(secondsLeft)} left
+          {formatRequester(approval)} · {formatExpiry(secondsLeft)}
         </p>
-        <TierBadge tier={approval.tier} />
       </div>
       <button type="button" className="btn" data-close onClick={() => openApprovalDialog(approval)}>
         Review

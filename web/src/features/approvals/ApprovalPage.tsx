@@ -6,18 +6,18 @@ import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import type { ApprovalView, ToolCallResponse } from '../../contract/rest.gen.ts'
 import { describeError } from '../../lib/errors.ts'
-import { formatDuration, formatTimestamp } from '../../lib/format.ts'
+import { formatTimestamp } from '../../lib/format.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { getApproval } from '../actions/api.ts'
 import { formatToolName } from '../actions/formatTool.ts'
 import { PlanDetails } from '../actions/PlanDetails.tsx'
 import { formatProgress, parseRunReport } from '../actions/runReport.ts'
 import { openApprovalDialog } from '../actions/store.ts'
-import { TierBadge } from '../actions/TierBadge.tsx'
 import { useRunStatus } from '../actions/useRunStatus.ts'
 import { formatRequester } from '../safety/formatActor.ts'
 import { useGateStore } from '../safety/store.ts'
 import { formatCompletion } from '../safety/verification.ts'
+import { formatExpiry } from './approvalText.ts'
 import { useSecondsLeft } from './useSecondsLeft.ts'
 import './approvals.css'
 
@@ -37,10 +37,7 @@ export default function ApprovalPage({ params }: PageProps) {
     [refetch],
   )
   return (
-    <Page
-      title={data ? `Approval: ${formatToolName(data.tool)}` : 'Approval'}
-      status={data && <TierBadge tier={data.tier} />}
-    >
+    <Page title={data ? `Approval: ${formatToolName(data.tool)}` : 'Approval'}>
       {describeError(query.error).status === 404 ? (
         <EmptyState title="Approval not found">The link is invalid, or the request has expired.</EmptyState>
       ) : (
@@ -66,7 +63,7 @@ function ApprovalDetails({ approval }: { readonly approval: ApprovalView }) {
             <button type="button" className="btn btn-strong" onClick={() => openApprovalDialog(approval)}>
               Approve or deny…
             </button>
-            <span className="dim">{formatDuration(secondsLeft)} left</span>
+            <span className="dim">{formatExpiry(secondsLeft)}</span>
           </p>
         ) : (
           <p role="status">

@@ -1,8 +1,8 @@
 import { Monitor } from 'lucide-react'
 import type { MouseEvent } from 'react'
 import type { GuestView } from '../../contract/hubs.gen.ts'
-import { guestPath } from '../../lib/paths.ts'
 import { useHasRole } from '../auth/store.ts'
+import { consolePath, openConsoleWindow } from './consoleWindow.ts'
 
 interface Props {
   readonly cluster: string
@@ -10,18 +10,7 @@ interface Props {
   readonly className?: string | undefined
 }
 
-// Without noopener, the window would inherit this tab's session storage and take over its terminals.
-const WINDOW_FEATURES = 'noopener,popup,width=1100,height=800'
-
 const ICON = <Monitor size={14} aria-hidden="true" />
-
-function openWindow(event: MouseEvent<HTMLAnchorElement>): void {
-  if (event.ctrlKey || event.metaKey || event.shiftKey) {
-    return
-  }
-  event.preventDefault()
-  window.open(event.currentTarget.href, '_blank', WINDOW_FEATURES)
-}
 
 /** Opens a running guest's graphical console in its own window. Hidden from viewers. */
 export function ConsoleButton({ cluster, guest, className = 'btn' }: Props) {
@@ -29,10 +18,16 @@ export function ConsoleButton({ cluster, guest, className = 'btn' }: Props) {
   if (!isOperator || guest.status !== 'running') {
     return null
   }
+  const openWindow = (event: MouseEvent) => {
+    if (!(event.ctrlKey || event.metaKey || event.shiftKey)) {
+      event.preventDefault()
+      openConsoleWindow(cluster, guest.vmid)
+    }
+  }
   return (
     <a
       className={className}
-      href={`${guestPath(cluster, guest.vmid)}/console`}
+      href={consolePath(cluster, guest.vmid)}
       target="_blank"
       rel="noopener noreferrer"
       onClick={openWindow}

@@ -67,7 +67,7 @@ export function NodeLayout({ cluster, name, tab, subtitle, children }: Props) {
       status={<StatusBadge status={status} />}
       actions={
         <>
-          {isOnline && <OpenTerminalButton cluster={cluster} target={`node/${name}`} title={name} />}
+          {isOnline && <OpenTerminalButton cluster={cluster} node={name} />}
           <NodeActions cluster={cluster} node={node} />
           <ProxmoxLink cluster={cluster} target={`node/${name}`} />
         </>

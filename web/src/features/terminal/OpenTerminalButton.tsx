@@ -3,30 +3,22 @@ import { runWithSsh } from '../actions/ssh/availability.ts'
 import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 import { focusOrOpenTerminal } from './store.ts'
 
-interface Props {
-  readonly cluster: string
-  readonly target: string
-  readonly title: string
-  readonly label?: 'Terminal' | 'Serial console'
-}
-
-/** Opens a terminal in the dock. Hidden from viewers. */
-export function OpenTerminalButton({ cluster, target, title, label = 'Terminal' }: Props) {
+/** Opens a node's terminal in the dock. Hidden from viewers and users with a scope. */
+export function OpenTerminalButton({ cluster, node }: { readonly cluster: string; readonly node: string }) {
   const isOperator = useHasRole('operator')
   const isScoped = useIsScopedUser()
-  const node = target.startsWith('node/') ? target.slice('node/'.length) : null
-  if (!isOperator || (isScoped && node !== null)) {
+  if (!isOperator || isScoped) {
     return null
   }
-  const open = () => focusOrOpenTerminal(cluster, target, title)
+  const open = () => focusOrOpenTerminal(cluster, `node/${node}`, node)
   return (
     <button
       type="button"
       className="btn"
-      aria-label={`${label} on ${title}`}
-      onClick={() => (node === null ? open() : void runWithSsh(cluster, node, open))}
+      aria-label={`Terminal on ${node}`}
+      onClick={() => void runWithSsh(cluster, node, open)}
     >
-      <SquareTerminal size={14} /> {label}
+      <SquareTerminal size={14} /> Terminal
     </button>
   )
 }

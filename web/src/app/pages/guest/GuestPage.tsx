@@ -6,10 +6,12 @@ import type { GuestView } from '../../../contract/hubs.gen.ts'
 import { formatGuestId } from '../../../features/clusters/resources/guestFacts.ts'
 import { useClusterStore } from '../../../features/clusters/store.ts'
 import { GuestButtons } from '../../../features/guests/detail/GuestButtons.tsx'
+import { GuestVitals } from '../../../features/guests/detail/GuestVitals.tsx'
 import { GuestStatus } from '../../../features/guests/GuestStatus.tsx'
 import { GuestsUnavailable, hasGuestList } from '../../../features/guests/GuestsUnavailable.tsx'
 import { getHaltReason } from '../../../features/guests/haltReason.ts'
 import { ResourceProblems } from '../../../features/problems/ResourceProblems.tsx'
+import { useIsPhone } from '../../../hooks/useIsPhone.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
 import { guestPath, scopedPath } from '../../../lib/paths.ts'
 import { guestTabs } from './guestTabs.ts'
@@ -19,6 +21,7 @@ export default function GuestPage({ cluster, params }: PageProps) {
   const vmid = Number(params.vmid)
   const guest = useClusterStore(({ clusters }) => clusters[cluster]?.guests.get(vmid))
   const clusterName = useClusterStore(({ clusters }) => clusters[cluster]?.header.name)
+  const isPhone = useIsPhone()
   const breadcrumb = [{ label: 'Guests', to: scopedPath(cluster, 'guests') }]
   if (!guest) {
     return (
@@ -30,8 +33,10 @@ export default function GuestPage({ cluster, params }: PageProps) {
 
   const path = guestPath(cluster, vmid)
   const tab = guestTabs.find(({ id }) => id === (params.tab ?? ''))
+  const buttons = <GuestButtons cluster={cluster} guest={guest} />
   return (
     <Page
+      className="guest-page"
       title={guest.name}
       documentTitle={[tab?.id && tab.title, guest.name, clusterName].filter(Boolean).join(' · ')}
       breadcrumb={breadcrumb}
@@ -43,10 +48,12 @@ export default function GuestPage({ cluster, params }: PageProps) {
           </span>
         </>
       }
-      actions={<GuestButtons cluster={cluster} guest={guest} />}
+      actions={!isPhone && buttons}
     >
+      {isPhone && <GuestVitals guest={guest} />}
       <StatusNotice guest={guest} />
       <ResourceProblems cluster={cluster} target={`guest/${vmid}`} />
+      {isPhone && <div className="inline guest-buttons">{buttons}</div>}
       <PageTabs
         label="Guest sections"
         tabs={guestTabs.map(({ id, title }) => ({

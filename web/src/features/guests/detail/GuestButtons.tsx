@@ -1,37 +1,32 @@
 import { useQuery } from '@tanstack/react-query'
 import { ExternalLink } from 'lucide-react'
+import { useIsPhone } from '../../../hooks/useIsPhone.ts'
 import { GuestActions } from '../../actions/GuestActions.tsx'
+import { useHasRole } from '../../auth/store.ts'
 import { isRunning } from '../../clusters/resources/guestFacts.ts'
-import { ConsoleButton } from '../../console/ConsoleButton.tsx'
-import { OpenTerminalButton } from '../../terminal/OpenTerminalButton.tsx'
 import { getProxmoxLink } from '../api.ts'
+import { ConsoleMenu } from './ConsoleMenu.tsx'
 import type { GuestProps } from './guestProps.ts'
 
 export function GuestButtons({ cluster, guest }: GuestProps) {
-  const { vmid, name } = guest
+  const isOperator = useHasRole('operator')
+  const isPhone = useIsPhone()
   const link = useQuery({
-    queryKey: ['guestProxmoxLink', cluster, vmid],
-    queryFn: () => getProxmoxLink(cluster, vmid),
+    queryKey: ['guestProxmoxLink', cluster, guest.vmid],
+    queryFn: () => getProxmoxLink(cluster, guest.vmid),
   })
+  const url = link.data?.url
+  const isLinkInMenu = isPhone && isOperator
   return (
     <>
-      {isRunning(guest) && (
-        <>
-          <ConsoleButton cluster={cluster} guest={guest} />
-          {guest.type === 'container' && (
-            <OpenTerminalButton cluster={cluster} target={`guest/${vmid}`} title={name} />
-          )}
-          <OpenTerminalButton
-            cluster={cluster}
-            target={`console/${vmid}`}
-            title={name}
-            label="Serial console"
-          />
-        </>
-      )}
-      <GuestActions cluster={cluster} guest={guest} />
-      {link.data?.url && (
-        <a className="btn btn-bare" href={link.data.url} target="_blank" rel="noreferrer">
+      {isOperator && isRunning(guest) && <ConsoleMenu cluster={cluster} guest={guest} />}
+      <GuestActions
+        cluster={cluster}
+        guest={guest}
+        extraItems={url && isLinkInMenu ? [{ label: 'Open in Proxmox', href: url }] : []}
+      />
+      {url && !isLinkInMenu && (
+        <a className="btn btn-bare" href={url} target="_blank" rel="noreferrer">
           Open in Proxmox <ExternalLink size={14} />
         </a>
       )}

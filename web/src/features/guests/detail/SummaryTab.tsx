@@ -56,13 +56,13 @@ export function SummaryTab({ cluster, guest }: GuestProps) {
         <UsagePanel cluster={cluster} guest={guest} />
         <DetailsPanel cluster={cluster} guest={guest} />
         <SystemPanel cluster={cluster} guest={guest} />
-        <Panel title="Notes">
-          <QueryBoundary query={config} subject="notes" lines={2}>
-            {({ notes }) =>
-              notes ? <p className="guest-notes">{notes}</p> : <p className="dim">No notes</p>
-            }
-          </QueryBoundary>
-        </Panel>
+        {(config.isError || config.data?.notes) && (
+          <Panel title="Notes">
+            <QueryBoundary query={config} subject="notes" lines={2}>
+              {({ notes }) => <p className="guest-notes">{notes}</p>}
+            </QueryBoundary>
+          </Panel>
+        )}
       </div>
       <MetricHistorySection cluster={cluster} target={`guest/${guest.vmid}`} charts={charts} />
     </>
@@ -106,7 +106,9 @@ function UsagePanel({ guest }: GuestProps) {
         <DescriptionList
           rows={[
             ...(diskUsed === null ? [['Disk size', formatBytes(guest.maxDisk)] as const] : []),
-            ['Host memory usage', formatBytes(guest.memoryHost)],
+            ...(guest.memoryHost === null
+              ? []
+              : [['Host memory usage', formatBytes(guest.memoryHost)] as const]),
             ['Network in', formatByteRate(guest.netIn)],
             ['Network out', formatByteRate(guest.netOut)],
             ['Disk read', formatByteRate(guest.diskRead)],
@@ -144,7 +146,7 @@ function DetailsPanel({ cluster, guest }: GuestProps) {
       {coverage ? <LastBackup coverage={coverage} /> : 'View backups'}
     </Link>
   )
-  const tags = guest.tags.length > 0 ? <GuestTags tags={guest.tags} /> : 'None'
+  const tags = <GuestTags tags={guest.tags} />
   return (
     <Panel title="Details">
       <DescriptionList
@@ -153,9 +155,9 @@ function DetailsPanel({ cluster, guest }: GuestProps) {
           ['Uptime', renderUptime(guest)],
           ['Last backup', backupLink],
           ['HA state', guest.haState ? capitalize(guest.haState) : 'Not managed'],
-          ['Pool', guest.pool ?? 'None'],
-          ['Lock', guest.lock ?? 'None'],
-          ['Tags', tags],
+          ...(guest.pool === null ? [] : [['Pool', guest.pool] as const]),
+          ...(guest.lock === null ? [] : [['Lock', guest.lock] as const]),
+          ...(guest.tags.length === 0 ? [] : [['Tags', tags] as const]),
         ]}
       />
     </Panel>

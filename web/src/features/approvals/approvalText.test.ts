@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest'
+import { buildPlan } from '../../../tests/support/toolFixtures.ts'
+import { formatApprovalTitle, formatExpiry } from './approvalText.ts'
+
+it.each([
+  ['Force stop web (101) on pve1.', 'Force stop web (101) on pve1?'],
+  ['Update nextcloud (120): create a snapshot, then upgrade all packages.', 'Update nextcloud (120)?'],
+  ['Reboot pve1.example in 5 s. 2 guests stop.', 'Reboot pve1.example in 5 s?'],
+  [`Stop ${'web, '.repeat(30)}db.`, 'Stop VM?'],
+  ['stop_vm: Stops a VM.', 'Stop VM?'],
+])('asks about "%s"', (summary, title) => {
+  expect(formatApprovalTitle({ tool: 'stop_vm', plan: buildPlan({ summary }) })).toBe(title)
+})
+
+it.each([
+  [0, 'Expired'],
+  [42, 'Expires in 42 s'],
+  [296, 'Expires in 5 min'],
+  [86_400, 'Expires in 24 h'],
+])('formats %i seconds left', (seconds, text) => {
+  expect(formatExpiry(seconds)).toBe(text)
+})

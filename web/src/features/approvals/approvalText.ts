@@ -1,0 +1,22 @@
+import type { ApprovalView } from '../../contract/rest.gen.ts'
+import { formatToolName } from '../actions/formatTool.ts'
+
+const MAX_HEADLINE_LENGTH = 90
+
+/** The request as a question, from the first clause of its plan: "Update nextcloud (120)?" */
+export function formatApprovalTitle({ tool, plan }: Pick<ApprovalView, 'tool' | 'plan'>): string {
+  const [headline = ''] = plan.summary.split(/[.:](?: |$)/)
+  const isReadable = headline !== '' && headline.length <= MAX_HEADLINE_LENGTH && !headline.includes(tool)
+  return `${isReadable ? headline : formatToolName(tool)}?`
+}
+
+export function formatExpiry(secondsLeft: number): string {
+  if (secondsLeft === 0) {
+    return 'Expired'
+  }
+  if (secondsLeft < 60) {
+    return `Expires in ${secondsLeft} s`
+  }
+  const minutes = Math.round(secondsLeft / 60)
+  return minutes < 120 ? `Expires in ${minutes} min` : `Expires in ${Math.round(minutes / 60)} h`
+}
