@@ -1,4 +1,5 @@
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Activity;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Polling;
@@ -85,13 +86,24 @@ internal static class ClusterSetup
             .Services.AddSingleton<TargetResolver>()
             .AddSingleton<TargetRefresher>()
             .AddSingleton<ProxmoxTaskRunner>()
+            .AddSingleton<RunTasks>()
+            .AddSingleton<ActionRecordReader>()
+            .AddSingleton<ActionHistory>()
+            .AddSingleton<ActivityRowFactory>()
+            .AddSingleton<ActivityFeed>()
             .AddSingleton<FanOutQuery>();
         builder.Services.AddHealthChecks().AddCheck<ClusterHealthCheck>("clusters");
         builder.Services.ConfigureHttpJsonOptions(o =>
         {
             foreach (
                 var context in (System.Text.Json.Serialization.JsonSerializerContext[])
-                    [ClusterJson.Default, ClusterRegistryJson.Default, LookupJson.Default, GuestDetailJson.Default]
+                    [
+                        ClusterJson.Default,
+                        ClusterRegistryJson.Default,
+                        LookupJson.Default,
+                        GuestDetailJson.Default,
+                        ActivityJson.Default,
+                    ]
             )
             {
                 o.SerializerOptions.TypeInfoResolverChain.Insert(0, context);
@@ -107,5 +119,6 @@ internal static class ClusterSetup
         app.MapLookupApi();
         app.MapGuestDetailApi();
         app.MapProxmoxLinkApi();
+        app.MapActivityApi();
     }
 }

@@ -105,7 +105,7 @@ public static class EventsApi
         }
     }
 
-    private static ProblemHttpResult Unavailable() =>
+    internal static ProblemHttpResult Unavailable() =>
         ApiError
             .Unavailable("EVENTS_UNAVAILABLE", "The event log cannot be read. See the server log for the cause.")
             .ToProblem();

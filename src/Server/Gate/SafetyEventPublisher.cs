@@ -1,12 +1,19 @@
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Activity;
 using Jarvis.Server.Events;
 using Jarvis.Server.Gate.Endpoints;
 
 namespace Jarvis.Server.Gate;
 
 /// <summary>Publishes the kernel's notices to the event log, which the web UI subscribes to.</summary>
-internal sealed partial class SafetyEventPublisher(EventLog events, ILogger<SafetyEventPublisher> log)
+internal sealed partial class SafetyEventPublisher(
+    EventLog events,
+    ActionRecordReader actions,
+    RunTasks runTasks,
+    ILogger<SafetyEventPublisher> log
+)
 {
     public void Publish(Notice notice)
     {
@@ -26,6 +33,11 @@ internal sealed partial class SafetyEventPublisher(EventLog events, ILogger<Safe
         }
 
         if (GetEventType(notice.Kind) is not { } type)
+        {
+            return;
+        }
+
+        if (notice is { Kind: NoticeKind.RunEnded, Id: { } auditId } && TryPublishAction(type, auditId))
         {
             return;
         }
@@ -52,6 +64,30 @@ internal sealed partial class SafetyEventPublisher(EventLog events, ILogger<Safe
                 Correlation = notice.Id,
             }
         );
+    }
+
+    /// <summary>The event has no cluster or target of its own, which would show it to every user who can see those.</summary>
+    private bool TryPublishAction(string type, string auditId)
+    {
+        var action = actions.Read(auditId);
+        if (action is { EndedAt: not null })
+        {
+            events.TryPost(
+                new()
+                {
+                    Type = type,
+                    Severity = Severity.Info,
+                    Source = Source.System,
+                    Actor = action.User,
+                    Summary = action.Describe(showKeyName: false),
+                    Data = JsonSerializer.SerializeToElement(action, ActivityJson.Default.ActionRecord),
+                    Correlation = auditId,
+                }
+            );
+        }
+
+        runTasks.Remove(auditId);
+        return action?.EndedAt is not null;
     }
 
     private static string GetSummary(Notice notice)

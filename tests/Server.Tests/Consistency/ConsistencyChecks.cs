@@ -44,6 +44,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
             .. await CheckRefusalsAsync(),
             .. await CheckFalseAlarmsAsync(),
             .. await ScheduleSteps.CheckAsync(world, _texts),
+            .. await ActivityChecks.CheckAsync(world, _texts),
             .. await CheckTextsAsync(problems, messages),
         ];
     }

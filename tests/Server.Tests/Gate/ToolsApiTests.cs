@@ -76,7 +76,7 @@ public sealed class ToolsApiTests(SharedServers shared) : IClassFixture<SharedSe
         Assert.Equal((HttpStatusCode.OK, "running"), (response.StatusCode, started.GetProperty("outcome").GetString()));
         var running = await rig.Cluster.RequestAsync($"/api/tools/runs/{started.GetProperty("auditId").GetString()}");
         Assert.StartsWith(
-            "1 of 2: spare (105)",
+            "Starting spare (1 of 2)",
             running.GetProperty("progress").GetProperty("text").GetString(),
             StringComparison.Ordinal
         );

@@ -7,6 +7,7 @@ using Jarvis.Server.Gate;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Tests.Events;
 using Jarvis.Server.Tests.Operations;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Jarvis.Server.Tests.Gate;
@@ -72,7 +73,13 @@ public sealed class UnattendedKeyTests
     public async Task Exceeding_the_request_limit_sends_a_notification()
     {
         await using var fixture = await EventLogFixture.OpenAsync();
-        var publisher = new SafetyEventPublisher(fixture.Log, NullLogger<SafetyEventPublisher>.Instance);
+        await using var services = new ServiceCollection().BuildServiceProvider();
+        var publisher = new SafetyEventPublisher(
+            fixture.Log,
+            new(services, new()),
+            new(),
+            NullLogger<SafetyEventPublisher>.Instance
+        );
         publisher.Publish(new Notice(NoticeKind.RequestLimitReached, null, "Too many requests."));
         await fixture.AppendAsync(1);
 

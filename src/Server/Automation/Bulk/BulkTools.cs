@@ -128,7 +128,7 @@ internal sealed class BulkTools(
         async Task<BulkStep> RunAsync(GuestView guest)
         {
             var number = Interlocked.Increment(ref startedCount);
-            run.Progress($"{number} of {guests.Count}: {guest.DisplayName}", (number - 1.0) / guests.Count);
+            run.BeginItem($"{GetActivity(action)} {guest.Name}", number - 1, guests.Count);
             try
             {
                 var handle = resolver.CreateHandle(liveCluster, guest);
@@ -455,6 +455,17 @@ internal sealed class BulkTools(
 
     private static Effect GetEffect(BulkAction action) =>
         action is BulkAction.Start or BulkAction.Snapshot or BulkAction.Backup ? Effect.Adds : Effect.Interrupts;
+
+    private static string GetActivity(BulkAction action) =>
+        action switch
+        {
+            BulkAction.Start => "Starting",
+            BulkAction.Shutdown => "Shutting down",
+            BulkAction.Stop => "Stopping",
+            BulkAction.Restart => "Rebooting",
+            BulkAction.Backup => "Backing up",
+            _ => "Taking a snapshot of",
+        };
 
     private static string GetVerb(BulkAction action) =>
         action switch

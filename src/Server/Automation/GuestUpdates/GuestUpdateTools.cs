@@ -133,7 +133,7 @@ internal sealed class GuestUpdateTools(
         List<GuestUpdate> results = [];
         foreach (var (index, job) in jobs.Index())
         {
-            job.Run.Step = $"{index + 1} of {jobs.Count}, {ResourceRef.FormatGuest(job.Update.Name, job.Update.Vmid)}:";
+            job.Run.Step = $"Updating {job.Update.Name} ({index + 1} of {jobs.Count}).";
             var failed = results.Find(u => u.NeedsAttention() && u.State is not GuestUpdateState.Blocked);
             var result =
                 stopAtFailure && failed is not null

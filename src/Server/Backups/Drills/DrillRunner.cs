@@ -178,7 +178,11 @@ internal sealed class DrillRunner(
 
         drill.RequestExpiresAt = null;
         await recorder.SaveAsync(drill);
-        return await client.WaitAsync(upid, line => run.Progress(line.T ?? ""), cancellationToken);
+        return await client.WaitAsync(
+            upid,
+            line => run.ReportLogLine("Restoring the backup", line.T ?? ""),
+            cancellationToken
+        );
     }
 
     /// <summary>Disconnects the guest, then reads its configuration back. Throws unless the guest is safe to start.</summary>

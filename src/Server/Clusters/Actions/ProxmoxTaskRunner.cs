@@ -35,6 +35,8 @@ internal sealed class ProxmoxTaskRunner(
     TargetRefresher refresher,
     LookupService lookupService,
     ErrorExplainer explainer,
+    RunTasks runTasks,
+    IGuestEditObserver editObserver,
     TimeProvider time
 )
 {
@@ -75,14 +77,20 @@ internal sealed class ProxmoxTaskRunner(
     )
     {
         var requestedAt = time.GetUtcNow();
-        var report = await RunAsync(
-            handle.Cluster,
-            handle.Client,
-            operation,
-            async token => await start(token),
-            run,
-            cancellationToken
-        );
+        TaskReport report;
+        // Power tasks interrupt a guest without editing it.
+        await using (await BeginEditAsync(handle.Cluster, handle.Client, run, Effect.Changes, cancellationToken))
+        {
+            report = await RunTaskAsync(
+                handle.Cluster,
+                handle.Client,
+                operation,
+                async token => await start(token),
+                run,
+                cancellationToken
+            );
+        }
+
         switch (report.Upid is { } upid ? Upid.Parse(upid).Type : null)
         {
             case "hastart":
@@ -131,10 +139,11 @@ internal sealed class ProxmoxTaskRunner(
         var requestedAt = time.GetUtcNow();
         var wasAtSnapshot = !start && await IsAtSnapshotAsync(handle, snapshot, cancellationToken);
         var report = await RunAsync(
-            handle,
+            handle.Cluster,
+            handle.Client,
             $"Rolling back {handle.Guest.DisplayName} to {snapshot}",
-            token =>
-                handle.Client.RollBackSnapshotAsync(
+            async token =>
+                await handle.Client.RollBackSnapshotAsync(
                     handle.Guest.Node,
                     handle.Type,
                     handle.Vmid,
@@ -220,7 +229,7 @@ internal sealed class ProxmoxTaskRunner(
     )
     {
         var startedAt = time.GetTimestamp();
-        run.Progress($"Waiting for {handle.DisplayName} to start again.");
+        run.ReportStep($"Waiting for {handle.DisplayName} to start again.");
         while (true)
         {
             // The task comes first: a container's status request blocks for as long as its start waits for a mount.
@@ -313,7 +322,7 @@ internal sealed class ProxmoxTaskRunner(
     )
     {
         var requestedAt = time.GetTimestamp();
-        run.Progress($"{operation}: waiting for HA.");
+        run.ReportStep($"{operation}: waiting for HA.");
         while (true)
         {
             var row = await GetHaStatusAsync(handle, operation, cancellationToken);
@@ -428,6 +437,34 @@ internal sealed class ProxmoxTaskRunner(
         CancellationToken cancellationToken
     )
     {
+        await using var edit = await BeginEditAsync(cluster, client, run, Effect.Removes, cancellationToken);
+        return await RunTaskAsync(cluster, client, operation, start, run, cancellationToken);
+    }
+
+    /// <summary>Notifies the observer if the run has one guest, and its effect is from a change to <paramref name="maxEffect"/>.</summary>
+    private async Task<IAsyncDisposable?> BeginEditAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        ToolRun run,
+        Effect maxEffect,
+        CancellationToken cancellationToken
+    ) =>
+        run.Targets.Where(t => t.State.Target.Kind is Kind.Guest).ToList() is [var guest]
+        && guest.Effect >= Effect.Changes
+        && guest.Effect <= maxEffect
+        && ParseVmid(guest.State.Target.Id) is { } vmid
+            ? await editObserver.BeginAsync(cluster, client, vmid, run.Caller, cancellationToken)
+            : null;
+
+    private async Task<TaskReport> RunTaskAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        string operation,
+        Func<CancellationToken, Task<Upid?>> start,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
         Upid? upid;
         try
         {
@@ -445,6 +482,8 @@ internal sealed class ProxmoxTaskRunner(
         }
 
         run.Started(upid.ToString());
+        runTasks.Add(run.AuditId, upid.ToString());
+        run.ReportStep(operation);
         try
         {
             var log = new Queue<string>();
@@ -452,7 +491,7 @@ internal sealed class ProxmoxTaskRunner(
                 upid,
                 line =>
                 {
-                    run.Progress(line.T ?? "");
+                    run.ReportLogLine(operation, line.T ?? "");
                     log.Enqueue(line.T ?? "");
                     if (log.Count > ErrorExplainer.MaxLogLines)
                     {

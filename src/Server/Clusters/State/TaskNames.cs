@@ -59,6 +59,49 @@ internal static class TaskNames
         ["template"] = "Template conversion",
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
+    /// <summary>The titles of tasks that succeeded, by <see cref="GetVerb"/>.</summary>
+    private static readonly FrozenDictionary<string, string> _resultsByVerb = new Dictionary<string, string>
+    {
+        ["aptupdate"] = "Package lists refreshed",
+        ["clone"] = "Cloned",
+        ["config"] = "Settings changed",
+        ["create"] = "Created",
+        ["delsnapshot"] = "Snapshot deleted",
+        ["destroy"] = "Deleted",
+        ["migrate"] = "Migrated",
+        ["move"] = "Disk moved",
+        ["move_volume"] = "Volume moved",
+        ["pause"] = "Paused",
+        ["reboot"] = "Rebooted",
+        ["reset"] = "Reset",
+        ["resize"] = "Disk resized",
+        ["restore"] = "Restored from a backup",
+        ["resume"] = "Resumed",
+        ["rollback"] = "Rolled back to a snapshot",
+        ["shutdown"] = "Shut down",
+        ["snapshot"] = "Snapshot taken",
+        ["start"] = "Started",
+        ["stop"] = "Stopped",
+        ["suspend"] = "Suspended",
+        ["template"] = "Converted to a template",
+        ["vzdump"] = "Backed up",
+    }.ToFrozenDictionary(StringComparer.Ordinal);
+
+    /// <summary>Returns <c>start</c> for <c>qmstart</c>, <c>vzstart</c> and <c>hastart</c>, and other types unchanged.</summary>
+    public static string GetVerb(string type) =>
+        type switch
+        {
+            "qmigrate" => "migrate",
+            ['q', 'm', .. var verb] when _guestTaskNames.ContainsKey(verb) => verb,
+            ['v', 'z', .. var verb] when _guestTaskNames.ContainsKey(verb) => verb,
+            ['h', 'a', .. var verb] when _guestTaskNames.ContainsKey(verb) => verb,
+            _ => type,
+        };
+
+    /// <summary>Returns the title of a task that succeeded, such as "Snapshot taken", or null if it has none.</summary>
+    public static string? FindResult(string type) =>
+        type.StartsWith("ha", StringComparison.Ordinal) ? null : _resultsByVerb.GetValueOrDefault(GetVerb(type));
+
     /// <summary>
     /// Describes a task and its target. Falls back to Proxmox's task type if there is no display name.
     /// </summary>

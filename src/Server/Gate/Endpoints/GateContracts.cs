@@ -63,6 +63,8 @@ public sealed record ToolCallResponse
     public required string? AuditId { get; init; }
     public JsonElement? Result { get; init; }
     public string? Handle { get; init; }
+
+    /// <summary>The latest Proxmox task of the call.</summary>
     public string? Upid { get; init; }
 
     /// <summary>The name of the snapshot taken before the call. It is also set if the call then failed.</summary>
@@ -145,7 +147,11 @@ public sealed record RunView(
     [property: JsonPropertyName("mine")] bool IsOwnRun,
     DateTimeOffset At,
     RunProgress? Progress
-);
+)
+{
+    /// <summary>The action in the imperative, such as "Start immich (111)".</summary>
+    public string Title { get; init; } = "";
+}
 
 /// <summary>A pending or past approval request. <c>Reason</c> is the reason why the call needs approval.</summary>
 public sealed record ApprovalView(

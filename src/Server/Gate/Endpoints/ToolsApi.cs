@@ -3,7 +3,10 @@ using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Activity;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Tools;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -155,6 +158,7 @@ internal static class ToolsApi
     private static async Task<IReadOnlyList<RunView>> ListRunsAsync(
         HttpContext http,
         SafetyKernel kernel,
+        ActionRecordReader actions,
         ApiKeyCallerFactory callerFactory,
         CancellationToken cancellationToken
     )
@@ -176,7 +180,10 @@ internal static class ToolsApi
                 r.Actor == caller.Actor,
                 r.At,
                 GetVisibleProgress(r.Progress, r.AuditId, caller, kernel)
-            )),
+            )
+            {
+                Title = ActionPhrases.Capitalize(actions.Read(r.AuditId)?.Phrase ?? ToolTitles.Describe(r.Tool)),
+            }),
         ];
     }
 
@@ -186,6 +193,7 @@ internal static class ToolsApi
         SafetyKernel kernel,
         ApiKeyCallerFactory callerFactory,
         KeyTurns turns,
+        RunTasks runTasks,
         CancellationToken cancellationToken
     )
     {
@@ -202,7 +210,8 @@ internal static class ToolsApi
             TaintApiKey(caller, turns);
         }
 
-        return TypedResults.Ok(ToolCallResponse.From(WithoutUntrustedProgress(outcome, caller, kernel)));
+        var response = ToolCallResponse.From(WithoutUntrustedProgress(outcome, caller, kernel));
+        return TypedResults.Ok(response with { Upid = response.Upid ?? runTasks.Get(auditId).LastOrDefault() });
     }
 
     private static ToolOutcome WithoutUntrustedProgress(ToolOutcome outcome, Caller caller, SafetyKernel kernel) =>
@@ -213,7 +222,7 @@ internal static class ToolsApi
             }
             : outcome;
 
-    // Progress text quotes the task log. An API key gets only the fraction, so that polling a run does not taint it.
+    // Progress text can name things in the cluster. An API key gets only the fraction, so that polling a run does not taint it.
     private static RunProgress? GetVisibleProgress(
         RunProgress? progress,
         string auditId,

@@ -122,7 +122,7 @@ internal sealed class NodeShellService(
             );
     }
 
-    /// <summary>Runs a command that must survive a disconnect, and reports its output as progress.</summary>
+    /// <summary>Runs a package installation, which must survive a disconnect.</summary>
     /// <exception cref="ShellFailedException">The command did not start.</exception>
     /// <exception cref="OutcomeUnknownException">
     /// The command is still running on the node and is no longer tracked.
@@ -138,7 +138,7 @@ internal sealed class NodeShellService(
                 shell.Host,
                 run.AuditId,
                 command,
-                line => run.Progress($"{shell.Node}: {line}"),
+                _ => run.Progress($"Installing packages on {shell.Node}."),
                 cancellationToken
             )
         );

@@ -28,7 +28,7 @@ internal sealed record ChangeEntry(string Id, ChangeEntryKind Kind, DateTimeOffs
 
     public string? Storage { get; init; }
 
-    /// <summary>The Proxmox user or token, if a task or the cluster log names one.</summary>
+    /// <summary>The user behind an action of Jarvis, or else the Proxmox user that a task or the cluster log names.</summary>
     public string? User { get; init; }
 
     public string? Upid { get; init; }

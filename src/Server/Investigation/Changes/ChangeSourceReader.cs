@@ -75,6 +75,31 @@ internal sealed class ChangeSourceReader(LookupService lookups)
         );
     }
 
+    /// <summary>Reads a configuration as part of an action, so outside the call budget. Null if it cannot be read.</summary>
+    public static async Task<ConfigSettings?> ReadConfigNowAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        ConfigSubject subject,
+        CancellationToken cancellationToken
+    )
+    {
+        var snapshot = cluster.Unfiltered;
+        if (GetUnreadableReason(snapshot, subject) is not null)
+        {
+            return null;
+        }
+
+        try
+        {
+            var config = await GetConfigAsync(client, snapshot, subject).WaitAsync(cancellationToken);
+            return ConfigNormalizer.Normalize(subject.Kind, config);
+        }
+        catch (ProxmoxException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Returns no rows if the log cannot be read. Without Sys.Syslog, it has only the token's own rows.</summary>
     public async Task<IReadOnlyList<ClusterLogRow>> ReadLogAsync(
         LiveCluster cluster,

@@ -1,7 +1,9 @@
 using System.Data.Common;
 using System.Globalization;
+using Jarvis.Server.Clusters.Activity;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Upid = Jarvis.Proxmox.Upid;
 
 namespace Jarvis.Server.Investigation.Changes;
 
@@ -11,12 +13,14 @@ internal sealed class ChangeTimeline(
     ConfigRecorder recorder,
     ConfigVersionStore store,
     ChangeSourceReader reader,
-    EventLog events
+    EventLog events,
+    ActionHistory actions
 ) : IChangeTimeline
 {
     public const int MaxHours = 90 * 24;
     public const int MaxLimit = 500;
     private const int MaxNodesQueried = 32;
+    private static readonly TimeSpan EditTolerance = TimeSpan.FromSeconds(5);
 
     public async Task<ChangeTimelineResponse> GetAsync(ChangeQuery query, CancellationToken cancellationToken)
     {
@@ -35,17 +39,65 @@ internal sealed class ChangeTimeline(
             GetActivityAsync(cluster, query, cancellationToken)
         );
         var limit = Math.Clamp(query.Limit, 1, MaxLimit);
-        var entries = parts
-            .SelectMany(part => part.Entries)
+        var versions = parts[0].Entries;
+        var entries = versions
+            .Concat(parts[1].Entries.Where(task => !versions.Any(version => IsSameEdit(task, version))))
             .Where(entry => entry.At >= query.Since && (entry.NotBefore ?? entry.At) <= query.Until)
             .Where(entry => cluster.CanSeeGuest(entry.Vmid))
             .OrderByDescending(entry => entry.At)
             .ToList();
         return new(
-            [.. entries.Take(limit)],
+            [.. entries.Take(limit).Select(entry => query.Vmid is null ? NameGuest(cluster, entry) : entry)],
             entries.Count > limit || parts.Any(part => part.Truncated),
             [.. parts.SelectMany(part => part.Warnings)]
         );
+    }
+
+    /// <summary>The version shows what an edit's task changed, so the task would be a second entry for it.</summary>
+    private static bool IsSameEdit(ChangeEntry task, ChangeEntry version) =>
+        task is { TaskType: "qmconfig" or "resize" or "qmmove" or "move_volume" or "qmtemplate", Error: null }
+        && version.Kind is ChangeEntryKind.GuestConfig
+        && version.Vmid == task.Vmid
+        && task.At >= (version.NotBefore ?? version.At) - EditTolerance
+        && task.At <= version.At + EditTolerance;
+
+    /// <summary>The titles of a guest's entries do not name the guest, which a list for several guests needs.</summary>
+    private static ChangeEntry NameGuest(LiveCluster cluster, ChangeEntry entry)
+    {
+        if (entry.Vmid is not { } vmid)
+        {
+            return entry;
+        }
+
+        var guest = cluster.Current.Guest(vmid)?.DisplayName ?? FormattableString.Invariant($"Guest {vmid}");
+        var isNamed = entry.Summary.Contains(FormattableString.Invariant($"{vmid})"), StringComparison.Ordinal);
+        return isNamed ? entry : entry with { Summary = $"{guest}: {entry.Summary}" };
+    }
+
+    /// <summary>Replaces the API token with the user for whom Jarvis started each task.</summary>
+    private async Task<List<ChangeEntry>> NameUsersAsync(
+        List<ChangeEntry> entries,
+        ChangeQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var findAction = actions.CreateTaskLookup(await actions.ListAsync(query.Since, null, cancellationToken));
+            return entries.ConvertAll(entry =>
+                Upid.TryParse(entry.Upid, out var upid) && findAction(query.Cluster, upid) is { } action
+                    ? entry with
+                    {
+                        User = ActorNames.GetLabel(action.Actor, action.User, showKeyName: false),
+                    }
+                    : entry
+            );
+        }
+        catch (EventLogUnavailableException)
+        {
+            // The timeline already has a warning about the event log.
+            return entries;
+        }
     }
 
     private async Task<ChangeTimelineResponse> GetVersionsAsync(
@@ -131,7 +183,7 @@ internal sealed class ChangeTimeline(
             .Create(tasks, rows)
             .Where(entry => query.Vmid is null || entry.Vmid == query.Vmid)
             .ToList();
-        return new(entries, hasMoreTasks || hasMoreEvents, warnings);
+        return new(await NameUsersAsync(entries, query, cancellationToken), hasMoreTasks || hasMoreEvents, warnings);
     }
 
     private async Task<(List<TaskView> Tasks, bool HasMore)> ReadTasksAsync(

@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
 
@@ -12,6 +13,7 @@ internal static class ChangesSetup
             .AddClusterTable<ConfigVersionEntity>("Configuration history");
         builder.Services.AddSingleton<ChangeSourceReader>();
         builder.Services.AddSingleton<ConfigRecorder>();
+        builder.Services.AddSingleton<IGuestEditObserver>(services => services.GetRequiredService<ConfigRecorder>());
         builder.Services.AddSingleton<RebootRecorder>();
         builder.Services.AddSingleton<IChangeTimeline, ChangeTimeline>();
         builder.Services.AddWorker<ConfigTrackingWorker>();

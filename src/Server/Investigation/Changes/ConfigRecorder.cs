@@ -1,12 +1,18 @@
 using System.Collections.Concurrent;
+using System.Data.Common;
 using System.Runtime.CompilerServices;
+using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Activity;
 using Jarvis.Server.Clusters.State;
 using AmbientScope = Jarvis.Safety.AmbientScope;
+using Caller = Jarvis.Safety.Caller;
 
 namespace Jarvis.Server.Investigation.Changes;
 
 /// <summary>Reads a configuration and stores a new version if it differs from the latest one.</summary>
 internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionStore store, TimeProvider clock)
+    : IGuestEditObserver
 {
     /// <summary>The read, and the cluster log if there is a change.</summary>
     public const int MaxCallsPerRecording = 2;
@@ -19,7 +25,7 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
     private readonly ConditionalWeakTable<LiveCluster, ConcurrentDictionary<ConfigSubject, SubjectState>> _states = [];
 
     /// <summary>Returns why the configuration could not be read, or null on success.</summary>
-    /// <exception cref="System.Data.Common.DbException">The database is unavailable.</exception>
+    /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task<string?> RecordAsync(
         LiveCluster cluster,
         ConfigSubject subject,
@@ -52,6 +58,41 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
         }
     }
 
+    /// <summary>Records the configuration before an edit and, when the result is disposed, after it with its user.</summary>
+    public async Task<IAsyncDisposable?> BeginAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        int vmid,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var subject = ConfigSubject.ForGuest(vmid);
+        if (!await TryRecordNowAsync(cluster, client, subject, cancellationToken))
+        {
+            return null;
+        }
+
+        var state = GetState(cluster, subject);
+        var editor = new ChangeAttribution(
+            clock.GetUtcNow(),
+            null,
+            ActorNames.GetLabel(caller.Actor, caller.Person, showKeyName: false)
+        );
+        state.Editor = editor;
+        return new Edit(async () =>
+        {
+            try
+            {
+                await TryRecordNowAsync(cluster, client, subject, cancellationToken);
+            }
+            finally
+            {
+                state.Editor = ReferenceEquals(state.Editor, editor) ? null : state.Editor;
+            }
+        });
+    }
+
     /// <summary>Stores the boot times in the polled state, which has only each node's latest. Makes no Proxmox call.</summary>
     public async Task RecordBootsAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
@@ -71,6 +112,42 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
             .Values.Select(state => state.LastSighting)
             .OfType<SeenVersion>()
             .Select(seen => (seen.Id, seen.At));
+
+    /// <summary>The history must never fail the action that it records.</summary>
+    private async Task<bool> TryRecordNowAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        ConfigSubject subject,
+        CancellationToken cancellationToken
+    )
+    {
+        using var unscoped = AmbientScope.Enter(null);
+        var state = GetState(cluster, subject);
+        var isLocked = false;
+        try
+        {
+            await state.Lock.WaitAsync(cancellationToken);
+            isLocked = true;
+            var settings = await ChangeSourceReader.ReadConfigNowAsync(cluster, client, subject, cancellationToken);
+            if (settings is not null)
+            {
+                await SaveAsync(cluster, subject, settings, state, cancellationToken);
+            }
+
+            return settings is not null;
+        }
+        catch (Exception e) when (e is DbException or OperationCanceledException)
+        {
+            return false;
+        }
+        finally
+        {
+            if (isLocked)
+            {
+                state.Lock.Release();
+            }
+        }
+    }
 
     private async Task RecordBootAsync(
         LiveCluster cluster,
@@ -118,14 +195,15 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
             }
 
             version.PreviousSettings = latest.Settings;
-            (version.At, version.NotBefore, version.User) = ChangeAttribution.Create(
-                subject,
-                [.. changes.Select(change => change.Key)],
-                state.LastSighting?.At ?? latest.SeenAt,
-                now,
-                subject.Kind is ConfigKind.Guest ? await reader.ReadLogAsync(cluster, cancellationToken) : [],
-                cluster.Unfiltered.View.Tasks
-            );
+            (version.At, version.NotBefore, version.User) = state.Editor
+                ?? ChangeAttribution.Create(
+                    subject,
+                    [.. changes.Select(change => change.Key)],
+                    state.LastSighting?.At ?? latest.SeenAt,
+                    now,
+                    subject.Kind is ConfigKind.Guest ? await reader.ReadLogAsync(cluster, cancellationToken) : [],
+                    cluster.Unfiltered.View.Tasks
+                );
         }
 
         await store.AddAsync(version, cancellationToken);
@@ -152,6 +230,11 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
     private SubjectState GetState(LiveCluster cluster, ConfigSubject subject) =>
         _states.GetOrCreateValue(cluster).GetOrAdd(subject, static _ => new(new(1, 1)));
 
+    private sealed class Edit(Func<Task> end) : IAsyncDisposable
+    {
+        public ValueTask DisposeAsync() => new(end());
+    }
+
     private sealed record SeenVersion(long Id, DateTimeOffset At);
 
     private sealed class SubjectState(SemaphoreSlim semaphore)
@@ -161,6 +244,9 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
         public long? ReadAt { get; set; }
 
         public string? Error { get; set; }
+
+        /// <summary>Set while Jarvis edits the configuration, so that any read in the meantime credits its user.</summary>
+        public ChangeAttribution? Editor { get; set; }
 
         public SeenVersion? LastSighting { get; set; }
 

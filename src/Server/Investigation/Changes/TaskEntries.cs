@@ -62,13 +62,19 @@ internal static class TaskEntries
 
     private static ChangeEntry CreateForTask(TaskView task)
     {
-        var summary = TaskNames.Describe(task.Type, task.Target);
-        var isRunning = task.State is TaskState.Running;
-        return new(task.Upid, GetKind(task.Type), task.StartedAt, isRunning ? $"{summary} (running)" : summary)
+        // The ID of a Ceph task is the number of an OSD.
+        var vmid = task.Type.StartsWith("ceph", StringComparison.Ordinal) ? null : ParseVmid(task.Target);
+        var name = TaskNames.Describe(task.Type, vmid is null ? task.Target : "");
+        var summary = task.State switch
+        {
+            TaskState.Running => $"{name} (running)",
+            TaskState.Ok or TaskState.Warning => TaskNames.FindResult(task.Type) ?? name,
+            _ => name,
+        };
+        return new(task.Upid, GetKind(task.Type), task.StartedAt, summary)
         {
             Node = task.Node,
-            // The ID of a Ceph task is the number of an OSD.
-            Vmid = task.Type.StartsWith("ceph", StringComparison.Ordinal) ? null : ParseVmid(task.Target),
+            Vmid = vmid,
             User = task.User.Length > 0 ? task.User : null,
             Upid = task.Upid,
             TaskType = task.Type,

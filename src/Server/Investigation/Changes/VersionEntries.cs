@@ -18,10 +18,7 @@ internal static class VersionEntries
         var sections = keys.Select(ConfigSettings.GetSectionName).Distinct(StringComparer.Ordinal).ToList();
         var (kind, summary) = version.Kind switch
         {
-            ConfigKind.Guest => (
-                ChangeEntryKind.GuestConfig,
-                $"Configuration of guest {version.Name} changed: {List(keys)}"
-            ),
+            ConfigKind.Guest => (ChangeEntryKind.GuestConfig, ConfigChangeTitles.Create(changes)),
             ConfigKind.Network => (
                 ChangeEntryKind.NetworkConfig,
                 $"Network configuration of {version.Name} changed: {List(sections)}"

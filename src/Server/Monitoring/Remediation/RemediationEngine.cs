@@ -265,7 +265,8 @@ internal sealed class RemediationEngine(
             return await EscalateAsync(
                 incident,
                 incident.Kind is AlertKinds.GuestFlapping
-                    ? $"{incident.Name} keeps crashing, so another start would not help."
+                    ? $"{incident.Name} crashed {GuestCrashDetector.CrashLoopCount} times in "
+                        + $"{GuestCrashDetector.CrashLoopWindow.TotalMinutes:0} minutes. Restarts are paused."
                     : NoFixReason,
                 cancellationToken
             );

@@ -176,10 +176,7 @@ internal sealed class EvacuationTools(
             List<GuestView> retries = [];
             foreach (var guest in remaining)
             {
-                run.Progress(
-                    $"{steps.Count + 1} of {guests.Count}: {guest.DisplayName} to {node}",
-                    (double)steps.Count / guests.Count
-                );
+                run.BeginItem($"Migrating {guest.Name} to {node}", steps.Count, guests.Count);
                 var (step, wasStarted) = await MigrateOrStartAsync(
                     liveCluster,
                     guest,
@@ -250,7 +247,7 @@ internal sealed class EvacuationTools(
                 continue;
             }
 
-            run.Progress($"{i + 1} of {moves.Count}: {guest.DisplayName} to {target}", (double)i / moves.Count);
+            run.BeginItem($"Migrating {guest.Name} to {target}", i, moves.Count);
             steps.Add((await MigrateOrStartAsync(liveCluster, guest, target, policy, run, cancellationToken)).Step);
         }
     }

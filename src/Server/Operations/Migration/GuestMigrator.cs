@@ -271,7 +271,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
         var handle = migration.Handle;
         var hasStarted = false;
         var requestedAt = time.GetTimestamp();
-        run.Progress($"Waiting for HA to migrate {handle.Guest.Name}.");
+        run.ReportStep($"Waiting for HA to migrate {handle.Guest.Name}.");
         while (true)
         {
             var row = await taskRunner.GetHaStatusAsync(handle, $"Migrating {handle.DisplayName}", cancellationToken);

@@ -77,7 +77,7 @@ public sealed class ProblemScenarioTests
             .ListStrings()
             .ToList();
         Assert.Equal(2, history.Count(text => text is "admin approved the fix: Start db (102) on pve2."));
-        Assert.Contains("db (102) keeps crashing, so another start would not help.", history);
+        Assert.Contains("db (102) crashed 3 times in 10 minutes. Restarts are paused.", history);
         var row = Assert.Single((await rig.Tools.ReadAsync("get_problems")).GetProperty("items").EnumerateArray());
         Assert.Equal((problem.GetText("id"), "db (102)"), (row.GetText("id"), row.GetText("affected")));
 

@@ -1,0 +1,52 @@
+using System.Text.Json;
+
+namespace Jarvis.Server.Tests.Consistency;
+
+/// <summary>Each action in the audit log has exactly one Activity row, which names its user.</summary>
+internal static class ActivityChecks
+{
+    private static readonly string[] RunResults = ["succeeded", "failed", "unknown", "running"];
+    private static readonly string[] StateChanges = ["guest.started", "guest.stopped", "guest.migrated"];
+
+    public static async Task<IEnumerable<string>> CheckAsync(ConsistencyWorld world, List<string> texts)
+    {
+        var actions = (await world.ListAsync("/api/audit/actions?limit=1000")).Where(action =>
+            action.GetText("tool") is not "" && RunResults.Contains(action.GetText("result"))
+        );
+        var rows = await world.ListAsync("/api/activity?limit=1000");
+        texts.AddRange(rows.Select(row => $"{row.GetText("text")} {row.GetText("note")}"));
+        List<string> errors = [];
+        foreach (var action in actions)
+        {
+            var own = rows.FindAll(row =>
+                row.GetText("auditId") == action.GetText("id")
+                || row.GetProperty("tasks").ListStrings().Contains(action.GetText("upid"))
+            );
+            var subject = action.GetText("actor")!.Split(':') switch
+            {
+                ["schedule", ..] => "A schedule of ",
+                ["runbook", ..] => "An automatic fix ",
+                var parts => $"{parts[^1]} ",
+            };
+            if (own is not [var only] || !only.GetText("text")!.StartsWith(subject, StringComparison.Ordinal))
+            {
+                var found = string.Join(" / ", own.Select(row => row.GetText("text")));
+                errors.Add($"{action.GetText("tool")} by {action.GetText("actor")} has the Activity rows: {found}");
+            }
+        }
+
+        // Without a fault, only an action changes a guest's state, so the change belongs to the action's row.
+        var changes = (await world.ListAsync("/api/events?type=guest&limit=1000"))
+            .Where(row => StateChanges.Contains(row.GetText("type")) && !world.Faulted.Contains(row.GetText("target")!))
+            .Select(row => $"event/{row.GetProperty("id")}")
+            .ToHashSet(StringComparer.Ordinal);
+        var separate = rows.Where(row => changes.Contains(row.GetText("id")!) || IsPartOfAction(row));
+        return [.. errors, .. separate.Select(row => $"a part of an action has its own row: {row.GetText("text")}")];
+    }
+
+    private static bool IsPartOfAction(JsonElement row) =>
+        row.GetText("auditId") is null
+        && row.GetProperty("events")
+            .EnumerateArray()
+            .Any(e => e.GetText("type") is "run.ended" or "schedule.succeeded" or "schedule.created");
+}
