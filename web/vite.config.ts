@@ -82,18 +82,11 @@ const preloadChunks: Plugin = {
   },
 }
 
-/** Removes Sonner’s inline styles, which the content security policy blocks. Toasts.tsx imports them as a file. */
-const withoutStyleElements: Plugin = {
-  name: 'without-style-elements',
-  transform: (code, id) =>
-    /node_modules\/sonner\/dist\/index\.m?js/.test(id) ? code.replace(/^__insertCSS\(.*\);$/m, '') : null,
-}
-
 /** Tests that need native modules or Node's own globals, which a VM context lacks. */
 const nodeTests = ['tests/bundle.test.ts', 'src/lib/taskQueue.test.ts']
 
 export default defineConfig({
-  plugins: [react(), listServiceWorkerAssets(), precompress(), preloadChunks, withoutStyleElements],
+  plugins: [react(), listServiceWorkerAssets(), precompress(), preloadChunks],
   build: {
     // noVNC uses top-level await, which needs ES2022 or later.
     target: 'es2023',

@@ -1,5 +1,6 @@
 import type { LLMock } from '@copilotkit/aimock'
 import { expect, type Page, test } from '@playwright/test'
+import { trayNotices } from '../tests/support/actionResults.ts'
 import { clickButton } from '../tests/support/connect.ts'
 import { claudeSettings, startMockLlm } from '../tests/support/models.ts'
 import { liveIndicator, signIn } from '../tests/support/pageHelpers.ts'
@@ -105,7 +106,7 @@ test('measures the delay until a crashed guest is reported', async ({ page }) =>
   await expect(page.locator('a[data-vmid="102"]')).toHaveAttribute('data-state', 'running')
   const crashedAt = performance.now()
   await lab.injectFault('guest-crash', '102')
-  await page.locator('[data-sonner-toast]').filter({ hasText: '(102) stopped' }).waitFor()
+  await trayNotices(page).filter({ hasText: '(102) stopped' }).waitFor({ state: 'attached' })
   // Proxmox refreshes its guest list every 10 s, and the server reads that list every 10 s.
   reportDuration('guest crashed to toast shown', performance.now() - crashedAt)
 })

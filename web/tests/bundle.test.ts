@@ -91,14 +91,6 @@ it('has no inline script, style or event handler in index.html', () => {
   expect(html).not.toMatch(/<style|\sstyle=|\son\w+=/)
 })
 
-it('injects no style elements, which the content security policy blocks', () => {
-  for (const name of files.keys()) {
-    if (name.endsWith('.js')) {
-      expect(content(name), name).not.toMatch(/data-sonner-toaster\]\[dir=ltr/)
-    }
-  }
-})
-
 it('loads nothing from another origin', () => {
   expect(content('index.html')).not.toMatch(/(?:src|href)="(?:https?:)?\/\//)
   for (const name of files.keys()) {

@@ -1,5 +1,5 @@
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Activity;
+using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Polling;

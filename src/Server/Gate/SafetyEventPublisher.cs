@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Activity;
+using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Events;
 using Jarvis.Server.Gate.Endpoints;
 

@@ -10,6 +10,7 @@ import { useEventStore } from '../features/events/store.ts'
 import { useGateStore } from '../features/safety/store.ts'
 import { useSpendingStore } from '../features/spending/store.ts'
 import { endIdentityConfirmation } from '../lib/identityConfirmation.ts'
+import { useNoticeStore } from '../lib/noticeStore.ts'
 import { queryClient } from '../lib/queryClient.ts'
 import { advanceSessionEpoch } from '../lib/sessionEpoch.ts'
 import { useAssistantStore, useOverlayStore } from './overlayStore.ts'
@@ -32,6 +33,7 @@ export function resetStores(): void {
   reset(useHealthStore)
   reset(useSpendingStore)
   reset(useToolRunStore)
+  reset(useNoticeStore)
   reset(useOverlayStore)
   reset(useAssistantStore)
   resetChatStore()

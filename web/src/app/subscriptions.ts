@@ -1,4 +1,4 @@
-import { resumeToolRuns } from '../features/actions/runTool.ts'
+import { followWaitingRuns, resumeToolRuns } from '../features/actions/runTool.ts'
 import { subscribeToChat } from '../features/chat/live.ts'
 import { subscribeToHealth } from '../features/clusters/healthLive.ts'
 import { subscribeToClusters } from '../features/clusters/live.ts'
@@ -23,5 +23,6 @@ export function startSubscriptions(
   void subscribeToChat(signal, ensureSession)
   subscribeToTerminals(signal, ensureSession)
   subscribeToVoice(signal, ensureSession)
+  followWaitingRuns(signal)
   void resumeToolRuns()
 }

@@ -59,6 +59,6 @@ export function showBrowserNotification(title: string, body: string, tag: string
   if (document.visibilityState === 'visible') {
     return
   }
-  // If the browser refuses, the page still shows a toast.
+  // If the browser refuses, the page still shows a notice.
   show(title, { body, tag, icon: '/icon-192.png' }, href).catch(() => {})
 }

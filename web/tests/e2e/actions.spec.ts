@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
+import { actionEntry, expectActionResult, openActionEntry } from '../support/actionResults.ts'
 import { FastClock } from '../support/clock.ts'
 import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
 import { getClusterResources, proxmoxRequest } from '../support/proxmox.ts'
@@ -61,7 +62,7 @@ test.describe('on a shared cluster', () => {
 
     await stop.click()
     await dialog(page).getByRole('button', { name: 'Stop VM' }).click()
-    await expect(page.locator('[data-sonner-toast]').getByText('Stopped ci (104)')).toBeVisible()
+    await expectActionResult(page, 'Stopped ci (104)')
     await expect.poll(statuses).toEqual({ ...before, 104: 'stopped' })
     await expect(page.getByRole('button', { name: 'Start', exact: true })).toBeVisible()
     await page.getByRole('button', { name: 'Start', exact: true }).click()
@@ -250,14 +251,15 @@ test.describe('on the real clock', () => {
     await page.goto(`${server.url}/c/lab/guest/104/backups`)
     await page.getByRole('button', { name: 'Back up now' }).click()
     await dialog(page).getByRole('button', { name: 'Back up now' }).click()
-    const toasts = page.locator('[data-sonner-toast]')
-    await expect(toasts.filter({ hasText: 'Backing up ci (104)' })).toContainText(/Running….*GiB of/)
+    await expect(actionEntry(page, 'Backing up ci (104)')).toContainText(/GiB of/)
     await page.reload()
-    const toast = toasts.filter({ hasText: 'Backup guest: guest 104 of lab' })
-    await expect(toast).toContainText(/Running….*GiB of/)
-    await toast.getByRole('button', { name: 'Cancel' }).click()
-    await expect(toast).toContainText('admin cancelled it')
-    await toast.getByRole('link', { name: 'View in audit log' }).click()
+    const running = await openActionEntry(page, 'Backing up ci (104)')
+    await expect(running).toContainText(/GiB of/)
+    await running.getByRole('button', { name: 'Show log' }).click()
+    await expect(dialog(page)).toContainText('Starting Backup of VM 104')
+    await page.keyboard.press('Escape')
+    await running.getByRole('button', { name: 'Cancel' }).click()
+    await actionEntry(page, 'Backup cancelled.').getByRole('link', { name: 'View in audit log' }).click()
     const rows = page.getByRole('list', { name: 'Audit entries' }).getByRole('listitem')
     await expect(rows.first()).toContainText('backup_guest · intent')
     await expect(

@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
+import { expectActionResult } from '../support/actionResults.ts'
 import { FastClock } from '../support/clock.ts'
 import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
 import { getClusterResources, proxmoxRequest } from '../support/proxmox.ts'
@@ -61,7 +62,7 @@ test('an operator goes from three guests without a backup to all covered', async
   await checkAccessibility(page, 'backup jobs')
   await job.getByRole('button', { name: 'Run now' }).click()
   await submit(page, 'Run job')
-  await expect(page.locator('[data-sonner-toast]').filter({ hasText: 'Ran backup job' })).toBeVisible(TASK)
+  await expectActionResult(page, 'Ran backup job', TASK)
 
   await openTab(page, 'Coverage')
   await expect(coverage.locator('tbody td:first-child')).toHaveText(Array(6).fill('Backed up'), TASK)

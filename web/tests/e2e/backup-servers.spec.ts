@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test'
+import { expectActionResult } from '../support/actionResults.ts'
 import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
@@ -51,7 +52,7 @@ test('adds a backup server, lists its snapshots, runs a job, shows its outage an
   await pruneJob.getByRole('button', { name: 'Run now' }).click()
   await expect(dialog.getByText(/The job will delete the snapshots in main/)).toBeVisible()
   await dialog.getByRole('button', { name: 'Run job' }).click()
-  await expect(page.getByText('Started prune job prune-main').first()).toBeVisible({ timeout: 30_000 })
+  await expectActionResult(page, 'Started prune job prune-main')
 
   // The second failed refresh raises the alert.
   await lab.stop()

@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
+import { trayNotices } from '../support/actionResults.ts'
 import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { Server } from '../support/stack.ts'
 
@@ -49,17 +50,16 @@ async function expectClipPlayback(page: Page) {
   expect([...statuses]).toEqual([206])
 }
 
-test('shows a visitor toast that links to the camera', async ({ page }) => {
+test('shows a visitor notice that links to the camera', async ({ page }) => {
   const errors = collectPageErrors(page)
   await signIn(page, server.url, '/cameras')
   await expectImagesLoaded(page, '.snapshot-grid')
   await checkAccessibility(page, 'the cameras')
-  const toast = page
-    .locator('[data-sonner-toast]')
+  const notice = trayNotices(page)
     .filter({ hasText: 'An unknown person is at the camera Front door.' })
-  await expect(toast).toBeVisible({ timeout: VISITOR_TIMEOUT_MS })
-  await expectImagesLoaded(page, '[data-sonner-toast]')
-  await toast.getByText('View camera').click()
+  await expect(notice).toBeVisible({ timeout: VISITOR_TIMEOUT_MS })
+  await expectImagesLoaded(page, '[data-tray-entry="notice"]')
+  await notice.getByText('View camera').click()
   await expect(page).toHaveURL(/\/cameras\/front_door$/)
   await expectImagesLoaded(page, '.cameras-live')
   await checkAccessibility(page, 'one camera')

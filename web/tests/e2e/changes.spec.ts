@@ -26,7 +26,7 @@ test('an edit in Proxmox appears in the timeline with its user and diff', async 
   await expect(page.getByText('The history of the configuration of guest 105 starts at')).toBeVisible()
 
   await proxmoxRequest(lab, 'PUT', '/nodes/pve3/qemu/105/config', { cores: '3' })
-  const change = page.getByRole('listitem').filter({ hasText: 'Configuration of guest 105 changed: cores' })
+  const change = page.getByRole('listitem').filter({ hasText: 'CPU cores changed' })
   // The server reads a configuration at most once in two seconds.
   await expect(async () => {
     await page.getByRole('button', { name: 'Refresh', exact: true }).click()

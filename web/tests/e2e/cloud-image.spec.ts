@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test'
+import { expectActionResult } from '../support/actionResults.ts'
 import { FastClock } from '../support/clock.ts'
 import { signIn } from '../support/pageHelpers.ts'
 import { getClusterResources, proxmoxRequest } from '../support/proxmox.ts'
@@ -27,9 +28,7 @@ test('a VM is created from a downloaded cloud image and gets a second disk', asy
   const field = (label: string) => dialog.getByLabel(label, { exact: true })
   const submit = async (label: string, result: string) => {
     await dialog.getByRole('button', { name: label, exact: true }).click()
-    await expect(page.locator('[data-sonner-toast]').filter({ hasText: result })).toBeVisible({
-      timeout: 60_000,
-    })
+    await expectActionResult(page, result)
   }
   const readConfig = async () => {
     const guest = (await getClusterResources(lab)).find(({ name }) => name === 'cloudy')

@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expectActionResult } from '../support/actionResults.ts'
 import { FastClock } from '../support/clock.ts'
 import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { getClusterResources, proxmoxRequest } from '../support/proxmox.ts'
@@ -24,7 +25,6 @@ const dialog = (page: Page) => page.getByRole('dialog').last()
 const field = (page: Page, label: string) => dialog(page).getByLabel(label, { exact: true })
 const dialogButton = (page: Page, name: string) => dialog(page).getByRole('button', { name, exact: true })
 const plan = (page: Page) => dialog(page).getByRole('region', { name: 'Plan' })
-const toast = (page: Page, text: string) => page.locator('[data-sonner-toast]').filter({ hasText: text })
 const findGuest = async (name: string) =>
   (await getClusterResources(lab)).find((guest) => guest.name === name)
 
@@ -44,7 +44,7 @@ async function openGuestAction(page: Page, name: string, action: string): Promis
 
 async function submitAndWait(page: Page, label: string, doneTitle: string): Promise<void> {
   await dialogButton(page, label).click()
-  await expect(toast(page, doneTitle)).toBeVisible(TASK)
+  await expectActionResult(page, doneTitle, TASK)
 }
 
 /** Runs a task from the overview, and returns the number of mouse presses that the page received. */

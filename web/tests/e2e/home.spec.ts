@@ -57,13 +57,12 @@ test('sets a thermostat, and unlocks a door after confirmation', async ({ page }
   expect((await getHome()).things.find(({ name }) => name === 'Porch light')?.state).toBe('on')
 
   await expect(row('Movie night')).toContainText('never activated')
-  // Toasts may cover these buttons, so use the keyboard.
-  await row('Movie night').getByRole('button', { name: 'Activate' }).press('Enter')
+  await row('Movie night').getByRole('button', { name: 'Activate' }).click()
   await dialog(page).getByRole('button', { name: 'Activate Movie night' }).click()
   await expect(row('Living room blinds')).toContainText('closed')
   await expect(row('Porch light').getByText('off', { exact: true })).toBeVisible()
   await expect(row('Movie night')).not.toContainText('never')
-  await row('Living room blinds').getByRole('button', { name: 'Open' }).press('Enter')
+  await row('Living room blinds').getByRole('button', { name: 'Open' }).click()
   await dialog(page).getByRole('button', { name: 'Open Living room blinds' }).click()
   await expect(row('Living room blinds').getByRole('button', { name: 'Close' })).toBeVisible()
   await expect(row('Living room blinds').getByRole('button', { name: 'Open' })).toHaveCount(0)

@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test'
 import type { IncidentPage, MonitorStatus, SettingsPage } from '../../src/contract/rest.gen.ts'
+import { openTaskTray, trayNotices } from '../support/actionResults.ts'
 import { FastClock } from '../support/clock.ts'
 import {
   checkAccessibility,
@@ -46,13 +47,14 @@ test('reports, restarts and verifies a crashed guest, and shows the problem', {
   await signIn(page, server.url, '/c/lab/problems')
   await expect(page.getByText('No open problems')).toBeVisible()
   await lab.injectFault('guest-crash', '102')
-  const toast = page.locator('[data-sonner-toast]').filter({ hasText: /stopped unexpectedly/ })
-  await expect(toast).toBeVisible()
+  const notice = trayNotices(page).filter({ hasText: /stopped unexpectedly/ })
+  await openTaskTray(page)
+  await expect(notice).toBeVisible()
   await expect(page.getByRole('region', { name: 'Open problems' })).toContainText('(102)')
-  await toast.getByRole('button', { name: 'View' }).click()
+  await notice.getByRole('button', { name: 'View' }).click()
   await expect(page).toHaveURL(/\/c\/lab\/problems\/\w+/)
   await expect(page.getByRole('heading', { level: 1 })).toContainText('(102)')
-  // Allow the restart only now: the toast disappears as soon as the guest is running again.
+  // Allow the restart only now: the notice disappears as soon as the guest is running again.
   await sendApiRequest(server, 'PUT', '/api/monitor/autonomy', { level: 3 })
   await expect(page.locator('.problem-state')).toHaveText('Resolved')
   expect(await getGuestStatus(102)).toBe('running')
@@ -78,7 +80,7 @@ test('shows the same problems on every page, and silences one with a reason', as
   await expect(open.getByRole('listitem')).toHaveCount(2)
   await expect(page.getByRole('main').getByText('2 open')).toBeVisible()
   await expect(mainNavigation(page).getByRole('link', { name: 'Problems' })).toHaveText('Problems 2 open')
-  await expect(page.locator('[data-sonner-toast]')).toHaveCount(2)
+  await expect(trayNotices(page)).toHaveCount(2)
   await checkAccessibility(page, 'problems')
 
   await openSection('Overview')

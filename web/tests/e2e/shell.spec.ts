@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
+import { trayNotices } from '../support/actionResults.ts'
 import { FastClock } from '../support/clock.ts'
 import {
   checkAccessibility,
@@ -136,27 +137,17 @@ test('has no accessibility violations in any theme', async ({ page }) => {
   }
 })
 
-test('shows a toast for a failure and removes it after the recovery', async ({ page }) => {
+test('shows a notice for a failure and removes it after the recovery', async ({ page }) => {
   await openOverview(page)
   const lastNode = Object.keys(lab.ready.fingerprints).at(-1) ?? ''
   const fault = await lab.injectFault('node-hang', lastNode)
-  // The monitor’s alert replaces the toast of the first event.
-  const toast = page
-    .locator('[data-sonner-toast]')
+  // The monitor’s alert replaces the notice of the first event.
+  const notice = trayNotices(page)
     .filter({ hasText: new RegExp(`${lastNode} (is|went) offline`) })
-  await expect(toast).toBeVisible()
-  const [actual, expected] = await toast.evaluate((box) => {
-    const actual = getComputedStyle(box).backgroundColor
-    const sample = document.body.appendChild(document.createElement('i'))
-    sample.style.background = 'var(--elevated)'
-    const expected = getComputedStyle(sample).backgroundColor
-    sample.remove()
-    return [actual, expected]
-  })
-  expect(actual, 'the toast uses the theme').toBe(expected)
-  await checkAccessibility(page, 'toast')
+  await expect(notice).toBeVisible()
+  await checkAccessibility(page, 'notice')
   await lab.clearFault(fault)
-  await expect(toast).toHaveCount(0)
+  await expect(notice).toHaveCount(0)
 })
 
 test('shows a wall display without controls, and only with a session', async ({ page }) => {

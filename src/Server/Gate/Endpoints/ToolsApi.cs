@@ -4,7 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.ApiKeys;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Activity;
+using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;

@@ -1,6 +1,6 @@
 using System.Data.Common;
 using System.Globalization;
-using Jarvis.Server.Clusters.Activity;
+using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Upid = Jarvis.Proxmox.Upid;

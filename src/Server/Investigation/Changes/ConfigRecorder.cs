@@ -3,7 +3,7 @@ using System.Data.Common;
 using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Activity;
+using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.State;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 using Caller = Jarvis.Safety.Caller;

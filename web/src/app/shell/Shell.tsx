@@ -16,7 +16,7 @@ import { Overlays } from './Overlays.tsx'
 import { StatusBanners } from './StatusBanners.tsx'
 import { useScopeStatus } from './useScopeStatus.ts'
 
-const Toasts = lazy(() => import('./Toasts.tsx'))
+const Tray = lazy(() => import('./Tray.tsx'))
 const TerminalDock = lazy(() => import('../../features/terminal/TerminalDock.tsx'))
 const AssistantDrawer = lazy(() => import('../../features/chat/AssistantDrawer.tsx'))
 
@@ -62,8 +62,8 @@ export function Shell({ children }: { readonly children: ReactNode }) {
       <OptionalPart name="The action dialog">
         <ActionHost />
       </OptionalPart>
-      <OptionalPart name="Notifications">
-        <Toasts />
+      <OptionalPart name="The task tray">
+        <Tray />
       </OptionalPart>
       {hasTerminals && (
         <OptionalPart name="The terminal">

@@ -9,8 +9,11 @@ const verbs: readonly (readonly [string, string, string])[] = [
   ['Delete', 'Deleting', 'Deleted'],
   ['Download', 'Downloading', 'Downloaded'],
   ['Force stop', 'Stopping', 'Stopped'],
+  ['Grow', 'Growing', 'Grew'],
+  ['Install', 'Installing', 'Installed'],
   ['Migrate', 'Migrating', 'Migrated'],
   ['Pause', 'Pausing', 'Paused'],
+  ['Power on', 'Powering on', 'Powered on'],
   ['Reboot', 'Rebooting', 'Rebooted'],
   ['Refresh', 'Refreshing', 'Refreshed'],
   ['Remove', 'Removing', 'Removed'],
@@ -18,14 +21,15 @@ const verbs: readonly (readonly [string, string, string])[] = [
   ['Restore', 'Restoring', 'Restored'],
   ['Resume', 'Resuming', 'Resumed'],
   ['Roll back', 'Rolling back', 'Rolled back'],
-  ['Run backup', 'Running backup', 'Ran backup'],
+  ['Run', 'Running', 'Ran'],
   ['Shut down', 'Shutting down', 'Shut down'],
   ['Start', 'Starting', 'Started'],
   ['Stop', 'Stopping', 'Stopped'],
-  ['Take snapshot', 'Taking snapshot', 'Took snapshot'],
+  ['Take', 'Taking', 'Took'],
   ['Test', 'Testing', 'Tested'],
   ['Unlock', 'Unlocking', 'Unlocked'],
   ['Upgrade', 'Upgrading', 'Upgraded'],
+  ['Wake', 'Waking', 'Woke'],
 ]
 
 const findVerb = (title: string) => verbs.find(([imperative]) => title.startsWith(`${imperative} `))
@@ -54,3 +58,18 @@ export function formatRunTitle(title: string, outcome: string): string {
 
 /** The short form for a table row: "Starting…". */
 export const formatActivity = (title: string): string => `${findVerb(title)?.[1] ?? 'Working'}…`
+
+const nouns: readonly (readonly [RegExp, string])[] = [
+  [/^(Back up|Run .*backup job)/, 'Backup'],
+  [/^Clone/, 'Clone'],
+  [/^Download/, 'Download'],
+  [/^Migrate/, 'Migration'],
+  [/^Restore/, 'Restore'],
+  [/^Upload/, 'Upload'],
+]
+
+/** "Backup cancelled." for the title "Back up web". */
+export function formatCancellation(title: string): string {
+  const noun = nouns.find(([pattern]) => pattern.test(title))?.[1]
+  return noun ? `${noun} cancelled.` : 'Cancelled. Steps that had already finished stay in effect.'
+}

@@ -110,4 +110,4 @@ export const formatProgress = ({
 }: {
   readonly text: string
   readonly share: number | null
-}): string => (share === null ? text : `${formatPercent(share)}: ${text}`)
+}): string => (share === null || / of \d/.test(text) ? text : `${text}: ${formatPercent(share)}`)

@@ -2,8 +2,9 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
 import { queryClient } from '../../lib/queryClient.ts'
 import { useSessionStore } from '../auth/store.ts'
-import { resumeToolRuns, runTool } from './runTool.ts'
-import { useToolRunStore } from './store.ts'
+import { useGateStore } from '../safety/store.ts'
+import { followWaitingRuns, resumeToolRuns, runTool } from './runTool.ts'
+import { setToolRun, useToolRunStore } from './store.ts'
 
 const request = { title: 'Change web (101)', tool: 'update_guest', args: { guest: 101 } }
 const gateRoutes = {
@@ -134,7 +135,7 @@ it('resumes only the user’s own runs', async () => {
     {
       auditId: 'run',
       tool: 'evacuate_node',
-      targets: 'node pve1',
+      title: 'Migrate all guests from pve1',
       progress: { text: '1 of 3', share: null },
       mine: true,
     },
@@ -147,7 +148,7 @@ it('resumes only the user’s own runs', async () => {
   })
   await resumeToolRuns()
   expect(firstRun()).toMatchObject({
-    title: 'Evacuate node: node pve1',
+    title: 'Migrate all guests from pve1',
     outcome: 'running',
     auditId: 'run',
     message: '1 of 3',
@@ -155,6 +156,60 @@ it('resumes only the user’s own runs', async () => {
   await vi.runAllTimersAsync()
   expect(firstRun()).toMatchObject({ outcome: 'completed' })
   expect(useToolRunStore.getState().runs.size).toBe(1)
+})
+
+const savedRun = {
+  ...request,
+  id: 'saved',
+  auditId: 'run',
+  message: null,
+  hasWarning: false,
+  steps: [],
+  snapshot: null,
+}
+
+it('restores a run with its title after a reload, and reports that it failed meanwhile', async () => {
+  useSessionStore.setState({ user: 'ann', role: 'operator', wall: false })
+  mockFetch({
+    ...gateRoutes,
+    'GET /api/tools/runs': { status: 200, body: [] },
+    'GET /api/tools/runs/run': runResponse('failed', { why: 'The disk is full.' }),
+  })
+  await resumeToolRuns()
+  setToolRun({ ...savedRun, outcome: 'running', args: { guest: 101, description: 'hunter2' } })
+  const saved = localStorage.getItem('jarvis-run-saved') ?? ''
+  expect(saved).not.toContain('hunter2')
+  const reload = async () => {
+    useToolRunStore.setState({ runs: new Map() })
+    localStorage.setItem('jarvis-run-saved', saved)
+    await resumeToolRuns()
+    await vi.runAllTimersAsync()
+  }
+
+  await reload()
+  expect(firstRun()).toMatchObject({ title: request.title, outcome: 'failed', message: 'The disk is full.' })
+
+  useSessionStore.setState({ user: 'bob' })
+  await reload()
+  expect(firstRun()).toBeUndefined()
+  expect(localStorage.getItem('jarvis-run-saved')).toBeNull()
+})
+
+it.each([
+  [{ state: 'consumed', run: 'run' }, { outcome: 'completed' }],
+  [{ state: 'denied', decidedBy: 'bob' }, { outcome: 'refused', message: 'bob denied the request.' }],
+])('follows a request that another user decides: %o', async (approval, expected) => {
+  mockFetch({
+    ...gateRoutes,
+    'GET /api/approvals/a': { status: 200, body: approval },
+    'GET /api/tools/runs/run': runResponse('completed'),
+  })
+  const session = new AbortController()
+  followWaitingRuns(session.signal)
+  setToolRun({ ...savedRun, outcome: 'waiting', approvalId: 'a' })
+  useGateStore.setState({ pendingApprovals: [] })
+  await vi.waitFor(() => expect(firstRun()).toMatchObject(expected))
+  session.abort()
 })
 
 it('invalidates the queries of the action’s cluster, except those that opt out', async () => {

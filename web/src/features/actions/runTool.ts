@@ -6,14 +6,16 @@ import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
 import { sleep } from '../../lib/sleep.ts'
 import { hasRole, useSessionStore } from '../auth/store.ts'
 import { refreshGateState } from '../safety/live.ts'
-import { cancelRun, decideApproval, executeToolCall, getRun, getRuns, planToolCall } from './api.ts'
+import { useGateStore } from '../safety/store.ts'
+import { cancelRun, decideApproval, executeToolCall, getApproval, getRun, getRuns, planToolCall } from './api.ts'
 import { formatDenial } from './denialMessages.ts'
-import { formatToolName } from './formatTool.ts'
 import { invalidateCluster } from './invalidateCluster.ts'
-import { formatProgress, parseRunReport } from './runReport.ts'
+import { parseRunReport } from './runReport.ts'
+import { restoreSavedRuns } from './savedRuns.ts'
 import { mentionsMissingSsh, openSshSetup } from './ssh/availability.ts'
 import {
   openApprovalDialog,
+  removeToolRuns,
   setActionDialog,
   setToolRun,
   type ToolRequest,
@@ -23,6 +25,8 @@ import {
 
 const MIN_POLL_MS = 250
 const MAX_POLL_MS = 1_000
+/** How the gate words a cancellation by a user. */
+const CANCELLATION = /: \S+ cancelled it\b/
 const neverAborted = new AbortController().signal
 
 type RunStatus = Pick<ToolCallResponse, 'outcome' | 'auditId'> & Partial<ToolCallResponse>
@@ -55,7 +59,7 @@ function parseArguments(json: string): ToolRequest['args'] {
   }
 }
 
-/** Keeps quoted commands in the text, where the toast finds them. */
+/** Keeps quoted commands in the text, where the tray finds them. */
 const formatError = (error: unknown): string =>
   error instanceof ApiError ? formatDenial(error.code, error.message) : describeError(error).message
 
@@ -89,19 +93,21 @@ async function readStatus(auditId: string, previous: RunStatus): Promise<RunStat
 
 function showStatus(
   run: ToolRun,
-  { outcome, auditId, why: reason, progress, result, snapshot, approval, verification }: RunStatus,
+  { outcome, auditId, why: reason, progress, result, snapshot, approval, verification, upid }: RunStatus,
 ): void {
   if (outcome === 'waiting' && approval?.twoPersons) {
     setToolRun({
       ...run,
       outcome,
       auditId: approval.auditId,
+      approvalId: approval.id,
       message: 'A second user must approve this action.',
     })
     return
   }
   const { summary, hasWarning, steps, undo } = parseRunReport(result)
-  const message = progress ? formatProgress(progress) : (reason ?? summary)
+  // The dialog explains why a call needs approval.
+  const message = outcome === 'waiting' ? null : (progress?.text ?? reason ?? summary)
   setToolRun({
     ...run,
     outcome,
@@ -112,6 +118,10 @@ function showStatus(
     undo,
     verification,
     snapshot: snapshot ?? null,
+    share: progress?.share,
+    upid,
+    approvalId: approval?.id,
+    isCancelled: CANCELLATION.test(reason ?? ''),
   })
   if (outcome === 'waiting' && approval) {
     openApprovalDialog(approval)
@@ -182,7 +192,7 @@ async function sendAndFollow(request: ToolRequest, confirmation: Confirmation): 
   }
 }
 
-/** Runs a tool, after showing its plan if the gate requires confirmation. The result appears in a toast. */
+/** Runs a tool, after showing its plan if the gate requires confirmation. The result appears in the task tray. */
 export async function runTool(request: ToolRequest): Promise<void> {
   const epoch = getSessionEpoch()
   let preview: ToolCallResponse
@@ -211,7 +221,7 @@ export async function runTool(request: ToolRequest): Promise<void> {
 export const runConfirmedTool = (request: ToolRequest, planDigest: string | null): Promise<void> =>
   sendAndFollow(request, { planDigest })
 
-/** Starts a dialog's call and follows it in a toast. Throws a refusal, so that the dialog can show it. */
+/** Starts a dialog's call and follows it in the task tray. Throws a refusal, so that the dialog can show it. */
 export async function submitToolCall(request: ToolRequest, confirmation: Confirmation): Promise<void> {
   const run = createRun(request)
   const status = await sendCall(run, request, confirmation)
@@ -220,28 +230,87 @@ export async function submitToolCall(request: ToolRequest, confirmation: Confirm
   }
 }
 
+/** The approvals whose decision or result is being requested. */
+const decidingIds = new Set<string>()
+
+const findWaitingRuns = () =>
+  [...useToolRunStore.getState().runs.values()].filter(({ outcome }) => outcome === 'waiting')
+
+/** Continues a run whose request has expired, or was decided by another user or in another window. */
+async function settleWaitingRun(run: ToolRun, approvalId: string): Promise<void> {
+  decidingIds.add(approvalId)
+  const approval = await getApproval(approvalId).catch(() => null)
+  decidingIds.delete(approvalId)
+  if (!approval || useToolRunStore.getState().runs.get(run.id) !== run) {
+    return
+  }
+  if (approval.run) {
+    void followRun(run, { outcome: 'running', auditId: approval.run })
+  } else if (approval.state === 'denied') {
+    setToolRun({ ...run, outcome: 'refused', message: `${approval.decidedBy} denied the request.` })
+  } else if (approval.state === 'expired') {
+    setToolRun({ ...run, outcome: 'refused', message: 'The request expired before it was approved.' })
+  }
+}
+
+/** Follows the user's requests for approval until the signal aborts. */
+export function followWaitingRuns(signal: AbortSignal): void {
+  const unsubscribe = useGateStore.subscribe(({ pendingApprovals }) => {
+    for (const run of findWaitingRuns()) {
+      const { approvalId } = run
+      if (approvalId && !decidingIds.has(approvalId) && pendingApprovals?.every(({ id }) => id !== approvalId)) {
+        void settleWaitingRun(run, approvalId)
+      }
+    }
+  })
+  signal.addEventListener('abort', unsubscribe)
+}
+
 /** Approves, denies or edits a pending call. Throws a refusal, such as a wrong passphrase, and leaves the dialog open. */
 export async function submitApprovalDecision(
   approval: ApprovalView,
   decision: DecisionRequest,
 ): Promise<void> {
   const epoch = getSessionEpoch()
+  decidingIds.add(approval.id)
   try {
     const response = await decideApproval(approval.id, decision)
     if (getSessionEpoch() !== epoch) {
       return
     }
+    const waiting = findWaitingRuns().find(({ approvalId }) => approvalId === approval.id)
     if (response?.outcome === 'waiting' && response.approval) {
+      // The edited request has other arguments, so the entry's title no longer applies.
+      removeToolRuns((run) => run === waiting)
       openApprovalDialog(response.approval)
       return
     }
     setActionDialog(null)
     if (response) {
       const { plan, tool } = approval
-      void followRun(createRun({ title: plan.summary, tool, args: parseArguments(plan.arguments) }), response)
+      const run = waiting ?? createRun({ title: plan.summary, tool, args: parseArguments(plan.arguments) })
+      void followRun(run, response)
+    } else {
+      removeToolRuns((run) => run === waiting)
     }
   } finally {
+    decidingIds.delete(approval.id)
     void refreshGateState()
+  }
+}
+
+async function resumeSavedRun(run: ToolRun): Promise<void> {
+  const { id, outcome, auditId } = run
+  if (outcome === 'sent' || (outcome === 'running' && auditId === null)) {
+    const message = 'The page was reloaded before the server responded. Check Activity before you retry.'
+    setToolRun({ ...run, outcome: 'unknown', message })
+  } else if (outcome === 'running') {
+    await followRun(run, { outcome, auditId })
+  } else if (outcome === 'completed' && auditId !== null && run.hasUndo) {
+    const status = await getRun(auditId).catch(() => null)
+    if (status && useToolRunStore.getState().runs.has(id)) {
+      showStatus(run, status)
+    }
   }
 }
 
@@ -252,15 +321,18 @@ export async function resumeToolRuns(): Promise<void> {
   if (wall || !hasRole(role, 'operator')) {
     return
   }
-  // An error costs only the toasts: the audit log lists the same runs.
+  for (const run of restoreSavedRuns()) {
+    void resumeSavedRun(run)
+  }
+  // An error costs only the runs from other browsers, which Activity lists too.
   const activeRuns = await getRuns().catch(() => [])
   if (getSessionEpoch() !== epoch) {
     return
   }
   const known = new Set([...useToolRunStore.getState().runs.values()].map(({ auditId }) => auditId))
-  for (const { auditId, tool, targets, progress, mine } of activeRuns) {
+  for (const { auditId, tool, title, progress, mine } of activeRuns) {
     if (mine && !known.has(auditId)) {
-      const run = createRun({ title: `${formatToolName(tool)}: ${targets}`, tool, args: {} })
+      const run = createRun({ title, tool, args: {} })
       void followRun(run, { outcome: 'running', auditId, progress })
     }
   }

@@ -6,6 +6,7 @@ import type {
   Verification,
 } from '../../contract/rest.gen.ts'
 import { createStore } from '../../lib/createStore.ts'
+import { isUnconfirmed } from '../safety/verification.ts'
 import type { GuestStep, UndoCall } from './runReport.ts'
 
 export interface ToolRequest {
@@ -17,12 +18,12 @@ export interface ToolRequest {
   readonly confirmLabel?: string
 }
 
-/** A tool call made in this browser. Its id is also the id of its toast and its idempotency key. */
+/** A tool call made in this browser. Its id is also its idempotency key. */
 export interface ToolRun {
   readonly id: string
   readonly title: string
   readonly tool: string
-  /** Without the password. Empty for a run that started before the page was loaded. */
+  /** Without the password. Incomplete for a run that started before the page was loaded. */
   readonly args: ToolRequest['args']
   readonly outcome: CallOutcome | 'sent' | 'refused'
   /** Null until the server has responded. */
@@ -37,6 +38,17 @@ export interface ToolRun {
   /** The safety snapshot that was taken before the change. */
   readonly snapshot: string | null
   readonly undo?: UndoCall | undefined
+  /** Set on a saved run, whose undo call must be read from the server again. */
+  readonly hasUndo?: boolean
+  /** The progress from 0 to 1, if it is known. */
+  readonly share?: number | null | undefined
+  /** The latest Proxmox task. */
+  readonly upid?: string | null | undefined
+  /** The request that the run waits for. */
+  readonly approvalId?: string | undefined
+  readonly isCancelled?: boolean
+  /** The run started before the page was loaded. */
+  readonly isRestored?: boolean
 }
 
 export interface GuestDialog {
@@ -123,17 +135,25 @@ export const useToolRunStore = createStore<ToolRunState>('toolRuns', () => ({
   dialog: null,
 }))
 
-const MAX_RUNS = 50
+const MAX_RUNS = 20
 
+/** Runs are ordered by their latest change of outcome. A failure stays until the user dismisses it. */
 export function setToolRun(run: ToolRun): void {
-  const runs = new Map(useToolRunStore.getState().runs).set(run.id, run)
-  for (const id of runs.keys()) {
-    if (runs.size > MAX_RUNS) {
-      runs.delete(id)
+  const runs = new Map(useToolRunStore.getState().runs)
+  if (runs.get(run.id)?.outcome !== run.outcome) {
+    runs.delete(run.id)
+  }
+  runs.set(run.id, run)
+  for (const old of runs.values()) {
+    if (runs.size > MAX_RUNS && old !== run && isRunFinished(old) && !isRunFailure(old)) {
+      runs.delete(old.id)
     }
   }
   useToolRunStore.setState({ runs })
 }
+
+export const removeToolRuns = (filter: (run: ToolRun) => boolean): void =>
+  useToolRunStore.setState(({ runs }) => ({ runs: new Map([...runs].filter(([, run]) => !filter(run))) }))
 
 export const setActionDialog = (dialog: ActionDialogState | null): void =>
   useToolRunStore.setState({ dialog })
@@ -154,3 +174,7 @@ export const openPrivilegesDialog = (denials: readonly DeniedAction[]): void =>
   setActionDialog({ kind: 'privileges', denials })
 
 export const isRunFinished = ({ outcome }: ToolRun): boolean => outcome !== 'sent' && outcome !== 'running'
+
+/** The run did not verifiably succeed, and the user did not cancel it. */
+export const isRunFailure = ({ outcome, verification, isCancelled }: ToolRun): boolean =>
+  !isCancelled && (['failed', 'refused', 'unknown'].includes(outcome) || isUnconfirmed(verification))

@@ -7,11 +7,9 @@ import { isScopedUser } from '../auth/store.ts'
 import { getEvents } from './api.ts'
 import {
   addEvents,
-  type EventFilters,
   feedKey,
   MAX_FEED_EVENTS,
   mergeEvents,
-  nodeNameFromTarget,
   type SeverityFilter,
   updateFeed,
   useEventStore,
@@ -84,25 +82,13 @@ export async function subscribeToEvents(
   await hub.maintainConnection(signal, { beforeConnect, onConnected: startCatchUp, onDisconnected: () => {} })
 }
 
-function toQuery({ kind, target, from, to }: EventFilters) {
-  const node = nodeNameFromTarget(target)
-  return {
-    type: kind ?? null,
-    node,
-    target: node === null ? (target ?? null) : null,
-    from: from ?? null,
-    to: to ?? null,
-  }
-}
-
 /** Loads the newest page, or the next older page if `older` is true. */
 export async function loadEvents(
   cluster: string,
   severity: SeverityFilter,
   older: boolean,
-  filters: EventFilters = {},
 ): Promise<void> {
-  const key = feedKey(cluster, severity, filters)
+  const key = feedKey(cluster, severity)
   const existing = useEventStore.getState().feeds[key]
   if (existing?.status === 'loading' || (older && !existing?.next)) {
     return
@@ -111,7 +97,7 @@ export async function loadEvents(
   const epoch = getSessionEpoch()
   updateFeed(key, (feed) => ({ ...feed, status: 'loading', error: null }))
   try {
-    const page = await getEvents(filters.allClusters ? null : cluster, severity, before, toQuery(filters))
+    const page = await getEvents(cluster, severity, before)
     if (getSessionEpoch() !== epoch) {
       return
     }

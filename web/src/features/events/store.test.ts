@@ -45,30 +45,6 @@ it('filters by minimum severity', () => {
   expect(ids('east', 'warning')).toEqual([3, 2])
 })
 
-it('filters by type, target and time', () => {
-  const feeds = [
-    { kind: 'guest' },
-    { kind: 'gues' },
-    { target: 'guest/104' },
-    { target: 'node/pve1' },
-    { from: '2026-01-31T12:00:00Z', to: '2026-01-31T13:00:00Z' },
-    { from: '2026-01-31T12:00:01Z' },
-    { allClusters: true },
-  ] as const
-  for (const filters of feeds) {
-    updateFeed(feedKey('east', null, filters), (feed) => feed)
-  }
-  addEvents([
-    { ...event(1, 'east'), target: 'guest/104', node: 'pve1' },
-    { ...event(2, 'east'), type: 'node.online', node: 'pve1', at: '2026-01-31T11:59:59Z' },
-    event(3, 'west'),
-  ])
-  const matches = feeds.map((filters) =>
-    useEventStore.getState().feeds[feedKey('east', null, filters)]?.items.map(({ id }) => id),
-  )
-  expect(matches).toEqual([[1], [], [1], [2, 1], [1], [], [3, 2, 1]])
-})
-
 it('deduplicates replayed events and tracks the newest id', () => {
   addEvents([event(4, 'east'), event(5, 'east')])
   addEvents([event(5, 'east'), event(6, 'east')])

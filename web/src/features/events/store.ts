@@ -19,53 +19,20 @@ export const useEventStore = createStore<{
 }>('events', () => ({ feeds: {}, lastId: null, latestEvents: [] }))
 
 export const MAX_FEED_EVENTS = 5_000
-export const EMPTY_FEED: EventFeed = { items: [], next: null, status: 'loading', error: null }
+const EMPTY_FEED: EventFeed = { items: [], next: null, status: 'loading', error: null }
 
 /** The minimum severity, or null for all events. */
 export type SeverityFilter = Severity | null
 
-/** An omitted filter matches all events. */
-export interface EventFilters {
-  /** A prefix of the event type, such as `guest`. */
-  readonly kind?: string
-  /** Such as `guest/104`. A node matches all events on that node. */
-  readonly target?: string
-  readonly from?: string
-  readonly to?: string
-  readonly allClusters?: true
-}
-
-export const feedKey = (cluster: string, severity: SeverityFilter, filters: EventFilters = {}): string =>
-  [
-    severity ?? 'all',
-    encodeURIComponent(cluster),
-    ...(Object.keys(filters).length > 0 ? [encodeURIComponent(JSON.stringify(filters))] : []),
-  ].join(' ')
-
-export const nodeNameFromTarget = (target: string | undefined): string | null =>
-  target?.startsWith('node/') ? target.slice('node/'.length) : null
-
-function matchesFilters(event: EventView, { kind, target, from, to }: EventFilters): boolean {
-  const at = Date.parse(event.at)
-  const node = nodeNameFromTarget(target)
-  return (
-    (!kind || event.type === kind || event.type.startsWith(`${kind}.`)) &&
-    (!target || (node === null ? event.target === target : event.node === node)) &&
-    !(from && at < Date.parse(from)) &&
-    !(to && at > Date.parse(to))
-  )
-}
+export const feedKey = (cluster: string, severity: SeverityFilter): string =>
+  `${severity ?? 'all'} ${encodeURIComponent(cluster)}`
 
 const SEVERITY_RANKS: Readonly<Record<Severity, number>> = { info: 0, warning: 1, error: 2, critical: 3 }
 
 /** Events without a cluster, such as sign-ins, match every cluster's feed. */
 function eventMatchesFeed(event: EventView, key: string): boolean {
-  const [severity, cluster, encodedFilters] = key.split(' ', 3)
-  const filters: EventFilters = encodedFilters ? JSON.parse(decodeURIComponent(encodedFilters)) : {}
-  if (!filters.allClusters && event.cluster !== null && encodeURIComponent(event.cluster) !== cluster) {
-    return false
-  }
-  if (encodedFilters && !matchesFilters(event, filters)) {
+  const [severity, cluster] = key.split(' ')
+  if (event.cluster !== null && encodeURIComponent(event.cluster) !== cluster) {
     return false
   }
   return severity === 'all' || SEVERITY_RANKS[event.severity] >= SEVERITY_RANKS[severity as Severity]
@@ -101,17 +68,6 @@ export function addEvents(events: readonly EventView[], contiguous = true): void
         ? events.reduce<number | null>((id, event) => Math.max(id ?? 0, event.id), lastId)
         : lastId,
     }
-  })
-}
-
-/** Removes a feed that has filters besides severity. Other feeds stay cached. */
-export const removeFilteredFeed = (key: string): void => {
-  if (key.split(' ').length < 3) {
-    return
-  }
-  useEventStore.setState(({ feeds }) => {
-    const { [key]: _, ...others } = feeds
-    return { feeds: others }
   })
 }
 

@@ -6,7 +6,8 @@ import { Toolbar } from '../../../components/Toolbar.tsx'
 import { type QueryParams, useQueryParams } from '../../../hooks/useQueryParams.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 import { findTargetByName, suggestTargets } from '../../clusters/targetSearch.ts'
-import type { EventFilters, SeverityFilter } from '../../events/store.ts'
+import type { SeverityFilter } from '../../events/store.ts'
+import type { EventFilters } from './feedUrlFilters.ts'
 
 interface Props {
   readonly cluster: string
@@ -23,6 +24,7 @@ const SEVERITY_OPTIONS = [
 
 const TYPE_OPTIONS = [
   ['', 'All types'],
+  ['run', 'Actions'],
   ['guest', 'Guests'],
   ['node', 'Nodes'],
   ['storage', 'Storage'],

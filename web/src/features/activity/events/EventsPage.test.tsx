@@ -1,16 +1,12 @@
 import { cleanup, fireEvent, screen } from '@testing-library/react'
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { afterEach, expect, it, vi } from 'vitest'
 import { mockFetch } from '../../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../../tests/support/render.tsx'
-import { useEventStore } from '../../events/store.ts'
 import EventsPage from './EventsPage.tsx'
 
-const page = { status: 200, body: { items: [], next: null, newest: 1 } }
-const first = '/api/events?limit=100&cluster=lab&general=true'
+const page = { status: 200, body: { items: [], next: null } }
+const first = '/api/activity?limit=200&cluster=lab&general=true'
 
-beforeEach(() => {
-  useEventStore.setState({ feeds: {}, lastId: null })
-})
 afterEach(() => {
   cleanup()
   vi.unstubAllGlobals()

@@ -1,20 +1,19 @@
 import { useLocation } from '@tanstack/react-router'
 import { useEffect, useMemo, useRef } from 'react'
 import { EmptyState } from '../../../components/EmptyState.tsx'
-import { EventRow } from '../../../components/EventRow.tsx'
 import { Loading, Notice } from '../../../components/Notice.tsx'
 import { Panel } from '../../../components/Panel.tsx'
-import type { EventView } from '../../../contract/hubs.gen.ts'
+import { describeError } from '../../../lib/errors.ts'
 import { onVisible } from '../../../lib/onVisible.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
-import { loadEvents } from '../../events/live.ts'
-import { startsNewDay } from '../../events/startsNewDay.ts'
-import { type EventFilters, feedKey, removeFilteredFeed, type SeverityFilter } from '../../events/store.ts'
-import { useEventFeed } from '../../events/useEventFeed.ts'
+import { useClusterStore } from '../../clusters/store.ts'
+import { startsNewDay } from './startsNewDay.ts'
+import type { SeverityFilter } from '../../events/store.ts'
 import { ActivityPage } from '../ActivityPage.tsx'
+import { ActivityItem } from './ActivityItem.tsx'
 import { EventToolbar } from './EventToolbar.tsx'
-import { readFiltersFromUrl } from './feedUrlFilters.ts'
-import { hideDuplicateAlerts } from './hideDuplicateAlerts.ts'
+import { type EventFilters, readFiltersFromUrl } from './feedUrlFilters.ts'
+import { useActivity } from './useActivity.ts'
 import './events.css'
 
 export default function EventsPage({ cluster }: PageProps) {
@@ -40,68 +39,53 @@ interface ListProps {
   readonly filters: EventFilters
 }
 
-const describeSource = (event: EventView, showCluster: boolean) =>
-  [
-    showCluster && (event.cluster ?? 'Jarvis'),
-    event.type,
-    event.node,
-    event.target,
-    event.actor ?? event.source,
-  ]
-    .filter(Boolean)
-    .join(' · ')
+/** Returns undefined if there is only one cluster. */
+function getClusterName(key: string | null | undefined): string | undefined {
+  const { clusters } = useClusterStore.getState()
+  return key && Object.keys(clusters).length > 1 ? (clusters[key]?.header.name ?? key) : undefined
+}
 
 function EventList({ cluster, severity, filters }: ListProps) {
-  const { items: events, next, status, error } = useEventFeed(cluster, severity, filters)
-  const items = useMemo(() => hideDuplicateAlerts(events), [events])
+  const { query, rows } = useActivity(cluster, severity, filters)
+  const { isPending, isFetching, isFetchingNextPage, hasNextPage, error, fetchNextPage } = query
   const listEnd = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    void loadEvents(cluster, severity, false, filters)
-    return () => removeFilteredFeed(feedKey(cluster, severity, filters))
-  }, [cluster, severity, filters])
-  useEffect(() => {
-    if (next === null || status !== 'idle' || !listEnd.current) {
+    if (!hasNextPage || isFetching || error || !listEnd.current) {
       return
     }
-    return onVisible(listEnd.current, () => void loadEvents(cluster, severity, true, filters))
-  }, [cluster, severity, filters, next, status])
+    return onVisible(listEnd.current, () => void fetchNextPage())
+  }, [hasNextPage, isFetching, error, fetchNextPage])
 
-  if (items.length === 0 && status === 'loading') {
+  if (isPending) {
     return <Loading subject="events" lines={9} />
   }
-  if (items.length === 0 && status === 'idle') {
+  if (rows.length === 0 && !hasNextPage && !error) {
     const isFiltered = severity !== null || Object.keys(filters).some((name) => name !== 'allClusters')
     return <EmptyState title={isFiltered ? 'No matching events' : 'No events'} />
   }
   return (
     <>
       <ul className="event-list" aria-label="Events, newest first">
-        {items.map((event, index) => (
-          <EventRow
-            key={event.id}
-            timestamp={event.at}
-            severity={event.severity}
-            summary={event.summary}
-            subject={describeSource(event, filters.allClusters === true)}
-            showDate={startsNewDay(items, index)}
+        {rows.map((row, index) => (
+          <ActivityItem
+            key={row.id}
+            row={row}
+            showDate={startsNewDay(rows, index)}
+            clusterName={filters.allClusters ? getClusterName(row.cluster) : undefined}
           />
         ))}
       </ul>
       <div ref={listEnd} className="event-list-end">
-        {status === 'loading' && <Loading subject="older events" lines={3} />}
-        {status === 'failed' && (
+        {isFetchingNextPage && <Loading subject="older events" lines={3} />}
+        {error && (
           <Notice title="Cannot load events" tone="bad">
-            <p>{error}</p>
-            <button
-              type="button"
-              className="btn"
-              onClick={() => void loadEvents(cluster, severity, items.length > 0, filters)}
-            >
+            <p>{describeError(error).message}</p>
+            <button type="button" className="btn" onClick={() => void query.refetch()}>
               Retry
             </button>
           </Notice>
         )}
-        {status === 'idle' && next === null && <p className="dim">No older events</p>}
+        {!error && !hasNextPage && <p className="dim">No older events</p>}
       </div>
     </>
   )

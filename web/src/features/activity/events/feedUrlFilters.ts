@@ -1,5 +1,16 @@
 import type { Severity } from '../../../contract/hubs.gen.ts'
-import type { EventFilters, SeverityFilter } from '../../events/store.ts'
+import type { SeverityFilter } from '../../events/store.ts'
+
+/** An omitted filter matches all events. */
+export interface EventFilters {
+  /** A prefix of the event type, such as `guest`. */
+  readonly kind?: string
+  /** Such as `guest/104`. A node matches all events on that node. */
+  readonly target?: string
+  readonly from?: string
+  readonly to?: string
+  readonly allClusters?: true
+}
 
 const SEVERITIES: readonly Severity[] = ['warning', 'error', 'critical']
 const PARAMETERS = ['kind', 'target', 'from', 'to'] as const

@@ -40,7 +40,7 @@ export function TaskLogDialog({ cluster, upid, task, onClose }: Props) {
   return (
     <TitledDialog title={task ? `Task log: ${task.title}` : 'Task log'} wide onClose={onClose}>
       <div className="stack">
-        <p className="dim">{task ? describeTask(task) : upid}</p>
+        {task && <p className="dim">{describeTask(task)}</p>}
         {task?.state === 'failed' && task.exitStatus && <p className="text-bad">{task.exitStatus}</p>}
         {explanation && <TaskFailure cluster={cluster} explanation={explanation} />}
         <QueryBoundary subject="the task log" query={log}>

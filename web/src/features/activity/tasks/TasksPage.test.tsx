@@ -97,3 +97,11 @@ it('shows only the first unusual line of an unknown error', async () => {
   expect((await screen.findByText('First unusual line')).nextSibling?.textContent).toBe('cannot frob')
   expect(screen.queryByText('Next step')).toBeNull()
 })
+
+it('names the Jarvis user instead of the API token', async () => {
+  const actors = [{ cluster: 'a', upid: 'u102', actor: 'ann' }]
+  mockFetch({ 'GET /api/activity/task-actors': { status: 200, body: actors } })
+  renderPage()
+  expect((await screen.findByText('ann')).closest('tr')?.textContent).toContain('Backup 102')
+  expect(screen.getAllByText('root@pam')).toHaveLength(2)
+})

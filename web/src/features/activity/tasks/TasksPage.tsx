@@ -11,6 +11,7 @@ import { ActivityPage } from '../ActivityPage.tsx'
 import { TaskLogDialog } from './TaskLogDialog.tsx'
 import { TaskTable } from './TaskTable.tsx'
 import { compareTasks, TASK_STATE_LABELS, type TaskRow, toTaskRow } from './taskRows.ts'
+import { useTaskActors } from './useTaskActors.ts'
 
 const STATUS_OPTIONS = [['', 'All statuses'] as const, ...Object.entries(TASK_STATE_LABELS)]
 
@@ -24,12 +25,13 @@ export default function TasksPage({ cluster }: PageProps) {
   const clusters = useScopedClusters(cluster)
   const [{ upid, status = '' }, updateParams] = useQueryParams()
   const [search, setSearch] = useState('')
+  const actors = useTaskActors()
   const tasks = useMemo(
     () =>
       clusters
-        .flatMap((state) => [...state.tasks.values()].map((task) => toTaskRow(task, state.key, state)))
+        .flatMap((state) => [...state.tasks.values()].map((task) => toTaskRow(task, state.key, state, actors)))
         .sort(compareTasks),
-    [clusters],
+    [clusters, actors],
   )
   const rows = useMemo(
     () => tasks.filter((row) => (status === '' || row.state === status) && matchesSearch(row, search)),

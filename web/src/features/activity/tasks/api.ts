@@ -1,4 +1,4 @@
-import type { TaskLog } from '../../../contract/rest.gen.ts'
+import type { TaskActor, TaskLog } from '../../../contract/rest.gen.ts'
 import { api } from '../../../lib/request.ts'
 
 /** The server forwards the request to Proxmox. */
@@ -10,3 +10,5 @@ export const getTaskLog = (cluster: string, upid: string, start: number): Promis
     query: { start, limit: 500 },
     timeoutMs: TIMEOUT_MS,
   })
+
+export const getTaskActors = (): Promise<readonly TaskActor[]> => api.get('/api/activity/task-actors')

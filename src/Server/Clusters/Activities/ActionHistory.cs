@@ -1,0 +1,172 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Clusters.Activities;
+
+/// <summary>An action and the IDs of its <c>run.ended</c> events. A running action has none.</summary>
+internal sealed record RecordedAction(ActionRecord Record, IReadOnlyList<long> EventIds);
+
+/// <summary>Lists the actions of all users, and finds the action behind a Proxmox task. Callers apply the scope.</summary>
+internal sealed class ActionHistory(
+    EventLog events,
+    ActionRecordReader reader,
+    LiveClusters clusters,
+    LookupService lookups
+)
+{
+    public const string EndedEvent = "run.ended";
+    private const int MaxCachedRecords = 5_000;
+    private const int MaxPages = 3;
+
+    /// <summary>Task IDs have whole seconds, from the node's clock.</summary>
+    private static readonly TimeSpan ClockTolerance = TimeSpan.FromSeconds(2);
+
+    /// <summary>The tasks that Proxmox itself starts to carry out a reboot, a rollback or an HA request.</summary>
+    private static readonly string[] FollowUpVerbs = ["start", "stop", "shutdown", "migrate", "startall", "stopall"];
+
+    private static readonly string[] VerbsWithFollowUp = ["reboot", "rollback", "restore", "create"];
+
+    private static readonly string[] ToolsThatRestartNodes =
+    [
+        "maintain_node",
+        "reboot_node",
+        "resume_rolling_update",
+        "rolling_update",
+        "upgrade_node",
+        "wake_node",
+    ];
+
+    /// <summary>The records of runs whose event has none, because an earlier release stored it.</summary>
+    private readonly ConcurrentDictionary<string, ActionRecord?> _olderRecords = new(StringComparer.Ordinal);
+
+    public static bool RestartsNode(ActionRecord action, string? node) =>
+        ToolsThatRestartNodes.Contains(action.Tool) && action.Nodes.Contains(node);
+
+    /// <summary>Returns the running actions and those that ended in the period, newest first.</summary>
+    /// <exception cref="EventLogUnavailableException">The event log cannot be read.</exception>
+    public async Task<List<RecordedAction>> ListAsync(
+        DateTimeOffset? from,
+        DateTimeOffset? to,
+        CancellationToken cancellationToken
+    )
+    {
+        using var unscoped = AmbientScope.Enter(null);
+        var running = ListRunning();
+        var query = new EventQuery
+        {
+            Type = EndedEvent,
+            From = from,
+            To = to,
+            Limit = EventQuery.MaxLimit,
+        };
+        List<EventRow> rows = [];
+        for (var pages = 0; pages < MaxPages && (pages == 0 || query.Before is not null); pages++)
+        {
+            var page = await events.ReadAsync(query, cancellationToken);
+            rows.AddRange(page.Items);
+            query = query with { Before = page.Next };
+        }
+
+        var ended = rows.GroupBy(row => row.Event.Correlation).Select(Combine).OfType<RecordedAction>();
+        return [.. running.Concat(ended).DistinctBy(action => action.Record.AuditId)];
+    }
+
+    /// <summary>Returns a function that finds the action that started a task, or null if Jarvis did not start it.</summary>
+    public Func<string, Upid, ActionRecord?> CreateTaskLookup(IEnumerable<RecordedAction> actions)
+    {
+        var records = actions.Select(action => action.Record).ToList();
+        var byTask = records
+            .SelectMany(record => record.Tasks, (record, task) => (record, task))
+            .ToLookup(pair => pair.task, pair => pair.record, StringComparer.Ordinal);
+        return (cluster, task) =>
+        {
+            var isOwnToken = IsOwnToken(cluster, task.User);
+            return byTask[task.ToString()].FirstOrDefault(record => (record.Cluster ?? cluster) == cluster)
+                ?? records.Find(record => record.Cluster == cluster && Caused(record, task, isOwnToken));
+        };
+    }
+
+    public bool IsOwnToken(string cluster, string user) =>
+        clusters.Find(cluster) is { } liveCluster && lookups.GetTokenId(liveCluster) == user;
+
+    /// <summary>Decides for a task that the run did not report, such as a safety snapshot or the start after a reboot.</summary>
+    private static bool Caused(ActionRecord action, Upid task, bool isOwnToken)
+    {
+        if (!action.WasRunningAt(task.StartTime, ClockTolerance, TimeSpan.Zero))
+        {
+            return false;
+        }
+
+        var isOnTarget = TaskPhrases.GetVmid(task) is { } vmid && action.Guests.Contains(vmid);
+        if (isOwnToken)
+        {
+            // A restore test works on a temporary guest.
+            return isOnTarget || action.Tool is "test_restore" || RestartsNode(action, task.Node);
+        }
+
+        var hasFollowUp = action.Tasks.Any(text =>
+            Upid.TryParse(text, out var own)
+            && (
+                own.Type.StartsWith("ha", StringComparison.Ordinal)
+                || VerbsWithFollowUp.Contains(TaskNames.GetVerb(own.Type))
+            )
+        );
+        return task.User is "root@pam"
+            && FollowUpVerbs.Contains(TaskNames.GetVerb(task.Type))
+            && ((isOnTarget && hasFollowUp) || RestartsNode(action, task.Node));
+    }
+
+    private List<RecordedAction> ListRunning()
+    {
+        try
+        {
+            return
+            [
+                .. reader
+                    .Kernel.Invoker.ListRunning()
+                    .Select(run => reader.Read(run.AuditId))
+                    .OfType<ActionRecord>()
+                    .Reverse()
+                    .Select(record => new RecordedAction(record, [])),
+            ];
+        }
+        catch (StoreUnavailableException)
+        {
+            return [];
+        }
+    }
+
+    /// <summary>A run whose outcome was unknown has a second event once the outcome is determined.</summary>
+    private RecordedAction? Combine(IEnumerable<EventRow> rows)
+    {
+        var newestFirst = rows.ToList();
+        var records = newestFirst.Select(GetRecord).OfType<ActionRecord>().ToList();
+        if (records.Count == 0)
+        {
+            return null;
+        }
+
+        var record = records[0] with { Tasks = [.. records.SelectMany(r => r.Tasks).Distinct(StringComparer.Ordinal)] };
+        return new(record, [.. newestFirst.Select(row => row.Id)]);
+    }
+
+    private ActionRecord? GetRecord(EventRow row)
+    {
+        if (row.Event.Data is { ValueKind: JsonValueKind.Object } data && data.TryGetProperty("phrase", out _))
+        {
+            return data.Deserialize(ActivityJson.Default.ActionRecord);
+        }
+
+        if (_olderRecords.Count > MaxCachedRecords)
+        {
+            _olderRecords.Clear();
+        }
+
+        return row.Event.Correlation is { } auditId ? _olderRecords.GetOrAdd(auditId, reader.Read) : null;
+    }
+}

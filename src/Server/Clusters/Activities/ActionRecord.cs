@@ -1,0 +1,49 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Clusters.Activities;
+
+/// <summary>One run of a tool above GREEN. It is stored as the data of the run's <c>run.ended</c> event.</summary>
+internal sealed record ActionRecord
+{
+    public required string AuditId { get; init; }
+    public required string Tool { get; init; }
+
+    /// <summary>The action in the imperative, such as "start immich (111)". It holds only names and numbers.</summary>
+    public required string Phrase { get; init; }
+
+    /// <summary>The <see cref="Caller.Actor"/>.</summary>
+    public required string Actor { get; init; }
+
+    /// <summary>The user on whose behalf the actor acted. Null for an automatic fix.</summary>
+    public string? User { get; init; }
+    public string? ApprovedBy { get; init; }
+
+    /// <summary>A hash of the approval's ID, because the ID itself is only for the dashboard.</summary>
+    public string? ApprovalHash { get; init; }
+    public required ActivityStatus Status { get; init; }
+    public required DateTimeOffset StartedAt { get; init; }
+    public DateTimeOffset? EndedAt { get; init; }
+    public string? Cluster { get; init; }
+    public IReadOnlyList<int> Guests { get; init; } = [];
+    public IReadOnlyList<string> Nodes { get; init; } = [];
+    public IReadOnlyList<string> Storages { get; init; } = [];
+
+    /// <summary>The UPIDs of the Proxmox tasks that the run started.</summary>
+    public IReadOnlyList<string> Tasks { get; init; } = [];
+
+    public bool Affects(string? target)
+    {
+        var resource = ResourceRef.Parse(target);
+        return (resource.Vmid is { } vmid && Guests.Contains(vmid))
+            || Nodes.Contains(resource.NodeName)
+            || Storages.Contains(resource.StorageParts?.Name);
+    }
+
+    public bool WasRunningAt(DateTimeOffset at, TimeSpan before, TimeSpan after) =>
+        at >= StartedAt - before && (EndedAt is null || at <= EndedAt + after);
+
+    /// <summary>For example "admin started immich (111)."</summary>
+    public string Describe(bool showKeyName) =>
+        ActionPhrases.CreateSentence(ActorNames.Describe(Actor, User, showKeyName), Phrase, Status);
+}

@@ -1,0 +1,122 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+
+namespace Jarvis.Server.Clusters.Activities;
+
+/// <summary>Builds the record of a run from its rows in the audit log.</summary>
+internal sealed partial class ActionRecordReader(IServiceProvider services, RunTasks runTasks)
+{
+    /// <summary>Keeps a record within the size limit of an event's data.</summary>
+    private const int MaxTasks = 120;
+
+    // Resolved on use, because the kernel's tools and its event publisher depend on this class.
+    public SafetyKernel Kernel => services.GetRequiredService<SafetyKernel>();
+
+    [GeneratedRegex(@"(?<actor>\S+) cancelled it\b")]
+    private static partial Regex Cancellation { get; }
+
+    public static string HashApprovalId(string id) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(id)).AsSpan(0, 12));
+
+    /// <summary>Returns null if the audit log cannot be read, or no longer has the run's details.</summary>
+    public ActionRecord? Read(string auditId)
+    {
+        try
+        {
+            var rows = Kernel.Audit.Of(auditId);
+            var intent = rows.FirstOrDefault(row => row.Part is AuditPart.Intent);
+            return intent?.Text is null
+                ? null
+                : Create(intent, [.. rows.Where(row => row.Part is AuditPart.Outcome or AuditPart.Reconciled)]);
+        }
+        catch (StoreUnavailableException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Returns why a run did not succeed. The text can quote a command's output, so it is only for operators.</summary>
+    public string? ReadError(string auditId)
+    {
+        var reason = Kernel.Invoker.Find(auditId) switch
+        {
+            ToolOutcome.Failed failed => failed.Why,
+            ToolOutcome.Unknown unknown => unknown.Why,
+            ToolOutcome.Completed { Verification: { } verification } => verification.Describe(),
+            _ => null,
+        };
+        return Cancellation.Match(reason ?? "") is { Success: true } match
+            ? $"{ActorNames.Describe(match.Groups["actor"].Value, null, showKeyName: true)} cancelled it."
+            : reason;
+    }
+
+    private ActionRecord Create(AuditRow intent, List<AuditRow> outcomes)
+    {
+        var payload = JsonNode.Parse(intent.Text!)!;
+        var outcome = JsonNode.Parse(outcomes.LastOrDefault()?.Text ?? "{}")!;
+        var arguments = payload["arguments"] as JsonObject ?? [];
+        var targets = (payload["targets"] as JsonArray ?? [])
+            .Select(label => ActionTarget.Parse($"{label}"))
+            .OfType<ActionTarget>()
+            .ToList();
+        var values = new ActionValues(arguments, targets)
+        {
+            GetPlanSummary = () => Kernel.Approvals.Find(intent.Approval)?.Plan.Summary,
+            ResultVmid = outcomes.Count > 0 ? FindResultVmid(intent.Id) : null,
+        };
+        var lastTask = outcomes.Select(row => (string?)JsonNode.Parse(row.Text ?? "{}")!["upid"]).OfType<string>();
+        return new()
+        {
+            AuditId = intent.Id,
+            Tool = intent.Tool,
+            Phrase = ActionPhrases.Create(intent.Tool, values),
+            Actor = intent.Actor,
+            User = (string?)payload["person"],
+            ApprovedBy = (string?)payload["approvedBy"],
+            ApprovalHash = intent.Approval.Length == 0 ? null : HashApprovalId(intent.Approval),
+            Status = outcomes.Count == 0 ? ActivityStatus.Running : GetStatus(outcome),
+            StartedAt = intent.At,
+            EndedAt = outcomes.FirstOrDefault()?.At,
+            Cluster = targets.Select(target => target.Cluster).OfType<string>().FirstOrDefault()
+                ?? values.Get("cluster"),
+            Guests = [.. ListIds("guest").Append(values.Get("new_id")).Select(ParseVmid).OfType<int>().Distinct()],
+            Nodes = [.. ListIds("node")],
+            Storages = [.. ListIds("storage").Select(id => id.Split('/')[^1])],
+            Tasks = [.. runTasks.Get(intent.Id).Union(lastTask, StringComparer.Ordinal).TakeLast(MaxTasks)],
+        };
+
+        IEnumerable<string> ListIds(string kind) =>
+            targets.Where(target => target.Kind == kind).Select(target => target.Id);
+    }
+
+    private string? FindResultVmid(string auditId) =>
+        Kernel.Invoker.Find(auditId) is ToolOutcome.Completed { Output.IsJson: true } completed
+            ? (JsonNode.Parse(completed.Output.Text) as JsonObject)?["vmid"]?.ToString()
+            : null;
+
+    private static ActivityStatus GetStatus(JsonNode outcome)
+    {
+        if ((string?)outcome["outcome"] is nameof(RunState.Completed))
+        {
+            var state = $"{outcome["verification"]?["state"]}";
+            return state.Equals(nameof(VerificationState.NotConfirmed), StringComparison.OrdinalIgnoreCase)
+                ? ActivityStatus.Unknown
+                : ActivityStatus.Done;
+        }
+
+        if (Cancellation.IsMatch($"{outcome["text"]}"))
+        {
+            return ActivityStatus.Cancelled;
+        }
+
+        return (string?)outcome["outcome"] is nameof(RunState.Failed) ? ActivityStatus.Failed : ActivityStatus.Unknown;
+    }
+
+    private static int? ParseVmid(string? text) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid) ? vmid : null;
+}

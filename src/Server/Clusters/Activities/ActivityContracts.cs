@@ -1,0 +1,62 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Clusters.Activities;
+
+[JsonConverter(typeof(CamelCaseEnumConverter<ActivityStatus>))]
+internal enum ActivityStatus
+{
+    Running,
+    Done,
+    Failed,
+    Cancelled,
+    Unknown,
+    AwaitingApproval,
+    Denied,
+    Expired,
+}
+
+/// <summary>One action with all of its events, or one event that no action explains.</summary>
+internal sealed record ActivityRow
+{
+    /// <summary>A row whose events span two pages is on both, with the same ID.</summary>
+    public required string Id { get; init; }
+    public required DateTimeOffset At { get; init; }
+    public required Severity Severity { get; init; }
+
+    /// <summary>A sentence such as "admin started immich (111)."</summary>
+    public required string Text { get; init; }
+
+    /// <summary>Null unless the row is an action, a request or a task.</summary>
+    public ActivityStatus? Status { get; init; }
+
+    /// <summary>The approver, the error or a warning.</summary>
+    public string? Note { get; init; }
+
+    /// <summary>The Jarvis user, or the Proxmox user of a task that Jarvis did not start.</summary>
+    public string? User { get; init; }
+    public string? Cluster { get; init; }
+    public string? AuditId { get; init; }
+
+    /// <summary>The UPIDs of the Proxmox tasks.</summary>
+    public IReadOnlyList<string> Tasks { get; init; } = [];
+
+    /// <summary>The row's events on this page, oldest first.</summary>
+    public IReadOnlyList<ActivityEvent> Events { get; init; } = [];
+}
+
+internal sealed record ActivityEvent(long Id, DateTimeOffset At, string Type, string Summary);
+
+/// <summary>A page of rows, newest first. Pass <c>next</c> as <c>before</c> to get the next page.</summary>
+internal sealed record ActivityPage(IReadOnlyList<ActivityRow> Items, long? Next);
+
+/// <summary>The user, schedule, key or automatic fix for which Jarvis started a Proxmox task.</summary>
+internal sealed record TaskActor(string Cluster, string Upid, string Actor);
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSerializable(typeof(ActionRecord))]
+[JsonSerializable(typeof(ActivityPage))]
+[JsonSerializable(typeof(ApprovalEventData))]
+[JsonSerializable(typeof(IReadOnlyList<TaskActor>))]
+internal sealed partial class ActivityJson : JsonSerializerContext;

@@ -1,0 +1,196 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Clusters.Activities;
+
+/// <summary>Words the row for a cause and its events.</summary>
+internal sealed partial class ActivityRowFactory(
+    ActionRecordReader reader,
+    ActionHistory history,
+    LiveClusters clusters,
+    TimeProvider time
+)
+{
+    private const string RequestPrefix = "Waiting for approval: ";
+    private const int MaxNoteLength = 500;
+
+    /// <summary>These events only repeat the state or the result that the row's sentence has.</summary>
+    private static readonly string[] RoutineFamilies = ["approval", "guest", "node", "run", "storage"];
+
+    [GeneratedRegex(@"\((?:VM|container) (?<vmid>[0-9]+)\)")]
+    private static partial Regex GuestWithType { get; }
+
+    [GeneratedRegex(@"(?:task )?UPID:\S+:")]
+    private static partial Regex TaskId { get; }
+
+    [GeneratedRegex(@"(?<=^|\s)[a-z]+(?:_[a-z]+)+(?=\s)")]
+    private static partial Regex ToolName { get; }
+
+    /// <param name="cause">What the events have in common.</param>
+    /// <param name="rows">The events, oldest first. An action can have none.</param>
+    /// <param name="audience">The reader.</param>
+    public ActivityRow Create(ActivityCause cause, IReadOnlyList<EventRow> rows, EventAudience audience)
+    {
+        var row = cause switch
+        {
+            { Task: { } task } => CreateForTask(cause, task, audience),
+            { Action: { } action } => CreateForAction(cause.Id, action, rows, audience),
+            _ => CreateForEvents(cause.Id, rows),
+        };
+        return row with
+        {
+            Text = Reword(row.Text),
+            Note = row.Note is null ? null : PlainText.Shown(Reword(row.Note), MaxNoteLength),
+            Events = [.. rows.Select(e => new ActivityEvent(e.Id, e.At, e.Event.Type, Reword(e.Event.Summary)))],
+        };
+    }
+
+    /// <summary>The names of keys are for operators who see the requests of all users.</summary>
+    public static bool ShowsKeyNames(EventAudience audience) => audience.IsOperator && AmbientScope.Current is null;
+
+    public static Severity GetSeverity(ActivityStatus status) =>
+        status switch
+        {
+            ActivityStatus.Failed => Severity.Error,
+            ActivityStatus.Unknown => Severity.Warning,
+            _ => Severity.Info,
+        };
+
+    private ActivityRow CreateForAction(
+        string id,
+        ActionRecord action,
+        IReadOnlyList<EventRow> rows,
+        EventAudience audience
+    )
+    {
+        var hasError = action.Status is not (ActivityStatus.Done or ActivityStatus.Running);
+        var error = hasError && ShowsKeyNames(audience) ? reader.ReadError(action.AuditId) : null;
+        var warning = rows.Select(row => row.Event)
+            .Where(e => e.Severity > Severity.Info && !RoutineFamilies.Contains(e.Type.Split('.')[0]))
+            .MaxBy(e => e.Severity);
+        if (action.Status is ActivityStatus.Cancelled)
+        {
+            // Proxmox reports a task that was stopped as failed.
+            warning = null;
+        }
+
+        var isOwnApproval = action.Actor == $"person:{action.ApprovedBy}";
+        string?[] notes =
+        [
+            action.ApprovedBy is null || isOwnApproval ? null : $"Approved by {action.ApprovedBy}.",
+            error ?? warning?.Summary,
+        ];
+        var note = string.Join(' ', notes.OfType<string>());
+        var severity = GetSeverity(action.Status);
+        var cluster = action.Cluster is null ? null : clusters.Find(action.Cluster);
+        return new()
+        {
+            Id = id,
+            At = action.StartedAt,
+            Severity = warning?.Severity > severity ? warning.Severity : severity,
+            Text = action.Describe(ShowsKeyNames(audience)),
+            Status = action.Status,
+            Note = note.Length == 0 ? null : note,
+            User = action.User,
+            Cluster = action.Cluster,
+            AuditId = action.AuditId,
+            Tasks = [.. action.Tasks.Where(task => cluster?.CanSeeTask(task) is true)],
+        };
+    }
+
+    private ActivityRow CreateForTask(ActivityCause cause, ObservedTask task, EventAudience audience)
+    {
+        var last = task.Rows[^1].Event;
+        var guest = TaskPhrases.GetVmid(task.Upid) is { } vmid
+            ? task.GuestName ?? clusters.Find(task.Cluster)?.Current.Guest(vmid)?.DisplayName ?? $"guest {task.Upid.Id}"
+            : null;
+        var phrase = TaskPhrases.Create(task.Upid, guest);
+        var (subject, place) = cause.Action switch
+        {
+            { } action => (ActorNames.Describe(action.Actor, action.User, ShowsKeyNames(audience)), ""),
+            _ when history.IsOwnToken(task.Cluster, task.Upid.User) => ("Jarvis", ""),
+            _ => (task.Upid.User, " in Proxmox"),
+        };
+        return new()
+        {
+            Id = cause.Id,
+            At = task.Rows[0].At,
+            Severity = last.Severity,
+            Text = ActionPhrases.CreateSentence(subject, phrase + place, task.Status),
+            Status = task.Status,
+            Note = last.Severity > Severity.Info ? last.Summary : null,
+            User = cause.Action is null ? task.Upid.User : cause.Action.User,
+            Cluster = task.Cluster,
+            Tasks = [task.Upid.ToString()],
+        };
+    }
+
+    private ActivityRow CreateForEvents(string id, IReadOnlyList<EventRow> rows)
+    {
+        var first = rows[0].Event;
+        var row = new ActivityRow
+        {
+            Id = id,
+            At = rows[0].At,
+            Severity = first.Severity,
+            Text = first.Summary,
+            User = first.Actor,
+            Cluster = first.Cluster,
+        };
+        if (first.Type is not "approval.asked")
+        {
+            return row;
+        }
+
+        // Viewers do not get the data, and earlier releases did not store it.
+        var request = first.Data?.Deserialize(ActivityJson.Default.ApprovalEventData);
+        var approval = FindApproval(first.Correlation);
+        var requester = approval is null
+            ? request?.Requester
+            : ActorNames.Describe(approval.Actor, approval.Person, request is not null);
+        var decision = rows.LastOrDefault(e => e.Event.Type is "approval.decided")?.Event.Summary;
+        var isOpen = (approval?.ExpiresAt ?? request?.ExpiresAt) > time.GetUtcNow();
+        return row with
+        {
+            Text =
+                requester is not null && first.Summary.StartsWith(RequestPrefix, StringComparison.Ordinal)
+                    ? $"{requester} requested approval: {first.Summary[RequestPrefix.Length..]}"
+                    : first.Summary,
+            Status = approval?.State switch
+            {
+                ApprovalState.Denied => ActivityStatus.Denied,
+                ApprovalState.Requested when isOpen => ActivityStatus.AwaitingApproval,
+                ApprovalState.Requested or ApprovalState.Expired => ActivityStatus.Expired,
+                _ => null,
+            },
+            Note = decision,
+            User = approval?.Person,
+            Cluster = request?.Cluster,
+        };
+    }
+
+    private Approval? FindApproval(string? id)
+    {
+        try
+        {
+            return id is null ? null : reader.Kernel.Approvals.Find(id);
+        }
+        catch (StoreUnavailableException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Events cannot be edited, and those of earlier releases have tool names and other forms of a guest's name.</summary>
+    private static string Reword(string text)
+    {
+        text = TaskId.Replace(GuestWithType.Replace(text, "(${vmid})"), "the Proxmox task");
+        return ToolName.Replace(text, match =>
+            ActionTemplates.ByTool.ContainsKey(match.Value) ? $"“{ToolTitles.Describe(match.Value)}”" : match.Value
+        );
+    }
+}

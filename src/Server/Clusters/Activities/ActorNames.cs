@@ -1,0 +1,28 @@
+namespace Jarvis.Server.Clusters.Activities;
+
+/// <summary>Names the callers of the safety gate for users.</summary>
+internal static class ActorNames
+{
+    /// <summary>Returns the subject of a sentence, such as "admin" or "A schedule of admin".</summary>
+    /// <param name="actor">The gate's name of the caller, such as <c>model:admin</c>.</param>
+    /// <param name="user">The user on whose behalf the caller acted.</param>
+    /// <param name="showKeyName">False for viewers, who do not see the names of API keys.</param>
+    public static string Describe(string actor, string? user, bool showKeyName)
+    {
+        var owner = user is null ? "" : $" of {user}";
+        return actor.Split(':', 2) switch
+        {
+            ["person", var name] => name,
+            ["model", var name] => $"The assistant, on behalf of {name},",
+            ["key", var key] => showKeyName ? $"The API key “{key}”{owner}" : $"An API key{owner}",
+            ["mcp", var key] => showKeyName ? $"The MCP client “{key}”{owner}" : $"An MCP client{owner}",
+            ["schedule", _] => $"A schedule{owner}",
+            ["runbook", _] => "An automatic fix",
+            _ => user ?? "Jarvis",
+        };
+    }
+
+    /// <summary>Like <see cref="Describe"/>, for a table cell.</summary>
+    public static string GetLabel(string actor, string? user, bool showKeyName) =>
+        Describe(actor, user, showKeyName).TrimEnd(',');
+}

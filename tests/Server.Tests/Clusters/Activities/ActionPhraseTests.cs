@@ -1,0 +1,111 @@
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Activities;
+
+namespace Jarvis.Server.Tests.Clusters.Activities;
+
+public sealed class ActionPhraseTests
+{
+    private static readonly string[] ComputedValues =
+    [
+        "entity",
+        "guest",
+        "guests",
+        "new_guest",
+        "new_id",
+        "nodes",
+        "one_setting",
+        "quoted",
+        "settings",
+    ];
+
+    private static readonly string[] FreeText =
+    [
+        "command",
+        "content",
+        "description",
+        "password",
+        "path",
+        "text",
+        "url",
+    ];
+
+    [Fact]
+    public void Every_tool_that_changes_something_has_a_sentence()
+    {
+        var tools = ProductCatalogue.Instance.Tools.Where(tool =>
+            tool.Tier is not Tier.Black && (tool.Tier is not Tier.Green || tool.CanBeRaised)
+        );
+
+        Assert.Empty(tools.Select(tool => tool.Name).Except(ActionTemplates.ByTool.Keys));
+    }
+
+    [Fact]
+    public void Sentences_use_only_existing_arguments_and_no_free_text()
+    {
+        var errors =
+            from template in ActionTemplates.ByTool
+            let arguments = ProductCatalogue.Instance.Find(template.Key)?.Schema.GetProperty("properties")
+            from match in ActionPhrases.Placeholder.Matches(template.Value)
+            let name = match.Groups["name"].Value.Split(':', '=')[0]
+            let exists = ComputedValues.Contains(name) || arguments?.TryGetProperty(name, out _) is true
+            where !exists || FreeText.Contains(name)
+            select $"{template.Key}: {name}";
+
+        Assert.Empty(errors);
+    }
+
+    [Theory]
+    [InlineData("start_vm", "{}", "started db (102)")]
+    [InlineData("shutdown_vm", "{}", "shut down db (102)")]
+    [InlineData("update_guest", """{"memory_mib":5120,"cores":null}""", "changed the memory of db (102) to 5 GiB")]
+    [InlineData("update_guest", """{"memory_mib":512,"unset":["cores"]}""", "changed the memory and cores of db (102)")]
+    [InlineData("update_guest", """{"description":"root hunter2"}""", "changed the notes of db (102)")]
+    [InlineData("backup_guest", """{"storage":"nfs"}""", "backed up db (102) to nfs")]
+    [InlineData("backup_guest", "{}", "backed up db (102)")]
+    [InlineData("bulk_guests", """{"action":"restart"}""", "rebooted db (102)")]
+    [InlineData("clone_guest", """{"name":"copy","new_vmid":120}""", "cloned db (102) as copy (120)")]
+    [InlineData("run_backup_job", """{"job":"backup-8d0f"}""", "ran the backup job “nightly”")]
+    [InlineData("tool_of_another_release", "{}", "ran “Tool of another release” for db (102)")]
+    public void A_call_becomes_a_sentence(string tool, string arguments, string expected)
+    {
+        var values = new ActionValues(
+            JsonNode.Parse(arguments)!.AsObject(),
+            [ActionTarget.Parse("guest 102 (db) in lab")!]
+        )
+        {
+            GetPlanSummary = () => "Run backup job \"nightly\" now.",
+        };
+
+        var sentence = ActionPhrases.CreateSentence("ann", ActionPhrases.Create(tool, values), ActivityStatus.Done);
+
+        Assert.Equal($"ann {expected}.", sentence);
+    }
+
+    [Theory]
+    [InlineData("model:ann", "ann", true, "The assistant, on behalf of ann, is stopping db.")]
+    [InlineData("schedule:5f", "ann", true, "A schedule of ann is stopping db.")]
+    [InlineData("runbook:restart:5f", null, true, "An automatic fix is stopping db.")]
+    [InlineData("key:robot", "ann", true, "The API key “robot” of ann is stopping db.")]
+    [InlineData("mcp:robot", "ann", false, "An MCP client of ann is stopping db.")]
+    public void A_sentence_names_the_real_actor(string actor, string? user, bool showKeyName, string expected) =>
+        Assert.Equal(
+            expected,
+            ActionPhrases.CreateSentence(
+                ActorNames.Describe(actor, user, showKeyName),
+                "stop db",
+                ActivityStatus.Running
+            )
+        );
+
+    [Theory]
+    [InlineData("INFO:  25% (8.0 GiB of 32.0 GiB) in 3s, read: 1.3 GiB/s", 0.25)]
+    [InlineData("migration active, transferred 512.0 MiB of 1.0 GiB VM-state, 104.0 MiB/s", 0.5)]
+    [InlineData("progress 40% (read 13743947776 bytes, duration 12 sec)", 0.4)]
+    [InlineData(" 32768K ........ ........ ........ ........ 10% 45.1M 12s", 0.1)]
+    [InlineData("INFO: backup is sparse: 12.00 GiB (37%) total zero data", null)]
+    [InlineData("TASK OK", null)]
+    public void Only_the_progress_lines_of_a_log_give_a_share(string line, double? expected) =>
+        Assert.Equal(expected, TaskProgressText.Parse(line)?.Share);
+}

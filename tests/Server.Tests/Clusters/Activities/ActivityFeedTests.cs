@@ -1,0 +1,223 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Clusters.Activities;
+using Jarvis.Server.Events;
+using Jarvis.Server.Tests.Clusters.Registry;
+using Jarvis.Server.Tests.Consistency;
+using Jarvis.Server.Tests.Events;
+using Jarvis.Server.Tests.Gate;
+using Jarvis.Server.Tests.Operations;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Jarvis.Server.Tests.Clusters.Activities;
+
+public sealed class ActivityFeedTests
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task An_action_is_one_row_that_names_its_user_on_every_page()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.WaitForSuccessAsync(await rig.ApproveAsync("stop_vm", new { guest = 104 }));
+        await rig.RunAsync("update_guest", new { guest = 105, memory_mib = 5120 }, confirmed: true);
+        await rig.RunAsync("add_disk", new { guest = 105, size_gib = 2 }, confirmed: true);
+        await rig.RunAsync("create_snapshot", new { guest = 105, name = "one" });
+        await rig.AdvanceOneMinuteAsync();
+
+        var rows = await ListAsync(rig, "");
+        Assert.Equal(
+            [
+                "admin took the snapshot one of spare (105).",
+                "admin added a disk of 2 GiB to spare (105).",
+                "admin changed the memory of spare (105) to 5 GiB.",
+                "admin stopped ci (104).",
+            ],
+            GetTexts(rows).Where(text => text.Contains("(10", StringComparison.Ordinal))
+        );
+        var stop = rows.Single(row => row.GetText("text") is "admin stopped ci (104).");
+        Assert.Superset(
+            new HashSet<string?>
+            {
+                "approval.asked",
+                "approval.decided",
+                "task.finished",
+                "guest.stopped",
+                "run.ended",
+            },
+            stop.GetProperty("events").EnumerateArray().Select(e => e.GetText("type")).ToHashSet()
+        );
+        Assert.Equal(["admin stopped ci (104)."], GetTexts(await ListAsync(rig, "target=guest/104")));
+        Assert.Equal(3, (await ListAsync(rig, "target=guest/105")).Count);
+
+        var actors = (await rig.Cluster.RequestAsync("/api/activity/task-actors")).EnumerateArray();
+        Assert.Contains(
+            (stop.GetProperty("tasks")[0].GetString(), "admin"),
+            actors.Select(actor => (actor.GetText("upid"), actor.GetText("actor")))
+        );
+
+        // The timeline was not open before, and reading it again finds nothing new.
+        for (var read = 0; read < 2; read++)
+        {
+            var timeline = await rig.Cluster.RequestAsync("/api/clusters/lab1/changes?vmid=105&hours=1");
+            Assert.Equal(
+                ["Disk added by admin", "Memory changed by admin", "Snapshot taken by admin"],
+                timeline
+                    .GetProperty("entries")
+                    .EnumerateArray()
+                    .Select(entry => $"{entry.GetText("summary")} by {entry.GetText("user")}")
+                    .Order(StringComparer.Ordinal)
+            );
+            rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(3));
+        }
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Roles_and_scopes_hide_key_names_and_other_guests()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var server = rig.Cluster.Server;
+        var admin = rig.Cluster.Signed.Access;
+        var key = await ApiKeyTests.AddAsync(
+            server,
+            admin,
+            new
+            {
+                name = "robot",
+                role = "operator",
+                ceiling = "yellow",
+            }
+        );
+        await server.AddAccountAsync("vera", Role.Viewer, TestServer.Password);
+        using var created = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/users",
+            new
+            {
+                name = "paul",
+                role = "operator",
+                password = TestServer.Password,
+                scope = new { pools = (string[])["prod"] },
+            },
+            admin
+        );
+        Assert.Equal(HttpStatusCode.Created, created.StatusCode);
+        await rig.RunAsync("start_vm", new { guest = 105 }, bearer: key);
+        var selector = new { names = (int[])[102, 104] };
+        await rig.RunAsync("bulk_guests", new { action = "stop", selector }, confirmed: true);
+        await rig.AdvanceOneMinuteAsync();
+
+        Assert.Contains("The API key “robot” of admin started spare (105).", GetTexts(await ListAsync(rig, "")));
+        Assert.Contains("admin stopped db (102) and ci (104).", GetTexts(await ListAsync(rig, "")));
+        var asViewer = await ListAsync(rig, "", (await server.SignInAsync("vera")).Access);
+        Assert.Contains("An API key of admin started spare (105).", GetTexts(asViewer));
+        Assert.DoesNotContain("robot", string.Concat(asViewer), StringComparison.Ordinal);
+        var withScope = await ListAsync(rig, "", (await server.SignInAsync("paul")).Access);
+        Assert.Equal(["admin stopped db (102)."], GetTexts(withScope));
+        Assert.DoesNotContain("(104)", string.Concat(withScope), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Tasks_from_Proxmox_cancellations_and_denials_have_one_row_each()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        using var proxmox = ClusterConnectionTesterTests.CreateAdminClient(rig.Cluster.Simulators[0]);
+        using var form = new FormUrlEncodedContent([new("privsep", "0")]);
+        using var created = await proxmox.PostAsync(
+            new Uri("/api2/json/access/users/root@pam/token/ui", UriKind.Relative),
+            form,
+            Cancellation
+        );
+        var secret = (await created.Content.ReadFromJsonAsync<JsonElement>(Cancellation))
+            .GetProperty("data")
+            .GetText("value");
+        proxmox.DefaultRequestHeaders.Remove("Authorization");
+        proxmox.DefaultRequestHeaders.TryAddWithoutValidation("Authorization", $"PVEAPIToken=root@pam!ui={secret}");
+        using var started = await proxmox.PostAsync(
+            new Uri("/api2/json/nodes/pve3/qemu/105/status/start", UriKind.Relative),
+            null,
+            Cancellation
+        );
+        Assert.Equal(HttpStatusCode.OK, started.StatusCode);
+
+        var (_, waiting) = await rig.CallAsync("stop_vm", new { guest = 102 });
+        await rig.DecideAsync(waiting.GetProperty("approval"), new { decision = "deny" });
+
+        var (_, backup) = await rig.CallAsync(
+            "backup_guest",
+            new { guest = 104, storage = "nfs" },
+            confirmed: true,
+            respondAsync: true
+        );
+        var path = $"/api/tools/runs/{backup.GetText("auditId")}";
+        while ((await rig.Cluster.RequestAsync(path)).GetText("upid") is null)
+        {
+            await rig.TickAsync();
+        }
+
+        var running = Assert.Single((await rig.Cluster.RequestAsync("/api/tools/runs")).EnumerateArray());
+        Assert.Equal("Back up ci (104) to nfs", running.GetText("title"));
+        Assert.Contains("admin is backing up ci (104) to nfs.", GetTexts(await ListAsync(rig, "")));
+        await rig.SendAsync("", path: $"{path}/cancel");
+        await rig.WaitForRunAsync(backup, TimeSpan.FromSeconds(1));
+        await rig.AdvanceOneMinuteAsync();
+
+        Assert.Equal(
+            [
+                "cancelled: admin tried to back up ci (104) to nfs. admin cancelled it.",
+                "denied: admin requested approval: Force stop db (102) on pve2. admin denied the request “Stop VM”.",
+                "done: root@pam!ui started spare (105) in Proxmox. ",
+            ],
+            (await ListAsync(rig, ""))
+                .Where(row => row.GetText("text")!.Contains("(10", StringComparison.Ordinal))
+                .Select(row => $"{row.GetText("status")}: {row.GetText("text")} {row.GetText("note")}")
+                .Order(StringComparer.Ordinal)
+        );
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Events_of_earlier_releases_read_as_sentences()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var services = rig.Cluster.Server.Services;
+        var events = services.GetRequiredService<EventLog>();
+        var run = await rig.RunAsync("start_vm", new { guest = 105 });
+        await rig.AdvanceOneMinuteAsync();
+        var since = rig.Cluster.Server.Time.GetUtcNow();
+        await AppendAsync("The start_vm action completed.", "run.ended", run.GetText("auditId"));
+        await AppendAsync("The update_guest action completed.", "run.ended", "deleted");
+        await AppendAsync("immich (VM 111) was restarted.", "guest.restarted", null);
+
+        // Only the event without data is in this period, so the record comes from the audit log.
+        var actions = await services.GetRequiredService<ActionHistory>().ListAsync(since, null, Cancellation);
+        Assert.Equal("admin started spare (105).", Assert.Single(actions).Record.Describe(showKeyName: true));
+        Assert.Equal(
+            ["immich (111) was restarted.", "The “Change settings” action completed.", "admin started spare (105)."],
+            GetTexts(await ListAsync(rig, "")).Take(3)
+        );
+
+        async Task AppendAsync(string summary, string type, string? correlation) =>
+            await events.AppendAsync(
+                EventLogFixture.CreateEvent(summary, type) with
+                {
+                    Correlation = correlation,
+                },
+                Cancellation
+            );
+    }
+
+    private static IEnumerable<string> GetTexts(List<JsonElement> rows) => rows.Select(row => row.GetText("text")!);
+
+    private static async Task<List<JsonElement>> ListAsync(ToolRig rig, string query, string? bearer = null)
+    {
+        using var response = await rig.Cluster.RequestAsync(HttpMethod.Get, $"/api/activity?{query}", bearer: bearer);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        var page = await response.Content.ReadFromJsonAsync<JsonElement>(Cancellation);
+        return [.. page.GetProperty("items").EnumerateArray()];
+    }
+}

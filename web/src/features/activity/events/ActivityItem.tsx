@@ -1,0 +1,94 @@
+import { Link } from '@tanstack/react-router'
+import { ChevronDown, ChevronUp } from 'lucide-react'
+import { memo, useId, useState } from 'react'
+import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
+import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import { statusAppearance } from '../../../components/statusAppearance.ts'
+import type { ActivityRow } from '../../../contract/rest.gen.ts'
+import { formatDate, formatTime } from '../../../lib/format.ts'
+import { buildPath } from '../../../lib/urlPath.ts'
+import { useHasRole } from '../../auth/store.ts'
+import TaskLog from '../tasks/TaskLog.tsx'
+
+/** The sentence of the other statuses says it all. */
+const BADGES: Readonly<Record<string, readonly [label: string, tone: BadgeTone]>> = {
+  running: ['Running', 'info'],
+  cancelled: ['Cancelled', 'neutral'],
+  unknown: ['Result unknown', 'warn'],
+  awaitingApproval: ['Awaiting approval', 'warn'],
+  denied: ['Denied', 'neutral'],
+  expired: ['Expired', 'neutral'],
+}
+
+interface Props {
+  readonly row: ActivityRow
+  /** Shows the date above the row, for the first row of a day. */
+  readonly showDate: boolean
+  readonly clusterName: string | undefined
+}
+
+function Details({ row }: { readonly row: ActivityRow }) {
+  const { cluster, auditId, tasks, events } = row
+  const isAdmin = useHasRole('admin')
+  const [upid, setUpid] = useState<string | null>(null)
+  return (
+    <div className="event-details">
+      <ol>
+        {events.map(({ id, at, summary }) => (
+          <li key={id}>
+            <time dateTime={at}>{formatTime(at)}</time> {summary}
+          </li>
+        ))}
+      </ol>
+      <div className="inline">
+        {tasks.map((task, index) => (
+          <button key={task} type="button" className="btn btn-small" onClick={() => setUpid(task)}>
+            {tasks.length > 1 ? `Show log ${index + 1}` : 'Show log'}
+          </button>
+        ))}
+        {isAdmin && auditId && (
+          <Link className="link" to={buildPath('audit', auditId)}>
+            View in audit log
+          </Link>
+        )}
+      </div>
+      {upid && cluster && <TaskLog cluster={cluster} upid={upid} onClose={() => setUpid(null)} />}
+    </div>
+  )
+}
+
+export const ActivityItem = memo(function ActivityItem({ row, showDate, clusterName }: Props) {
+  const { at, severity, text, status, note } = row
+  const [isOpen, setOpen] = useState(false)
+  const textId = useId()
+  const badge = BADGES[status ?? '']
+  return (
+    <li className="event" data-severity={severity}>
+      {showDate && <p className="event-day">{formatDate(at)}</p>}
+      <time dateTime={at} title={at}>
+        {formatTime(at)}
+      </time>
+      <StatusIcon {...statusAppearance(severity)} label={severity} />
+      <span id={textId} className="event-summary">
+        {text} {badge && <Badge tone={badge[1]}>{badge[0]}</Badge>}
+      </span>
+      {status && (
+        <button
+          type="button"
+          className="btn btn-small btn-bare"
+          aria-label="Details"
+          aria-describedby={textId}
+          aria-expanded={isOpen}
+          onClick={() => setOpen(!isOpen)}
+        >
+          <span className="event-toggle-label">Details</span>
+          {isOpen ? <ChevronUp size={14} /> : <ChevronDown size={14} />}
+        </button>
+      )}
+      {(clusterName || note) && (
+        <span className="event-subject">{[clusterName, note].filter(Boolean).join(' · ')}</span>
+      )}
+      {isOpen && <Details row={row} />}
+    </li>
+  )
+})

@@ -1,0 +1,161 @@
+import { Link } from '@tanstack/react-router'
+import { Ban, CircleAlert, CircleCheck, Hourglass, LoaderCircle, TriangleAlert } from 'lucide-react'
+import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
+import { splitCommands } from '../../../lib/commands.ts'
+import { buildPath } from '../../../lib/urlPath.ts'
+import { formatStepOutcome, type GuestStep } from '../../actions/runReport.ts'
+import { cancelToolRun, runTool } from '../../actions/runTool.ts'
+import {
+  isRunFailure,
+  isRunFinished,
+  openApprovalDialog,
+  removeToolRuns,
+  type ToolRun,
+  useToolRunStore,
+} from '../../actions/store.ts'
+import { useHasRole } from '../../auth/store.ts'
+import { useGateStore } from '../../safety/store.ts'
+import { isUnconfirmed } from '../../safety/verification.ts'
+import { formatHeadline, formatStatus } from './runText.ts'
+import { TrayEntry } from './TrayEntry.tsx'
+
+interface Props {
+  readonly run: ToolRun
+  readonly hidden: boolean
+  /** The tray is open, so there is room for details. */
+  readonly isOpen: boolean
+  readonly onShowLog: (run: ToolRun) => void
+}
+
+function getIcon(run: ToolRun) {
+  if (run.isCancelled) {
+    return <Ban size={16} role="img" aria-label="cancelled" />
+  }
+  if (run.outcome === 'failed' || run.outcome === 'refused') {
+    return <CircleAlert size={16} className="text-bad" role="img" aria-label="error" />
+  }
+  if (run.outcome === 'unknown' || run.hasWarning || isUnconfirmed(run.verification)) {
+    return <TriangleAlert size={16} className="text-warn" role="img" aria-label="warning" />
+  }
+  if (run.outcome === 'completed') {
+    return <CircleCheck size={16} className="text-ok" role="img" aria-label="done" />
+  }
+  if (run.outcome === 'waiting') {
+    return <Hourglass size={16} role="img" aria-label="waiting" />
+  }
+  return <LoaderCircle size={16} className="run-spinner" role="img" aria-label="running" />
+}
+
+function formatStep({ vmid, name, outcome, target, told: message }: GuestStep): string {
+  const text = `${name} (${vmid}): ${formatStepOutcome(outcome)}`
+  if (outcome === 'done') {
+    return target ? `${text}, now on ${target}` : text
+  }
+  return message ? `${text}: ${message}` : text
+}
+
+const EntryButton = ({ label, onClick }: { readonly label: string; readonly onClick: () => unknown }) => (
+  <button type="button" className="btn btn-small" onClick={() => void onClick()}>
+    {label}
+  </button>
+)
+
+function SnapshotOffer({ run }: { readonly run: ToolRun }) {
+  const { guest, cluster } = run.args
+  const isDeleted = useToolRunStore(({ runs }) =>
+    [...runs.values()].some(
+      ({ tool, outcome, args }) =>
+        tool === 'delete_snapshot' && outcome === 'completed' && args.name === run.snapshot,
+    ),
+  )
+  const start = (title: string, tool: string, confirmLabel: string) =>
+    runTool({ title, tool, confirmLabel, args: { guest, cluster, name: run.snapshot } })
+  if (isDeleted) {
+    return null
+  }
+  return (
+    <div className="inline">
+      <span>Safety snapshot {run.snapshot} uses storage until you delete it.</span>
+      <EntryButton
+        label="Delete snapshot"
+        onClick={() => start(`Delete snapshot ${run.snapshot}`, 'delete_snapshot', 'Delete snapshot')}
+      />
+      <EntryButton
+        label="Undo change"
+        onClick={() => start(`Roll back to snapshot ${run.snapshot}`, 'rollback_snapshot', 'Roll back')}
+      />
+    </div>
+  )
+}
+
+function RunDetails({ run, onShowLog }: Pick<Props, 'run' | 'onShowLog'>) {
+  const isAdmin = useHasRole('admin')
+  const { steps, upid, auditId } = run
+  return (
+    <>
+      {steps.length > 0 && (
+        <ul aria-label="Results by guest">
+          {steps.map((step) => (
+            <li key={step.vmid}>{formatStep(step)}</li>
+          ))}
+        </ul>
+      )}
+      <div className="inline">
+        {upid && <EntryButton label="Show log" onClick={() => onShowLog(run)} />}
+        {isAdmin && auditId !== null && isRunFinished(run) && (
+          <Link className="link" to={buildPath('audit', auditId)}>
+            View in audit log
+          </Link>
+        )}
+      </div>
+    </>
+  )
+}
+
+export function RunEntry({ run, hidden, isOpen, onShowLog }: Props) {
+  const { outcome, share, undo } = run
+  const approval = useGateStore(({ pendingApprovals }) =>
+    pendingApprovals?.find(({ id }) => outcome === 'waiting' && id === run.approvalId),
+  )
+  const headline = formatHeadline(run)
+  const { text, commands } = splitCommands(formatStatus(run))
+  const hasSnapshot = isRunFinished(run) && run.snapshot !== null && Boolean(run.args.guest)
+  return (
+    <TrayEntry
+      kind="task"
+      icon={getIcon(run)}
+      title={headline}
+      status={text}
+      hidden={hidden}
+      figure={
+        outcome === 'running' &&
+        typeof share === 'number' && <progress className="tray-progress" aria-label="Progress" value={share} />
+      }
+      buttons={
+        <>
+          {outcome === 'running' && run.auditId !== null && (
+            <EntryButton label="Cancel" onClick={() => cancelToolRun(run)} />
+          )}
+          {approval && <EntryButton label="Review" onClick={() => openApprovalDialog(approval)} />}
+          {undo && (
+            <EntryButton
+              label="Undo change"
+              onClick={() =>
+                runTool({ ...undo, title: 'Restore the previous settings', confirmLabel: 'Restore settings' })
+              }
+            />
+          )}
+        </>
+      }
+      onDismiss={isRunFinished(run) ? () => removeToolRuns(({ id }) => id === run.id) : undefined}
+    >
+      {(isOpen || hasSnapshot || (isRunFailure(run) && commands.length > 0)) && (
+        <>
+          <CommandSnippet commands={commands} />
+          {hasSnapshot && <SnapshotOffer run={run} />}
+          {isOpen && <RunDetails run={run} onShowLog={onShowLog} />}
+        </>
+      )}
+    </TrayEntry>
+  )
+}

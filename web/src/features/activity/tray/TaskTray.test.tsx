@@ -1,0 +1,139 @@
+import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
+import { afterEach, expect, it, vi } from 'vitest'
+import { mockFetch } from '../../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../../tests/support/render.tsx'
+import { buildPlan } from '../../../../tests/support/toolFixtures.ts'
+import { setToolRun, type ToolRun, useToolRunStore } from '../../actions/store.ts'
+import { TaskTray } from './TaskTray.tsx'
+
+const buildRun = (change: Partial<ToolRun>): ToolRun => ({
+  id: 'one',
+  title: 'Start all guests of pve1',
+  tool: 'bulk_start',
+  args: {},
+  outcome: 'completed',
+  auditId: 'run',
+  message: null,
+  hasWarning: false,
+  steps: [],
+  snapshot: null,
+  ...change,
+})
+
+const showRun = (change: Partial<ToolRun>) => {
+  renderWithProviders(<TaskTray />)
+  act(() => setToolRun(buildRun(change)))
+}
+
+afterEach(() => {
+  vi.unstubAllGlobals()
+  cleanup()
+  useToolRunStore.setState({ runs: new Map(), dialog: null })
+})
+
+it.each([
+  ['verified', 'Started web', 'Verified: a detail.', 'done'],
+  ['notConfirmed', 'Start web', 'Not confirmed: a detail.', 'warning'],
+  ['unverifiable', 'Started web', 'Cannot be verified: a detail.', 'done'],
+] as const)('shows a change that is %s', async (state, title, text, icon) => {
+  showRun({ title: 'Start web', verification: { state, detail: 'a detail' } })
+  const entry = (await screen.findByText(text)).closest('li')
+  expect(entry?.querySelector('b')?.textContent).toBe(title)
+  expect(entry?.querySelector(`[aria-label="${icon}"]`)).toBeTruthy()
+})
+
+it('lists the result for each guest of a bulk action', async () => {
+  const step = { vmid: 7, name: 'db', outcome: 'done', told: 'UPID:x' }
+  showRun({
+    message: '1 done. 1 failed: web (8).',
+    steps: [
+      { ...step, target: 'pve2' },
+      { vmid: 8, name: 'web', outcome: 'failed', told: 'It is locked.' },
+    ],
+  })
+  await waitFor(() => expect(screen.getByText('Done. 1 done. 1 failed: web (8).')).toBeTruthy())
+  fireEvent.click(screen.getByRole('button', { name: /^Tasks/ }))
+  expect(screen.getAllByRole('listitem', { hidden: true }).map(({ textContent }) => textContent)).toEqual(
+    expect.arrayContaining(['db (7): done, now on pve2', 'web (8): failed: It is locked.']),
+  )
+})
+
+it('shows a warning icon for a change that has not taken effect', async () => {
+  showRun({ message: 'Takes effect at the next start: memory.', hasWarning: true })
+  await waitFor(() => expect(screen.getByText(/at the next start/, { selector: 'span' })).toBeTruthy())
+  expect(screen.getByLabelText('warning')).toBeTruthy()
+  expect(screen.queryByLabelText('done')).toBeNull()
+})
+
+it('shows the commands for a missing privilege as a block to copy', async () => {
+  const reason = 'The token lacks VM.PowerMgmt. Run this: `pveum role add A ; pveum acl modify / --roles A`'
+  showRun({ outcome: 'failed', message: reason })
+  await screen.findByText('The token lacks VM.PowerMgmt. Run this:')
+  expect(document.querySelector('.command-snippet pre')?.textContent).toBe(
+    'pveum role add A\npveum acl modify / --roles A',
+  )
+})
+
+it.each([
+  ['Delete snapshot', 'delete_snapshot'],
+  ['Undo change', 'rollback_snapshot'],
+])('offers "%s" for a safety snapshot, and asks for confirmation', async (label, tool) => {
+  const requests = mockFetch({
+    'POST /api/tools/execute': {
+      status: 200,
+      body: { verdict: 'NEEDS_HUMAN', plan: buildPlan(), seen: 'digest' },
+    },
+  })
+  showRun({ args: { guest: 101, cluster: 'lab' }, snapshot: 'jarvis-1a2b' })
+  fireEvent.click(await screen.findByText(label))
+  await waitFor(() => expect(useToolRunStore.getState().dialog?.kind).toBe('confirm'))
+  expect(requests.map(({ body }) => body)).toEqual([
+    { tool, args: { guest: 101, cluster: 'lab', name: 'jarvis-1a2b' }, dryRun: true },
+  ])
+})
+
+it('offers to restore the previous settings, and asks for confirmation', async () => {
+  const requests = mockFetch({
+    'POST /api/tools/execute': {
+      status: 200,
+      body: { verdict: 'NEEDS_HUMAN', plan: buildPlan(), seen: 'digest' },
+    },
+  })
+  const undo = { tool: 'update_guest', args: { guest: 101, cluster: 'lab', unset: ['cores'] } }
+  showRun({ undo })
+  fireEvent.click(await screen.findByText('Undo change'))
+  await waitFor(() => expect(useToolRunStore.getState().dialog?.kind).toBe('confirm'))
+  expect(requests.map(({ body }) => body)).toEqual([{ ...undo, dryRun: true }])
+})
+
+const getShownTitles = () => screen.getAllByRole('listitem').map((item) => item.querySelector('b')?.textContent)
+
+it('keeps a failure on screen until it is dismissed', async () => {
+  showRun({ title: 'Start web', outcome: 'failed', message: 'It is locked.' })
+  act(() => {
+    for (let index = 0; index < 30; index++) {
+      setToolRun(buildRun({ id: `${index}`, title: `Start db${index}` }))
+    }
+  })
+  await waitFor(() => expect(getShownTitles()).toEqual(['Started db29', 'Could not start web']))
+  fireEvent.click(screen.getByRole('button', { name: 'Dismiss', description: 'Could not start web' }))
+  expect(getShownTitles()).toEqual(['Started db29'])
+})
+
+it('shows progress, and announces only the result', async () => {
+  const run = { title: 'Reboot 3 guests', message: 'Rebooting web (2 of 3)', share: 0.5 }
+  showRun({ ...run, outcome: 'running' })
+  await screen.findByText('Rebooting web (2 of 3)')
+  expect(screen.getByRole<HTMLProgressElement>('progressbar').value).toBe(0.5)
+  expect(screen.getByTestId('tray-announcement').textContent).toBe('')
+  act(() => setToolRun(buildRun({ title: run.title })))
+  expect(screen.getByTestId('tray-announcement').textContent).toBe('Rebooted 3 guests. Done.')
+})
+
+it.each([
+  [{ title: 'Back up web', outcome: 'unknown', isCancelled: true, message: 'x' }, 'Backup cancelled.'],
+  [{ title: 'Power on pico.', tool: 'wake_node', args: { node: 'pico' } }, 'Wake-on-LAN sent to pico'],
+] as const)('words the result of %o', async (change, text) => {
+  showRun(change)
+  expect(await screen.findByText(text)).toBeTruthy()
+})

@@ -1,0 +1,62 @@
+import { TriangleAlert } from 'lucide-react'
+import { showBrowserNotification } from '../../lib/browserNotifications.ts'
+import { dismissNotice, showNotice } from '../../lib/noticeStore.ts'
+import { buildPath } from '../../lib/urlPath.ts'
+import { openApprovalDialog, useToolRunStore } from '../actions/store.ts'
+import { formatRequester } from '../safety/formatActor.ts'
+import { type ApprovalView, useGateStore } from '../safety/store.ts'
+
+const getNoticeId = (approvalId: string) => `approval ${approvalId}`
+
+function showApproval(approval: ApprovalView): void {
+  const id = getNoticeId(approval.id)
+  const title = `Approval needed: ${approval.plan.summary}`
+  const description = formatRequester(approval)
+  showNotice({
+    id,
+    title,
+    description,
+    icon: <TriangleAlert size={16} className="text-warn" />,
+    action: { label: 'Review', onClick: () => openApprovalDialog(approval) },
+  })
+  showBrowserNotification(title, description, id, buildPath('approvals', approval.id))
+}
+
+/** The user's own request already has an entry in the tray. */
+function isOnScreen({ id }: ApprovalView): boolean {
+  const { dialog, runs } = useToolRunStore.getState()
+  return (
+    (dialog?.kind === 'approval' && dialog.approval.id === id) ||
+    [...runs.values()].some(({ approvalId }) => approvalId === id)
+  )
+}
+
+/** Shows a notice for each approval while it is pending. Returns the unsubscribe function. */
+export function subscribeApprovalNotices(): () => void {
+  const knownIds = new Set<string>()
+  const sync = () => {
+    const pending = useGateStore.getState().pendingApprovals ?? []
+    for (const id of knownIds) {
+      const approval = pending.find((candidate) => candidate.id === id)
+      if (!approval || isOnScreen(approval)) {
+        dismissNotice(getNoticeId(id))
+      }
+      if (!approval) {
+        knownIds.delete(id)
+      }
+    }
+    for (const approval of pending) {
+      if (!knownIds.has(approval.id) && !isOnScreen(approval)) {
+        showApproval(approval)
+      }
+      knownIds.add(approval.id)
+    }
+  }
+  sync()
+  const unsubscribeRuns = useToolRunStore.subscribe(sync)
+  const unsubscribeGate = useGateStore.subscribe(sync)
+  return () => {
+    unsubscribeRuns()
+    unsubscribeGate()
+  }
+}
