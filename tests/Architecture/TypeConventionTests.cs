@@ -45,8 +45,8 @@ public sealed class TypeConventionTests
         typeof(Random),
     ];
 
-    // Neither shares state between servers: one belongs to a single request, the other to a single immutable snapshot.
-    private static readonly string[] IsolatedStaticState = ["AmbientScope.Value", "ScopedState.Cache"];
+    // None shares state between servers: each belongs to a single request, run or immutable snapshot.
+    private static readonly string[] IsolatedStaticState = ["AmbientScope.Value", "ScopedState.Cache", "TaskProgressText.CurrentItem"];
 
     [Fact]
     public void The_rules_cover_every_assembly() =>

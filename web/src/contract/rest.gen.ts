@@ -3206,6 +3206,93 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/activity": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists events as sentences, one row per action, newest first. The filters select events. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly limit?: number | null;
+                    readonly before?: number | null;
+                    readonly after?: number | null;
+                    readonly type?: string | null;
+                    readonly severity?: string | null;
+                    readonly source?: string | null;
+                    readonly target?: string | null;
+                    readonly cluster?: string | null;
+                    /** @description When filtering by cluster, also returns events that belong to no cluster. */
+                    readonly general?: boolean | null;
+                    readonly node?: string | null;
+                    readonly correlation?: string | null;
+                    readonly from?: string | null;
+                    readonly to?: string | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["ActivityPage"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/activity/task-actors": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists the Proxmox tasks that Jarvis started recently, each with the user behind it. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": readonly components["schemas"]["TaskActor"][];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/ssh/hosts": {
         readonly parameters: {
             readonly query?: never;
@@ -9593,6 +9680,43 @@ export interface components {
         readonly AcknowledgeRequest: {
             readonly reason?: null | string;
         };
+        readonly ActivityEvent: {
+            /** Format: int64 */
+            readonly id: number;
+            /** Format: date-time */
+            readonly at: string;
+            readonly type: string;
+            readonly summary: string;
+        };
+        /** @description A page of rows, newest first. Pass `next` as `before` to get the next page. */
+        readonly ActivityPage: {
+            readonly items: readonly components["schemas"]["ActivityRow"][];
+            /** Format: int64 */
+            readonly next: null | number;
+        };
+        /** @description One action with all of its events, or one event that no action explains. */
+        readonly ActivityRow: {
+            /** @description A row whose events span two pages is on both, with the same ID. */
+            readonly id: string;
+            /** Format: date-time */
+            readonly at: string;
+            readonly severity: components["schemas"]["Severity"];
+            /** @description A sentence such as "admin started immich (111)." */
+            readonly text: string;
+            readonly status: null | components["schemas"]["ActivityStatus"];
+            /** @description The approver, the error or a warning. */
+            readonly note: null | string;
+            /** @description The Jarvis user, or the Proxmox user of a task that Jarvis did not start. */
+            readonly user: null | string;
+            readonly cluster: null | string;
+            readonly auditId: null | string;
+            /** @description The UPIDs of the Proxmox tasks. */
+            readonly tasks: readonly string[];
+            /** @description The row's events on this page, oldest first. */
+            readonly events: readonly components["schemas"]["ActivityEvent"][];
+        };
+        /** @enum {string} */
+        readonly ActivityStatus: "running" | "done" | "failed" | "cancelled" | "unknown" | "awaitingApproval" | "denied" | "expired";
         readonly AddClusterRequest: {
             readonly key: string;
             readonly name?: null | string;
@@ -10267,7 +10391,7 @@ export interface components {
             /** Format: int32 */
             readonly vmid: null | number;
             readonly storage: null | string;
-            /** @description The Proxmox user or token, if a task or the cluster log names one. */
+            /** @description The user behind an action of Jarvis, or else the Proxmox user that a task or the cluster log names. */
             readonly user: null | string;
             readonly upid: null | string;
             /** @description The Proxmox task type, such as `qmstart`. */
@@ -12957,6 +13081,8 @@ export interface components {
             /** Format: date-time */
             readonly at: string;
             readonly progress: null | components["schemas"]["RunProgress"];
+            /** @description The action in the imperative, such as "Start immich (111)". */
+            readonly title: string;
         };
         /** @description An unsaved runbook that repeats the tool calls with which a user fixed an incident. */
         readonly RunbookDraft: {
@@ -13706,6 +13832,12 @@ export interface components {
             /** @description The reason shown to a caller whose call is refused. */
             readonly why?: string;
         };
+        /** @description The user, schedule, key or automatic fix for which Jarvis started a Proxmox task. */
+        readonly TaskActor: {
+            readonly cluster: string;
+            readonly upid: string;
+            readonly actor: string;
+        };
         /** @description Why a task failed. If the error is not in the catalog, only `Line` is set. */
         readonly TaskExplanation: {
             /** @description A short name for the error. */
@@ -13854,6 +13986,7 @@ export interface components {
             readonly auditId: null | string;
             readonly result: null | components["schemas"]["JsonElement"];
             readonly handle: null | string;
+            /** @description The latest Proxmox task of the call. */
             readonly upid: null | string;
             /** @description The name of the snapshot taken before the call. It is also set if the call then failed. */
             readonly snapshot: null | string;
@@ -14371,6 +14504,10 @@ export type AccessScope = components['schemas']['AccessScope'];
 export type AccessScopeInput = components['schemas']['AccessScopeInput'];
 export type AccessView = components['schemas']['AccessView'];
 export type AcknowledgeRequest = components['schemas']['AcknowledgeRequest'];
+export type ActivityEvent = components['schemas']['ActivityEvent'];
+export type ActivityPage = components['schemas']['ActivityPage'];
+export type ActivityRow = components['schemas']['ActivityRow'];
+export type ActivityStatus = components['schemas']['ActivityStatus'];
 export type AddClusterRequest = components['schemas']['AddClusterRequest'];
 export type AddPasskeyRequest = components['schemas']['AddPasskeyRequest'];
 export type AddTotpRequest = components['schemas']['AddTotpRequest'];
@@ -14761,6 +14898,7 @@ export type Symptom = components['schemas']['Symptom'];
 export type Target = components['schemas']['Target'];
 export type TargetRule = components['schemas']['TargetRule'];
 export type TargetRuleInput = components['schemas']['TargetRuleInput'];
+export type TaskActor = components['schemas']['TaskActor'];
 export type TaskExplanation = components['schemas']['TaskExplanation'];
 export type TaskLog = components['schemas']['TaskLog'];
 export type TaskState = components['schemas']['TaskState'];

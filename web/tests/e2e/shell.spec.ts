@@ -142,8 +142,7 @@ test('shows a notice for a failure and removes it after the recovery', async ({ 
   const lastNode = Object.keys(lab.ready.fingerprints).at(-1) ?? ''
   const fault = await lab.injectFault('node-hang', lastNode)
   // The monitor’s alert replaces the notice of the first event.
-  const notice = trayNotices(page)
-    .filter({ hasText: new RegExp(`${lastNode} (is|went) offline`) })
+  const notice = trayNotices(page).filter({ hasText: new RegExp(`${lastNode} (is|went) offline`) })
   await expect(notice).toBeVisible()
   await checkAccessibility(page, 'notice')
   await lab.clearFault(fault)

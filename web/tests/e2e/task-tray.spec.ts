@@ -1,5 +1,11 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { actionEntry, expectActionResult, openTaskTray, taskTray, trayNotices } from '../support/actionResults.ts'
+import {
+  actionEntry,
+  expectActionResult,
+  openTaskTray,
+  taskTray,
+  trayNotices,
+} from '../support/actionResults.ts'
 import { FastClock } from '../support/clock.ts'
 import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
@@ -65,7 +71,9 @@ for (const [size, viewport] of [
 
     const bulkBar = await selectGuests(page, ['dns', 'cache'])
     await bulkBar.getByRole('button', { name: 'Reboot' }).click()
-    await dialog(page).getByRole('button', { name: /^Reboot/ }).click()
+    await dialog(page)
+      .getByRole('button', { name: /^Reboot/ })
+      .click()
     await expect(actionEntry(page, /Rebooting \w+ \([12] of 2\)/)).toBeVisible()
     await capture('progress')
     await expectActionResult(page, 'Rebooted 2 guests')

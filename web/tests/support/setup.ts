@@ -12,10 +12,3 @@ if (expect.getState().testPath?.endsWith('.tsx')) {
   const { configure } = await import('@testing-library/react')
   configure({ asyncUtilTimeout: TIMEOUT })
 }
-
-// The test DOM has no layout, so no size ever changes.
-globalThis.ResizeObserver ??= class {
-  observe() {}
-  unobserve() {}
-  disconnect() {}
-}

@@ -197,7 +197,10 @@ it('restores a run with its title after a reload, and reports that it failed mea
 
 it.each([
   [{ state: 'consumed', run: 'run' }, { outcome: 'completed' }],
-  [{ state: 'denied', decidedBy: 'bob' }, { outcome: 'refused', message: 'bob denied the request.' }],
+  [
+    { state: 'denied', decidedBy: 'bob' },
+    { outcome: 'refused', message: 'bob denied the request.' },
+  ],
 ])('follows a request that another user decides: %o', async (approval, expected) => {
   mockFetch({
     ...gateRoutes,

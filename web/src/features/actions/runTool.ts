@@ -7,7 +7,15 @@ import { sleep } from '../../lib/sleep.ts'
 import { hasRole, useSessionStore } from '../auth/store.ts'
 import { refreshGateState } from '../safety/live.ts'
 import { useGateStore } from '../safety/store.ts'
-import { cancelRun, decideApproval, executeToolCall, getApproval, getRun, getRuns, planToolCall } from './api.ts'
+import {
+  cancelRun,
+  decideApproval,
+  executeToolCall,
+  getApproval,
+  getRun,
+  getRuns,
+  planToolCall,
+} from './api.ts'
 import { formatDenial } from './denialMessages.ts'
 import { invalidateCluster } from './invalidateCluster.ts'
 import { parseRunReport } from './runReport.ts'
@@ -258,7 +266,11 @@ export function followWaitingRuns(signal: AbortSignal): void {
   const unsubscribe = useGateStore.subscribe(({ pendingApprovals }) => {
     for (const run of findWaitingRuns()) {
       const { approvalId } = run
-      if (approvalId && !decidingIds.has(approvalId) && pendingApprovals?.every(({ id }) => id !== approvalId)) {
+      if (
+        approvalId &&
+        !decidingIds.has(approvalId) &&
+        pendingApprovals?.every(({ id }) => id !== approvalId)
+      ) {
         void settleWaitingRun(run, approvalId)
       }
     }

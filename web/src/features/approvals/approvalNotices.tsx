@@ -31,26 +31,24 @@ function isOnScreen({ id }: ApprovalView): boolean {
   )
 }
 
+/** Returns the ids of the pending approvals. */
+function syncNotices(knownIds: ReadonlySet<string>): ReadonlySet<string> {
+  const pending = useGateStore.getState().pendingApprovals ?? []
+  const needingNotice = pending.filter((approval) => !isOnScreen(approval))
+  for (const id of knownIds) {
+    if (!needingNotice.some((approval) => approval.id === id)) {
+      dismissNotice(getNoticeId(id))
+    }
+  }
+  needingNotice.filter(({ id }) => !knownIds.has(id)).forEach(showApproval)
+  return new Set(pending.map(({ id }) => id))
+}
+
 /** Shows a notice for each approval while it is pending. Returns the unsubscribe function. */
 export function subscribeApprovalNotices(): () => void {
-  const knownIds = new Set<string>()
+  let knownIds: ReadonlySet<string> = new Set()
   const sync = () => {
-    const pending = useGateStore.getState().pendingApprovals ?? []
-    for (const id of knownIds) {
-      const approval = pending.find((candidate) => candidate.id === id)
-      if (!approval || isOnScreen(approval)) {
-        dismissNotice(getNoticeId(id))
-      }
-      if (!approval) {
-        knownIds.delete(id)
-      }
-    }
-    for (const approval of pending) {
-      if (!knownIds.has(approval.id) && !isOnScreen(approval)) {
-        showApproval(approval)
-      }
-      knownIds.add(approval.id)
-    }
+    knownIds = syncNotices(knownIds)
   }
   sync()
   const unsubscribeRuns = useToolRunStore.subscribe(sync)

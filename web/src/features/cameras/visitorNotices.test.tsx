@@ -43,10 +43,10 @@ it('shows a visitor with a thumbnail and adds the name later', async () => {
   act(() =>
     addEvents([buildEvent('camera.person', 'An unknown person is at the camera Front door.', visitor)]),
   )
-  expect(await screen.findByText('An unknown person is at the camera Front door.', { selector: 'b' })).toBeTruthy()
-  await waitFor(() =>
-    expect(document.querySelector('.tray-image')?.getAttribute('src')).toBe('blob:picture'),
-  )
+  expect(
+    await screen.findByText('An unknown person is at the camera Front door.', { selector: 'b' }),
+  ).toBeTruthy()
+  await waitFor(() => expect(document.querySelector('.tray-image')?.getAttribute('src')).toBe('blob:picture'))
 
   act(() => addEvents([buildEvent('camera.face', 'Anna was recognised.', { name: 'Anna' })]))
   expect(await screen.findByText('Anna was recognized at Front door.', { selector: 'b' })).toBeTruthy()

@@ -83,11 +83,7 @@ export async function subscribeToEvents(
 }
 
 /** Loads the newest page, or the next older page if `older` is true. */
-export async function loadEvents(
-  cluster: string,
-  severity: SeverityFilter,
-  older: boolean,
-): Promise<void> {
+export async function loadEvents(cluster: string, severity: SeverityFilter, older: boolean): Promise<void> {
   const key = feedKey(cluster, severity)
   const existing = useEventStore.getState().feeds[key]
   if (existing?.status === 'loading' || (older && !existing?.next)) {

@@ -37,7 +37,11 @@ function mergePages(pages: readonly ActivityPage[]): readonly ActivityRow[] {
   const byId = new Map<string, ActivityRow>()
   for (const row of pages.flatMap(({ items }) => items)) {
     const newer = byId.get(row.id)
-    byId.set(row.id, { ...row, note: newer?.note ?? row.note, events: [...row.events, ...(newer?.events ?? [])] })
+    byId.set(row.id, {
+      ...row,
+      note: newer?.note ?? row.note,
+      events: [...row.events, ...(newer?.events ?? [])],
+    })
   }
   return [...byId.values()].sort((left, right) => Date.parse(right.at) - Date.parse(left.at))
 }

@@ -102,6 +102,6 @@ it('names the Jarvis user instead of the API token', async () => {
   const actors = [{ cluster: 'a', upid: 'u102', actor: 'ann' }]
   mockFetch({ 'GET /api/activity/task-actors': { status: 200, body: actors } })
   renderPage()
-  expect((await screen.findByText('ann')).closest('tr')?.textContent).toContain('Backup 102')
-  expect(screen.getAllByText('root@pam')).toHaveLength(2)
+  fireEvent.change(screen.getByLabelText('Search tasks'), { target: { value: 'ann' } })
+  expect((await screen.findByRole('rowheader')).textContent).toBe('Backup 102')
 })

@@ -29,7 +29,9 @@ export default function TasksPage({ cluster }: PageProps) {
   const tasks = useMemo(
     () =>
       clusters
-        .flatMap((state) => [...state.tasks.values()].map((task) => toTaskRow(task, state.key, state, actors)))
+        .flatMap((state) =>
+          [...state.tasks.values()].map((task) => toTaskRow(task, state.key, state, actors)),
+        )
         .sort(compareTasks),
     [clusters, actors],
   )

@@ -17,7 +17,12 @@ export const TASK_STATE_LABELS: Readonly<Record<TaskState, string>> = {
   unknown: 'Unknown',
 }
 
-export function toTaskRow(task: TaskView, cluster: string, state: Cluster | undefined, actors: ReadonlyMap<string, string>): TaskRow {
+export function toTaskRow(
+  task: TaskView,
+  cluster: string,
+  state: Cluster | undefined,
+  actors: ReadonlyMap<string, string>,
+): TaskRow {
   const guestName = state?.guests.get(Number(task.target))?.name
   const target = guestName ? `${guestName} (${task.target})` : task.target
   return {

@@ -129,7 +129,9 @@ export function RunEntry({ run, hidden, isOpen, onShowLog }: Props) {
       hidden={hidden}
       figure={
         outcome === 'running' &&
-        typeof share === 'number' && <progress className="tray-progress" aria-label="Progress" value={share} />
+        typeof share === 'number' && (
+          <progress className="tray-progress" aria-label="Progress" value={share} />
+        )
       }
       buttons={
         <>

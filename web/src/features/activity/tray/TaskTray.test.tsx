@@ -106,7 +106,8 @@ it('offers to restore the previous settings, and asks for confirmation', async (
   expect(requests.map(({ body }) => body)).toEqual([{ ...undo, dryRun: true }])
 })
 
-const getShownTitles = () => screen.getAllByRole('listitem').map((item) => item.querySelector('b')?.textContent)
+const getShownTitles = () =>
+  screen.getAllByRole('listitem').map((item) => item.querySelector('b')?.textContent)
 
 it('keeps a failure on screen until it is dismissed', async () => {
   showRun({ title: 'Start web', outcome: 'failed', message: 'It is locked.' })

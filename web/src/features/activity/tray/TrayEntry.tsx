@@ -16,7 +16,17 @@ interface Props {
   readonly children?: ReactNode
 }
 
-export function TrayEntry({ kind, icon, title, status, hidden, figure, buttons, onDismiss, children }: Props) {
+export function TrayEntry({
+  kind,
+  icon,
+  title,
+  status,
+  hidden,
+  figure,
+  buttons,
+  onDismiss,
+  children,
+}: Props) {
   const titleId = useId()
   return (
     <li className="tray-entry" data-tray-entry={kind} hidden={hidden}>
