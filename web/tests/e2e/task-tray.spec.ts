@@ -89,12 +89,16 @@ for (const [size, viewport] of [
     await page.reload()
     await expect(actionEntry(page, 'Could not back up ci (104)')).toBeVisible()
 
-    await server.api('/api/tools/execute', { tool: 'stop_vm', args: { guest: 100 } })
+    await server.api('/api/tools/execute', { tool: 'expire_safety_snapshots', args: { older_than_days: 7 } })
     await lab.injectFault('guest-crash', '102')
     await expect(trayNotices(page).filter({ hasText: 'Approval needed' }).first()).toBeAttached()
     await expect(trayNotices(page).filter({ hasText: /\(102\) stopped/ })).toBeAttached({ timeout: 30_000 })
 
     await selectGuests(page, ['dns'])
+    // With a list that is longer than the window, the bulk bar sticks to the bottom.
+    await page.locator('.guest-table table').evaluate((table: HTMLElement) => {
+      table.style.marginBottom = '100vh'
+    })
     for (const state of ['closed', 'open']) {
       await expectAboveTray(page, bulkBar)
       await expectUncovered(bulkBar)

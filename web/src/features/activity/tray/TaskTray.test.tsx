@@ -133,6 +133,7 @@ it('shows progress, and announces only the result', async () => {
 
 it.each([
   [{ title: 'Back up web', outcome: 'unknown', isCancelled: true, message: 'x' }, 'Backup cancelled.'],
+  [{ title: 'Start web', outcome: 'failed', message: 'Starting web on pve1: no quorum.' }, 'No quorum.'],
   [{ title: 'Power on pico.', tool: 'wake_node', args: { node: 'pico' } }, 'Wake-on-LAN sent to pico'],
 ] as const)('words the result of %o', async (change, text) => {
   showRun(change)

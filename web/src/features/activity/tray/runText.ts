@@ -1,3 +1,4 @@
+import { capitalize } from '../../../lib/format.ts'
 import { formatCancellation, formatRunTitle } from '../../actions/actionTitles.ts'
 import type { ToolRun } from '../../actions/store.ts'
 import { formatCompletion, isUnconfirmed } from '../../safety/verification.ts'
@@ -19,19 +20,27 @@ export function formatHeadline({ title, tool, args, outcome, verification, isCan
   return formatRunTitle(title, outcome)
 }
 
+/** The server's progress and errors start with the operation, which the headline already names, and can quote a task ID. */
+function formatMessage({ title, outcome, message }: ToolRun): string {
+  const text = (message ?? '').replaceAll(/(task )?UPID:\S+:/g, 'the Proxmox task')
+  if (!text.startsWith(formatRunTitle(title, 'running').replace(/…$/, ''))) {
+    return text
+  }
+  const detailIndex = text.indexOf(': ')
+  if (detailIndex >= 0) {
+    return capitalize(text.slice(detailIndex + 2))
+  }
+  return outcome === 'running' ? '' : text
+}
+
 /** The progress or the result. It can end with commands in backticks. */
 export function formatStatus(run: ToolRun): string {
-  const { title, outcome, message, verification } = run
+  const { title, outcome, verification } = run
   if (run.isCancelled) {
     return formatCancellation(title)
-  }
-  if (outcome === 'running') {
-    // A task's progress starts with what the headline already says.
-    const headline = formatHeadline(run).replace(/…$/, '')
-    return message?.startsWith(headline) ? (message.split(': ')[1] ?? '') : (message ?? '')
   }
   // The headline of a title with an unknown verb does not tell a failure from a success.
   const hasFailedSilently = (outcome === 'failed' || outcome === 'refused') && formatHeadline(run) === title
   const outcomeText = outcome === 'completed' ? formatCompletion(verification) : OUTCOME_TEXTS[outcome]
-  return [hasFailedSilently && 'Failed.', outcomeText, message].filter(Boolean).join(' ')
+  return [hasFailedSilently && 'Failed.', outcomeText, formatMessage(run)].filter(Boolean).join(' ')
 }
