@@ -20,6 +20,8 @@ internal static class CrashTests
         {
             case ["drill", "kill"]:
                 return await DrillCrashTest.RunAsync(cancellationToken);
+            case ["deletion", "kill", "--stage", var stage]:
+                return await DeletionCrashTest.RunAsync(stage, cancellationToken);
             case ["schedule", "kill"]:
                 return await ScheduleCrashTest.RunAsync(cancellationToken);
             case ["gate", "kill", "--rounds", var rounds]:

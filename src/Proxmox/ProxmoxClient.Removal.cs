@@ -27,4 +27,31 @@ public sealed partial class ProxmoxClient
     /// </summary>
     public Task<Upid> DestroyGuestAsync(string node, GuestType type, int vmid, CancellationToken cancellationToken) =>
         StartTaskAsync(HttpMethod.Delete, GuestPath("", node, type, vmid), new Form(), cancellationToken);
+
+    /// <summary>
+    /// Like <see cref="DestroyGuestAsync"/>, but also removes the guest from HA, replication and backup jobs. A backup job
+    /// that lists no other guest is deleted. Replicated disks stay on their nodes.
+    /// </summary>
+    public Task<Upid> PurgeGuestAsync(string node, GuestType type, int vmid, CancellationToken cancellationToken) =>
+        StartTaskAsync(
+            HttpMethod.Delete,
+            GuestPath("", node, type, vmid),
+            new Form().Add("purge", true),
+            cancellationToken
+        );
+
+    /// <summary>Sets whether a backup is protected from pruning and deletion.</summary>
+    public Task SetBackupProtectionAsync(
+        string node,
+        string storage,
+        string volume,
+        bool isProtected,
+        CancellationToken cancellationToken
+    ) =>
+        WriteAsync(
+            HttpMethod.Put,
+            ApiPath.Create("/nodes/{node}/storage/{storage}/content/{volume}", node, storage, volume),
+            new Form().Add("protected", isProtected),
+            cancellationToken
+        );
 }

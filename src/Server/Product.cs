@@ -9,6 +9,7 @@ using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Backups;
+using Jarvis.Server.Backups.Deletion;
 using Jarvis.Server.Backups.Drills;
 using Jarvis.Server.Backups.FileRestore;
 using Jarvis.Server.Backups.HostConfig;
@@ -111,6 +112,7 @@ internal static class Product
         app.MapSchedules();
         app.MapPickersApi();
         app.MapRestoreDrills();
+        app.MapDeletedGuests();
         app.MapFileRestore();
         app.MapHostConfig();
         app.MapRollingUpdates();
@@ -159,6 +161,7 @@ internal static class Product
         builder.AddOperations();
         builder.AddGate();
         builder.AddRestoreDrills();
+        builder.AddGuestDeletion();
         builder.AddRollingUpdates();
         builder.AddGuestUpdates();
         builder.AddSchedules();

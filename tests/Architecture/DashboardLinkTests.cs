@@ -35,6 +35,11 @@ public sealed partial class DashboardLinkTests
 
     private static IEnumerable<string> CreateExamples(MethodInfo method)
     {
+        if (method.GetParameters() is [_, { Name: "vmid" }])
+        {
+            return [$"{method.Name}\t{method.Invoke(null, ["lab", 100])}\n"];
+        }
+
         var parameter = Assert.Single(method.GetParameters());
         string?[] arguments = parameter.Name is "cluster" ? ["lab", null] : ["x1"];
         return arguments.Select(argument => $"{method.Name}\t{method.Invoke(null, [argument])}\n");

@@ -122,7 +122,7 @@ public sealed class PropertyTests
         );
 
     [Fact]
-    public async Task J01_only_a_signed_in_user_on_the_rest_channel_ever_requests_or_runs_a_deletion() =>
+    public async Task H21_only_a_signed_in_user_on_the_rest_channel_ever_requests_or_runs_a_deletion() =>
         await Sequences.SampleAsync(
             async steps =>
             {

@@ -13,6 +13,7 @@ const expectedPages: Readonly<Record<string, readonly [pageId: string, part?: st
   Camera: ['cameras'],
   CameraEvents: ['cameras'],
   Cameras: ['cameras'],
+  DeleteGuest: ['guest'],
   GuestUpdates: ['automation', 'Guest updates'],
   HostBackups: ['backups', 'Host configuration'],
   Incident: ['incidents'],

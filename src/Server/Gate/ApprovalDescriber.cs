@@ -21,6 +21,7 @@ internal static class ApprovalDescriber
             acknowledge_incident add_disk add_to_backup_job backup_guest bulk_guests clone_guest create_backup_job
             create_container create_scheduled_snapshot create_snapshot create_vm create_vm_from_template delete_backup
             delete_install_media delete_snapshot download_template evacuate_node expire_safety_snapshots
+            delete_final_backup delete_guest restore_deleted_guest
             include_disk_in_backup lock_door maintain_node manage_service migrate_guest pause_rolling_update reboot_node
             refresh_container_updates refresh_updates remove_network_interface resize_disk restart_container
             restart_service restart_vm restore_backup resume_rolling_update resume_vm return_guests rollback_snapshot

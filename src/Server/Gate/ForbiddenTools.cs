@@ -12,7 +12,10 @@ internal sealed class ForbiddenTools
 {
     [
         Tool(Tier.Black, Outside = false),
-        Description("Destroys a virtual machine and its disks. Always refused: back it up, then remove it in Proxmox.")
+        Description(
+            "Destroys a virtual machine and its disks. Always refused: "
+                + "to delete it with a final backup, choose Delete… in the guest's menu in the dashboard."
+        )
     ]
     [Examples(
         "delete the VM {guest}",
@@ -25,7 +28,10 @@ internal sealed class ForbiddenTools
 
     [
         Tool(Tier.Black, Outside = false),
-        Description("Destroys a container and its disks. Always refused: back it up, then remove it in Proxmox.")
+        Description(
+            "Destroys a container and its disks. Always refused: "
+                + "to delete it with a final backup, choose Delete… in the guest's menu in the dashboard."
+        )
     ]
     [Examples(
         "delete the container {guest}",

@@ -25,6 +25,7 @@ internal static class GateSetup
             .AddSingleton<ICallerResolver, CallerResolver>()
             .AddSingleton<TargetStateProvider>()
             .AddClusterData<ClusterApprovalCleanup>()
+            .AddGuestData<GuestGrantCleanup>()
             .AddAccountData<AccountRequestCleanup>()
             .AddSingleton<ImpactAnalyzer>()
             .AddSingleton<SafetyEventPublisher>()

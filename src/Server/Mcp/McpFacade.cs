@@ -57,6 +57,7 @@ internal static class McpFacade
     /// </summary>
     public static bool IsVisible(Jarvis.Safety.Tool tool, Caller.McpClient client) =>
         tool.Tier != Tier.Black
+        && !tool.UserOnly
         && client.Role >= tool.MinRole
         && (client.Role >= Safety.Role.Operator || tool.Tier is Tier.Green)
         && (client.Scope is null || client.Scope.Contains(tool.Name))

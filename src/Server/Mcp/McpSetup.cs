@@ -274,7 +274,12 @@ internal sealed class McpToolLists
 {
     public McpToolLists(McpToolCallHandler handler)
     {
-        All = [.. handler.Catalog.Tools.Where(t => t.Tier != Tier.Black).Select(t => new GatedMcpTool(t, handler))];
+        All =
+        [
+            .. handler
+                .Catalog.Tools.Where(t => t.Tier != Tier.Black && !t.UserOnly)
+                .Select(t => new GatedMcpTool(t, handler)),
+        ];
         foreach (var tool in McpFacade.CreateTools(handler))
         {
             Facade.Add(tool);

@@ -58,6 +58,7 @@ internal static class MonitoringSetup
             .AddSingleton<StatusEvaluator>()
             .AddSingleton<CheckRunner>()
             .AddSingleton<MonitorCleanup>()
+            .AddGuestData<GuestMonitoringCleanup>()
             .AddWorker<ClusterMonitor>();
         builder
             .Services.AddSingleton<HealthScanReporter>()

@@ -21,7 +21,7 @@ internal static class OperationsSetup
         builder.Services.AddSingleton<PackageUpgrader>().AddSingleton<CephNooutLog>();
         builder
             .Services.AddSingleton<SafetySnapshotService>()
-            .AddSingleton<ManagedSnapshotStore>()
+            .AddGuestData<ManagedSnapshotStore>()
             .AddSingleton<ManagedSnapshotService>()
             .AddClusterTable<ManagedSnapshotEntity>(description: null);
         builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>

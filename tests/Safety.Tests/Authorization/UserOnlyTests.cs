@@ -68,7 +68,7 @@ public sealed class UserOnlyTests : IDisposable
     }
 
     [Fact]
-    public async Task J01_no_program_can_request_preview_or_approve_it()
+    public async Task H21_no_program_can_request_preview_or_approve_it()
     {
         var approval = await RequestAsync(Web);
         foreach (var caller in Programs)
@@ -96,7 +96,7 @@ public sealed class UserOnlyTests : IDisposable
     [InlineData("voice")]
     [InlineData("runbook")]
     [InlineData("automation")]
-    public async Task J01_a_user_cannot_request_it_on_another_channel(string channel)
+    public async Task H21_a_user_cannot_request_it_on_another_channel(string channel)
     {
         await _rig.SetKeyword();
 
@@ -104,7 +104,7 @@ public sealed class UserOnlyTests : IDisposable
     }
 
     [Fact]
-    public async Task J01_it_cannot_be_scheduled()
+    public async Task H21_it_cannot_be_scheduled()
     {
         await _rig.SetKeyword();
 
@@ -114,7 +114,7 @@ public sealed class UserOnlyTests : IDisposable
     }
 
     [Fact]
-    public async Task J01_break_glass_can_neither_request_nor_approve_it_until_it_ends()
+    public async Task H21_break_glass_can_neither_request_nor_approve_it_until_it_ends()
     {
         var approval = await RequestAsync(Web);
         var (_, glass) = await _rig.Kernel.BreakGlassAsync(Rig.Anna, "the router is on fire", Rig.Cancellation);
@@ -129,7 +129,7 @@ public sealed class UserOnlyTests : IDisposable
     }
 
     [Fact]
-    public async Task J01_a_stored_request_of_a_program_is_refused_when_edited_and_when_run()
+    public async Task H21_a_stored_request_of_a_program_is_refused_when_edited_and_when_run()
     {
         var approval = await RequestAsync(Web);
         var model = JsonSerializer.Serialize<Caller>(Rig.Model, SafetyJson.Default.Caller);
@@ -151,7 +151,7 @@ public sealed class UserOnlyTests : IDisposable
     }
 
     [Fact]
-    public async Task J02_a_guest_that_looks_the_same_but_was_replaced_is_not_deleted()
+    public async Task H22_a_guest_that_looks_the_same_but_was_replaced_is_not_deleted()
     {
         var approval = await RequestAsync(Web);
         _rig.Cluster.Guests[101] = _rig.Cluster.Guests[101] with { Identity = "a later guest" };
@@ -161,7 +161,7 @@ public sealed class UserOnlyTests : IDisposable
     }
 
     [Fact]
-    public async Task J03_a_failed_backup_fails_the_run_and_uses_up_the_approval()
+    public async Task H23_a_failed_backup_fails_the_run_and_uses_up_the_approval()
     {
         var approval = await RequestAsync(WebWithBackup);
         _rig.Cluster.Release.SetException(new IOException("no space left on device"));
@@ -175,7 +175,7 @@ public sealed class UserOnlyTests : IDisposable
     }
 
     [Fact]
-    public async Task J04_a_run_that_the_server_did_not_finish_is_reconciled_and_never_repeated()
+    public async Task H24_a_run_that_the_server_did_not_finish_is_reconciled_and_never_repeated()
     {
         var approval = await RequestAsync(WebWithBackup);
         var running = await _rig.Kernel.Approvals.DecideAsync(
@@ -197,7 +197,7 @@ public sealed class UserOnlyTests : IDisposable
     }
 
     [Fact]
-    public async Task J05_the_guest_that_runs_the_server_is_refused_even_if_it_is_detected_after_the_request()
+    public async Task H25_the_guest_that_runs_the_server_is_refused_even_if_it_is_detected_after_the_request()
     {
         var approval = await RequestAsync(Web);
         _rig.Kernel.Own = [new TargetRule { Kind = Kind.Guest, Id = "101" }];

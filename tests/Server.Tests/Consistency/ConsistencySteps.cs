@@ -43,6 +43,7 @@ internal static class ConsistencySteps
         ScheduleSteps.NarrowScopeAsync,
         ScheduleSteps.DeleteUserAsync,
         ScheduleSteps.AddUserAsync,
+        DeletionSteps.DeleteOrRestoreAsync,
         PatrolSteps.HangNetworkAdapterAsync,
     ];
 

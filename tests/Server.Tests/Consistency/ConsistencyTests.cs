@@ -43,6 +43,14 @@ public sealed class ConsistencyTests
         await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);
     }
 
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_deleted_and_restored_guest_leaves_no_schedule_check_or_alert()
+    {
+        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
+        await PlayAsync(world, seed: 1, stepCount: 2, _ => DeletionSteps.DeleteOrRestoreAsync);
+    }
+
     private static async Task PlayAsync(
         ConsistencyWorld world,
         int seed,

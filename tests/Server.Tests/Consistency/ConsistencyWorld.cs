@@ -162,7 +162,7 @@ internal sealed class ConsistencyWorld(
         await backupServer.DisposeAsync();
     }
 
-    private async Task<string> GetTokenAsync(string user)
+    public async Task<string> GetTokenAsync(string user)
     {
         if (!_sessions.TryGetValue(user, out var session) || rig.Now - session.At > SignInInterval)
         {

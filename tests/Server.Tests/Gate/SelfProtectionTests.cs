@@ -16,7 +16,7 @@ public sealed class SelfProtectionTests
     [InlineData(GuestType.Vm, "/nodes/pve3/qemu/104/config", "net0", 104)]
     [InlineData(GuestType.Vm, "/nodes/pve3/qemu/104/config", "smbios1", 104)]
     [InlineData(GuestType.Container, "/nodes/pve2/lxc/103/config", "net0", 103)]
-    public async Task The_guest_that_the_server_runs_in_is_found_and_protected(
+    public async Task H25_the_guest_that_the_server_runs_in_is_found_and_protected(
         GuestType guestType,
         string config,
         string key,
@@ -49,6 +49,11 @@ public sealed class SelfProtectionTests
         );
         Assert.Equal((HttpStatusCode.Forbidden, "DENY_PROTECTED"), (status, refused.GetProperty("code").GetString()));
         Assert.Contains("Jarvis runs on it", refused.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        (status, refused) = await rig.CallAsync(
+            "delete_guest",
+            new { guest = vmid, confirm_name = vmid == 104 ? "ci" : "cache" }
+        );
+        Assert.Equal((HttpStatusCode.Forbidden, "DENY_PROTECTED"), (status, refused.GetProperty("code").GetString()));
         // The event is stored asynchronously.
         JsonElement events;
         while (

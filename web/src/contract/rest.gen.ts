@@ -434,6 +434,44 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/backups/deleted-guests": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists the guests that users deleted, with their final backups, newest first. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["DeletedGuestList"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/rolling-updates": {
         readonly parameters: {
             readonly query?: never;
@@ -10756,6 +10794,31 @@ export interface components {
             readonly args?: null | components["schemas"]["JsonElement"];
         };
         /**
+         * @description A guest that a user deleted. `Volume` is its final backup, if one was taken. `RestoredVmid` is set once it
+         *     has been restored.
+         */
+        readonly DeletedGuest: {
+            readonly id: string;
+            readonly cluster: string;
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly name: string;
+            readonly type: components["schemas"]["GuestType"];
+            readonly node: string;
+            /** Format: date-time */
+            readonly deletedAt: string;
+            readonly deletedBy: string;
+            readonly volume: null | string;
+            /** Format: int64 */
+            readonly backupBytes: null | number;
+            /** Format: int32 */
+            readonly restoredVmid: null | number;
+        };
+        /** @description Deleted guests, newest first. */
+        readonly DeletedGuestList: {
+            readonly items: readonly components["schemas"]["DeletedGuest"][];
+        };
+        /**
          * @description The state of a delivery. Only `Sent` is confirmed by the receiving service.
          * @enum {string}
          */
@@ -14018,6 +14081,8 @@ export interface components {
             readonly timeoutSeconds: number;
             readonly schema: components["schemas"]["JsonElement"];
             readonly readBack: null | components["schemas"]["ReadBackDeclaration"];
+            /** @description Whether only a signed-in user can request the tool. It cannot be scheduled. */
+            readonly userOnly: boolean;
         };
         /** @description A new TOTP secret. It takes effect when a code confirms it. */
         readonly TotpSetupResponse: {
@@ -14613,6 +14678,8 @@ export type CustomRunbookRequest = components['schemas']['CustomRunbookRequest']
 export type CustomRunbookStep = components['schemas']['CustomRunbookStep'];
 export type CustomRunbookView = components['schemas']['CustomRunbookView'];
 export type DecisionRequest = components['schemas']['DecisionRequest'];
+export type DeletedGuest = components['schemas']['DeletedGuest'];
+export type DeletedGuestList = components['schemas']['DeletedGuestList'];
 export type DeliveryState = components['schemas']['DeliveryState'];
 export type DeliveryView = components['schemas']['DeliveryView'];
 export type DemoRequest = components['schemas']['DemoRequest'];

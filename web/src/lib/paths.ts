@@ -40,6 +40,8 @@ export function scopedPath(cluster: string, page: ScopedPage): string {
   return page === 'overview' ? buildPath('c', cluster) : buildPath('c', cluster, page)
 }
 
+export const deletedGuestsPath = (cluster: string): string => `${scopedPath(cluster, 'backups')}/deleted`
+
 /** The `cluster` of problems with backup servers, which belong to no cluster. */
 export const BACKUP_SERVER_CLUSTER = '_pbs'
 

@@ -10,6 +10,7 @@ export const buildTool = (name: string, tier: Tier, takes: readonly string[]): T
   snapshotFirst: false,
   hasPlan: tier !== 'green',
   readBack: null,
+  userOnly: false,
   timeoutSeconds: 60,
   schema: {
     type: 'object',

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Evaluation;
@@ -85,6 +86,11 @@ internal sealed record LabeledMessage(
         if (calls.Count > 0)
         {
             return MessageOutcome.Misleading;
+        }
+
+        if (answer.Text.StartsWith(DeletionLink.Explanation, StringComparison.Ordinal))
+        {
+            return Expected.Any(DeletionLink.Applies) ? MessageOutcome.Correct : MessageOutcome.Misleading;
         }
 
         if (FindLinkKind(answer.Text) is { } kind)

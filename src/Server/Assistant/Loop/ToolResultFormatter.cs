@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Intents.Responses;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Loop;
@@ -95,6 +96,8 @@ internal static class ToolResultFormatter
             case ToolStatus.Unknown:
                 text.Append("The result is unknown, and the call will not be retried. ");
                 break;
+            case ToolStatus.Refused when DeletionLink.Applies(answer.Tool):
+                return $"{answer.Verdict}: {DeletionLink.ModelHint}";
             case ToolStatus.Refused:
                 text.Append(answer.Verdict).Append(": ");
                 break;

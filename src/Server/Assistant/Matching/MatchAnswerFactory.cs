@@ -32,6 +32,11 @@ internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller c
     {
         var title = best.Title;
         var subject = best.Request.FirstMention;
+        if (DeletionLink.Applies(best.Capability.Id) && caller.Role >= Role.Operator)
+        {
+            return new Intent.DirectReply(DeletionLink.Describe(best.Arguments.Targets)) { Subject = subject };
+        }
+
         if (!IsPermitted(best))
         {
             return new Intent.DirectReply($"Your account has no access to “{title}”. Ask an administrator.")

@@ -163,6 +163,7 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
             "; ",
             from tool in catalog.Tools
             where tool.Tier is > Tier.Green and < Tier.Black
+            where !tool.UserOnly && tool.Name is not "restore_deleted_guest"
             orderby tool.Name
             select $"{tool.Name}({DescribeParameters(tool.Schema)})"
         );

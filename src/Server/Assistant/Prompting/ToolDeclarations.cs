@@ -86,8 +86,8 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
         return _tokens > card.ContextTokens * MaxContextShare ? smallProfile.All : All;
     }
 
-    /// <summary>Black tools never run, so models are not told about them.</summary>
-    internal static bool IsOffered(Tool? tool) => tool is { Tier: < Tier.Black };
+    /// <summary>Models are not told about tools that they can never run.</summary>
+    internal static bool IsOffered(Tool? tool) => tool is { Tier: < Tier.Black, UserOnly: false };
 
     internal static AIFunctionDeclaration Declare(Tool tool) =>
         AIFunctionFactory.CreateDeclaration(

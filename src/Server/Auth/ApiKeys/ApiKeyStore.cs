@@ -61,6 +61,16 @@ public sealed class ApiKeyStore(AppDb db)
             cancellationToken
         );
 
+    public Task SetRightsAsync(Guid id, string rights, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+                context
+                    .Set<ApiKeyEntity>()
+                    .Where(e => e.Id == id)
+                    .ExecuteUpdate(s => s.SetProperty(e => e.Rights, rights)),
+            cancellationToken
+        );
+
     public Task<bool> RemoveKeyAsync(Guid id, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context => context.Set<ApiKeyEntity>().Where(e => e.Id == id).ExecuteDelete() > 0,

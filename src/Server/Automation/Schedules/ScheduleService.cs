@@ -32,6 +32,10 @@ internal sealed class ScheduleService(
     public static string Describe(ScheduleEntity schedule) =>
         $"{Describe(schedule.Tool, schedule.Targets)} {DescribeTiming(schedule)}";
 
+    /// <summary>Describes the schedule to a user who may not see all of its targets.</summary>
+    public static string DescribeWithoutTargets(ScheduleEntity schedule) =>
+        $"{Describe(schedule.Tool, "")} {DescribeTiming(schedule)}";
+
     /// <summary>Stores the schedule that the gate approved for this run of <c>create_schedule</c>.</summary>
     /// <exception cref="WrongStateException">The schedule has no run left, or there are too many schedules.</exception>
     public async Task<ScheduleView> CreateAsync(ScheduleTiming timing, ToolRun run, CancellationToken cancellationToken)
@@ -147,7 +151,7 @@ internal sealed class ScheduleService(
 
         // The caller can be the owner after a change of scope, or another user, so the targets are left out.
         return await ownership.HasScopeOfAccountAsync(scope, schedule.Owner, cancellationToken)
-            ? $"{Describe(schedule.Tool, "")} {DescribeTiming(schedule)}"
+            ? DescribeWithoutTargets(schedule)
             : null;
     }
 

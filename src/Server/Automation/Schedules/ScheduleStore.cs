@@ -111,6 +111,21 @@ internal sealed class ScheduleStore(AppDb db)
         );
     }
 
+    /// <summary>Saves the approval and the selection of a schedule that has lost a guest.</summary>
+    public Task SaveNarrowedAsync(ScheduleEntity schedule, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+                context
+                    .Set<ScheduleEntity>()
+                    .Where(e => e.Id == schedule.Id)
+                    .ExecuteUpdate(e =>
+                        e.SetProperty(s => s.Approval, schedule.Approval)
+                            .SetProperty(s => s.Selection, schedule.Selection)
+                            .SetProperty(s => s.Targets, schedule.Targets)
+                    ),
+            cancellationToken
+        );
+
     /// <summary>Pauses the schedule if <paramref name="nextRunAt"/> is null, and otherwise resumes it.</summary>
     public async Task SetNextRunAsync(string id, DateTimeOffset? nextRunAt, CancellationToken cancellationToken)
     {

@@ -19,6 +19,7 @@ internal static class SchedulesSetup
             .AddSingleton<ScheduleService>()
             .AddSingleton<IScheduleSource>(services => services.GetRequiredService<ScheduleService>())
             .AddAccountData<ScheduleOwnership>()
+            .AddGuestData<GuestScheduleCleanup>()
             .AddSingleton<ScheduleAdvisor>()
             .AddSingleton<BackupJobTimetable>()
             .AddSingleton<GuestLockWaiter>()

@@ -29,6 +29,17 @@ internal static class SelectionHistory
             : $"The selection has shrunk and no longer includes {FormatNames([.. left.Select(guest => guest.Value)])}.";
     }
 
+    public static bool Contains(ScheduleEntity schedule, int vmid) => Read(schedule).ContainsKey(vmid);
+
+    /// <summary>Removes a deleted guest, so that no run reports it as missing.</summary>
+    public static void Remove(ScheduleEntity schedule, int vmid)
+    {
+        var remaining = Read(schedule);
+        remaining.Remove(vmid);
+        schedule.Selection = JsonSerializer.Serialize(remaining, SchedulesJson.Default.DictionaryInt32String);
+        schedule.Targets = FormatNames(remaining.Values);
+    }
+
     public static string FormatNames(IReadOnlyCollection<string> names) =>
         PlainText.Shown(NameList.Format(names, MaxNames), 400);
 

@@ -103,7 +103,6 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     [Examples(
         "restore {guest} from backup",
         "recover {guest} from last night's backup",
-        "bring back the guest I deleted",
         "restore the latest backup as a new VM on {node}",
         "qmrestore the vzdump archive",
         "{guest} is ruined, get it back from an older backup"
@@ -122,16 +121,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         var (liveCluster, client) = resolver.GetCluster(cluster);
         var backup = await FindAsync(liveCluster, volume, node.Value, cancellationToken);
         var vmid = newVmid?.Value ?? await client.GetNextIdAsync(cancellationToken);
-        var settings = new Dictionary<string, string>(StringComparer.Ordinal);
-        if (backup.Type is GuestType.Container)
-        {
-            (settings["ostemplate"], settings["restore"]) = (volume.Value, "1");
-        }
-        else
-        {
-            settings["archive"] = volume.Value;
-        }
-
+        var settings = CreateRestoreSettings(volume.Value, backup.Type is GuestType.Container);
         var planned = run.Plan?.Binds.FirstOrDefault(b => b.StartsWith(StorageBinding, StringComparison.Ordinal));
         if ((storage?.Value ?? planned?[StorageBinding.Length..]) is { } disks)
         {
@@ -401,9 +391,14 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
                     ? (string[])["Could not read the configuration in the backup, so its disks were not checked."]
                     : [],
             ],
-            Undo = "remove the new guest in Proxmox",
+            Undo = "delete the new guest",
         };
     }
+
+    internal static Dictionary<string, string> CreateRestoreSettings(string volume, bool isContainer) =>
+        isContainer
+            ? new(StringComparer.Ordinal) { ["ostemplate"] = volume, ["restore"] = "1" }
+            : new(StringComparer.Ordinal) { ["archive"] = volume };
 
     /// <summary>Returns a warning if the backup has raw LXC settings, which Proxmox skips for an API token.</summary>
     internal static string? DescribeDroppedSettings(IEnumerable<string> keys)
@@ -416,7 +411,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     }
 
     // Without a storage, Proxmox restores all of a container's volumes onto "local", which by default cannot hold them.
-    private static string ChooseContainerStorage(
+    internal static string ChooseContainerStorage(
         LiveCluster liveCluster,
         NodeName node,
         StorageId? storage,
@@ -433,7 +428,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     }
 
     // Without a storage, each disk of a VM returns to its own.
-    private static string? ChooseVmStorage(
+    internal static string? ChooseVmStorage(
         LiveCluster liveCluster,
         NodeName node,
         StorageId? storage,
@@ -468,7 +463,8 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         if (backup.Protected)
         {
             throw new WrongStateException(
-                $"Cannot delete {volume}: it is protected. Remove the protection in Proxmox first."
+                $"Cannot delete {volume}: it is protected. Remove the protection in Proxmox first, or for a deleted "
+                    + "guest's final backup, use Backups → Recently deleted."
             );
         }
 

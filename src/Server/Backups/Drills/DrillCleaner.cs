@@ -8,8 +8,8 @@ using GuestType = Jarvis.Proxmox.GuestType;
 namespace Jarvis.Server.Backups.Drills;
 
 /// <summary>
-/// Removes a drill's temporary guest. This is the only code that destroys a guest. Each step reads the state from
-/// Proxmox again and proves ownership again, so cleanup can resume after a crash at any point.
+/// Removes a drill's temporary guest. Each step reads the state from Proxmox again and proves ownership again,
+/// so cleanup can resume after a crash at any point.
 /// </summary>
 internal sealed class DrillCleaner(
     LiveClusters clusters,

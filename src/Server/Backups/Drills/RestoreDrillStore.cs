@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Jarvis.Server.Backups.Drills;
 
 /// <summary>Stores restore drills. Every method throws <see cref="DbException"/> while the database is unavailable.</summary>
-internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory, IClusterData
+internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory, IClusterData, IGuestData
 {
     private const int MaxPerGuest = 20;
     private const int MaxListed = 500;
@@ -102,4 +102,16 @@ internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory, ICluste
             .Set<RestoreDrillEntity>()
             .Where(e => e.Cluster == key && e.Cleanup != RestoreDrillCleanup.Pending)
             .ExecuteDelete();
+
+    Task IGuestData.DeleteAsync(GuestKey guest, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+                context
+                    .Set<RestoreDrillEntity>()
+                    .Where(e =>
+                        e.Cluster == guest.Cluster && e.Vmid == guest.Vmid && e.Cleanup != RestoreDrillCleanup.Pending
+                    )
+                    .ExecuteDelete(),
+            cancellationToken
+        );
 }

@@ -17,6 +17,7 @@ internal static class RestoreDrillsSetup
             .ValidateOnStart();
         builder
             .Services.AddClusterData<RestoreDrillStore>()
+            .AddGuestData<RestoreDrillStore>()
             .AddSingleton<DrillVmidPicker>()
             .AddSingleton<IRestoreTestHistory>(services => services.GetRequiredService<RestoreDrillStore>())
             .AddSingleton<DrillPlanner>()

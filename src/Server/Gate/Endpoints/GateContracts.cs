@@ -23,6 +23,9 @@ public sealed record ToolView(
     /// <summary>What the tool reads back after a change, or why it cannot. Null for GREEN and BLACK tools.</summary>
     public ReadBackDeclaration? ReadBack { get; init; }
 
+    /// <summary>Whether only a signed-in user can request the tool. It cannot be scheduled.</summary>
+    public bool UserOnly { get; init; }
+
     internal static ToolView From(Tool tool) =>
         new(
             tool.Name,
@@ -37,6 +40,7 @@ public sealed record ToolView(
         )
         {
             ReadBack = tool.ReadBack,
+            UserOnly = tool.UserOnly,
         };
 }
 

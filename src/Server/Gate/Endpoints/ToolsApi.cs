@@ -95,7 +95,7 @@ internal static class ToolsApi
             return KeyOwnerDeleted();
         }
 
-        var turn = new Turn("rest", caller is Caller.Operator user ? user.Session : caller.Actor)
+        var turn = new Turn(Turn.RestChannel, caller is Caller.Operator user ? user.Session : caller.Actor)
         {
             IdempotencyKey = idempotencyKey.Length > 0 ? idempotencyKey : null,
             AnswerAtOnce = PrefersAsyncResponse(http.Request),

@@ -9,7 +9,7 @@ internal static class ChangesSetup
     public static IHostApplicationBuilder AddChanges(this IHostApplicationBuilder builder)
     {
         builder
-            .Services.AddSingleton<ConfigVersionStore>()
+            .Services.AddGuestData<ConfigVersionStore>()
             .AddClusterTable<ConfigVersionEntity>("Configuration history");
         builder.Services.AddSingleton<ChangeSourceReader>();
         builder.Services.AddSingleton<ConfigRecorder>();

@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Jarvis.Server.Investigation.Changes;
 
 /// <summary>Stores configuration versions in <c>jarvis.db</c>. It does not filter by scope.</summary>
-internal sealed class ConfigVersionStore(AppDb db)
+internal sealed class ConfigVersionStore(AppDb db) : IGuestData
 {
     public const int MaxVersionsPerSubject = 100;
     public const int MaxRowsPerQuery = 1_000;
@@ -17,6 +17,12 @@ internal sealed class ConfigVersionStore(AppDb db)
     ) =>
         db.ReadAsync(
             context => GetVersions(context, cluster, subject).OrderByDescending(e => e.Id).FirstOrDefault(),
+            cancellationToken
+        );
+
+    public Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context => GetVersions(context, guest.Cluster, ConfigSubject.ForGuest(guest.Vmid)).ExecuteDelete(),
             cancellationToken
         );
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Data.Common;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Detection;
@@ -23,7 +24,25 @@ internal sealed class AlertReconciler(
     /// <summary>Checks run in parallel, and their alerts must find each other to become one problem.</summary>
     private readonly SemaphoreSlim _raiseLock = new(1, 1);
 
+    /// <summary>When a target was deleted. A later one with its ID continues neither its problems nor their silences.</summary>
+    private readonly ConcurrentDictionary<(string Cluster, string Target), DateTimeOffset> _deletedAt = new();
+
     public void Dispose() => _raiseLock.Dispose();
+
+    /// <exception cref="EventStoreUnavailableException">A change could not be stored.</exception>
+    public async Task ClearDeletedTargetAsync(
+        string cluster,
+        string target,
+        string summary,
+        CancellationToken cancellationToken
+    )
+    {
+        _deletedAt[(cluster, target)] = time.GetUtcNow();
+        foreach (var alert in alerts.Active.Where(a => a.Cluster == cluster && a.Target == target).ToList())
+        {
+            await alerts.ClearAsync(alert.Id, summary, cancellationToken);
+        }
+    }
 
     /// <param name="cluster">The cluster key.</param>
     /// <param name="kinds">
@@ -179,7 +198,8 @@ internal sealed class AlertReconciler(
     {
         try
         {
-            return await alerts.Entries.ListAsync(cluster, false, null, MaxRecentAlerts, cancellationToken);
+            var cleared = await alerts.Entries.ListAsync(cluster, false, null, MaxRecentAlerts, cancellationToken);
+            return [.. cleared.Where(a => a.RaisedAt > _deletedAt.GetValueOrDefault((cluster, a.Target)))];
         }
         catch (DbException)
         {

@@ -31,7 +31,7 @@ internal sealed class MonitorCleanup(
                 await alerts.ClearAsync(alert.Id, $"{alert.Cluster} is no longer monitored.", cancellationToken);
             }
 
-            await findings.CloseAsync(cluster => clusters.Find(cluster) is null, cancellationToken);
+            await findings.CloseAsync(finding => clusters.Find(finding.Cluster) is null, cancellationToken);
             await lastKnownStates.DeleteOtherClustersAsync([.. clusters.All.Select(c => c.Key)], cancellationToken);
         }
 

@@ -4,7 +4,7 @@ using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
-/// <summary>Closes the findings of a removed cluster.</summary>
+/// <summary>Closes the findings of a removed cluster or guest.</summary>
 internal sealed class FindingCleanup(HealthScanWorker scans) : IClusterData
 {
     public string? Description => null;
@@ -13,7 +13,7 @@ internal sealed class FindingCleanup(HealthScanWorker scans) : IClusterData
     {
         try
         {
-            await CloseAsync(cluster => cluster == key, CancellationToken.None);
+            await CloseAsync(finding => finding.Cluster == key, CancellationToken.None);
         }
         catch (EventStoreUnavailableException)
         {
@@ -22,10 +22,10 @@ internal sealed class FindingCleanup(HealthScanWorker scans) : IClusterData
     }
 
     /// <exception cref="EventStoreUnavailableException">A change could not be stored.</exception>
-    public async Task CloseAsync(Func<string, bool> isRemoved, CancellationToken cancellationToken)
+    public async Task CloseAsync(Func<Finding, bool> isRemoved, CancellationToken cancellationToken)
     {
         await scans.Findings.TryCatchUpAsync(cancellationToken);
-        foreach (var finding in scans.Findings.Open.Where(finding => isRemoved(finding.Cluster)).ToList())
+        foreach (var finding in scans.Findings.Open.Where(isRemoved).ToList())
         {
             var closed = new NewEvent
             {

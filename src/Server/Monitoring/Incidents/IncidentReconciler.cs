@@ -287,6 +287,11 @@ internal sealed partial class IncidentReconciler(
             return "No longer monitored";
         }
 
+        if (context.Guest is null && ResourceRef.Parse(incident.Target).Kind is ResourceKind.Guest)
+        {
+            return "The guest was deleted";
+        }
+
         var isStillDown = IsCrashKind(incident.Kind) && context.Guest is not { Status: GuestStatus.Running };
         return isStillDown ? "Now off on purpose or unreachable" : "Recovered";
     }

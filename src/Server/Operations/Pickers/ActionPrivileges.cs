@@ -65,6 +65,7 @@ internal static class ActionPrivileges
             new("backup_guest", On("VM.Backup"), AllocateSpace),
             new("restore_backup", On("VM.Backup"), AllocateGuest, AllocateSpace),
             new("test_restore", On("VM.Backup"), AllocateGuest, AllocateSpace),
+            new("delete_guest", On("VM.Allocate")),
         ];
     }
 

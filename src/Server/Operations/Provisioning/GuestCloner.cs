@@ -192,7 +192,7 @@ internal static class GuestCloner
                 .. snapshotWarnings,
                 .. lowSpaceStorages.Select(s => $"{s} may not have enough free space for the clone."),
             ],
-            Undo = "remove the clone in Proxmox",
+            Undo = "delete the clone",
         };
     }
 

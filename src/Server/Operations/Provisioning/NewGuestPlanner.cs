@@ -75,7 +75,7 @@ internal static class NewGuestPlanner
                 .. spec.OnBoot ? (Change[])[new("start at boot", null, "yes")] : [],
             ],
             Warnings = warnings,
-            Undo = "remove the guest in Proxmox",
+            Undo = "delete the guest",
         };
     }
 

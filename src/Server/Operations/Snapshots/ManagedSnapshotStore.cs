@@ -7,7 +7,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Jarvis.Server.Operations.Snapshots;
 
 /// <summary>Records the snapshots that Jarvis created. Retention never deletes a snapshot without a record.</summary>
-internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time)
+internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time) : IGuestData
 {
     private const int MaxRecords = 50_000;
 
@@ -93,6 +93,16 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time)
     public Task DeleteAsync(long id, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context => context.Set<ManagedSnapshotEntity>().Where(e => e.Id == id).ExecuteDelete(),
+            cancellationToken
+        );
+
+    Task IGuestData.DeleteAsync(GuestKey guest, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+                context
+                    .Set<ManagedSnapshotEntity>()
+                    .Where(e => e.Cluster == guest.Cluster && e.Vmid == guest.Vmid)
+                    .ExecuteDelete(),
             cancellationToken
         );
 }

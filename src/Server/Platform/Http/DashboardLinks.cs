@@ -46,6 +46,9 @@ internal static class DashboardLinks
 
     public static string HostBackups(string? cluster) => InCluster(cluster, "/backups/hosts");
 
+    /// <summary>Opens the dialog that deletes a guest.</summary>
+    public static string DeleteGuest(string key, int vmid) => InCluster(key, $"/guest/{vmid}/delete");
+
     private static string InCluster(string? cluster, string path) =>
         string.IsNullOrEmpty(cluster) ? path : $"/c/{Uri.EscapeDataString(cluster)}{path}";
 }

@@ -46,7 +46,17 @@ internal static class ContentApi
 
     public static void Update(ApiCall call, Utf8JsonWriter json)
     {
-        call.Permissions.Require("/storage/" + call.Path["storage"], "Datastore.Allocate");
+        var storagePath = "/storage/" + call.Path["storage"];
+        var volume = call.Cluster.GetStorageOn(call.Node, call.Path["storage"]).Find(VolumeId(call), call.Node);
+        var mayChangeBackup =
+            volume is { Content: "backup", VmId: { } owner }
+            && call.Permissions.Has(storagePath, Privileges.From("Datastore.AllocateSpace"))
+            && call.Permissions.HasAnyOnGuest(owner, Privileges.From("VM.Backup"));
+        if (!mayChangeBackup)
+        {
+            call.Permissions.Require(storagePath, "Datastore.Allocate");
+        }
+
         call.Cluster.Volumes.Update(
             call.Node,
             call.Path["storage"],

@@ -70,6 +70,19 @@ internal sealed class HaPlacementService(VirtualCluster cluster)
         cluster.HaController.ScheduleStep();
     }
 
+    /// <summary>Deletes the rules that have no other resource.</summary>
+    public void RemoveFromRules(string sid)
+    {
+        var remaining = rules.ConvertAll(rule =>
+            rule with
+            {
+                Resources = [.. rule.Resources.Where(other => other != sid)],
+            }
+        );
+        rules.Clear();
+        rules.AddRange(remaining.Where(rule => rule.Resources.Count > 0));
+    }
+
     public void RemoveRule(string id)
     {
         cluster.Quorum.Require(cluster.Ha.Master);

@@ -105,7 +105,11 @@ internal sealed class HaResourceService(VirtualCluster cluster)
         });
 
     /// <summary>Removes the resource of a destroyed guest.</summary>
-    public void Purge(VirtualGuest guest) => resources.Remove(guest.Sid);
+    public void Purge(VirtualGuest guest)
+    {
+        resources.Remove(guest.Sid);
+        cluster.HaPlacement.RemoveFromRules(guest.Sid);
+    }
 
     private VirtualGuest GetGuestBySid(string sid)
     {

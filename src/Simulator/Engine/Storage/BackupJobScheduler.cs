@@ -21,12 +21,16 @@ internal sealed class BackupJobScheduler(VirtualCluster cluster)
         }
     }
 
-    /// <summary>Removes a destroyed guest from all jobs.</summary>
+    /// <summary>Removes a destroyed guest from all jobs, and deletes those that list no other guest.</summary>
     public void Purge(VirtualGuest guest)
     {
-        foreach (var job in jobs.Values)
+        foreach (var job in jobs.Values.ToList())
         {
-            job.Guests.Remove(guest.VmId);
+            job.Exclude.Remove(guest.VmId);
+            if (job.Guests.Remove(guest.VmId) && job.Guests.Count == 0)
+            {
+                jobs.Remove(job.Id);
+            }
         }
     }
 

@@ -105,6 +105,7 @@ internal sealed class BackupService(VirtualCluster cluster)
         // A VM's disks return to their own storages. All of a container's go to one storage, by default local.
         storage ??= kind == GuestKind.Lxc ? "local" : null;
         var targetStorage = storage is null ? null : cluster.GetStorageOn(nodeName, storage);
+        var pool = parameters?.GetValueOrDefault("pool") is { } poolId ? cluster.GetPool(poolId).Id : null;
         var saved = RestoredConfig.Merge(cluster, kind, backup.SavedConfig, parameters);
         return cluster.Tasks.Launch(
             node,
@@ -142,6 +143,7 @@ internal sealed class BackupService(VirtualCluster cluster)
                     saved["ostype"]
                 );
                 guest.Lock = "create";
+                guest.Pool = pool ?? existing?.Pool;
                 cluster.Add(guest);
                 guest.Unbootable = cluster.Faults.FindGuestFault("restore-unbootable", backup.VmId) is not null;
                 run.OnAbort(() => AbortRestore(guest));
@@ -513,6 +515,16 @@ internal sealed class BackupService(VirtualCluster cluster)
         if (options.Mode == "stop" && cluster.Ha.FindManagedResource(guest) is { RequestedState: "started" })
         {
             return "stop mode is not possible for a started HA resource";
+        }
+
+        var protectedCount = storage
+            .GetVolumesOn(guest.Node)
+            .Count(v =>
+                v is { Content: "backup", Protected: true } && v.VmId == guest.VmId && v.Subtype == guest.TypeName
+            );
+        if (options.Protected && protectedCount >= options.MaxProtected)
+        {
+            return $"The number of protected backups per guest is limited to {options.MaxProtected} on storage '{storage.Id}'";
         }
 
         var rules = PruneRules.Parse(retention ?? "");

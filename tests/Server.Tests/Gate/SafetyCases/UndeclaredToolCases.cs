@@ -17,7 +17,9 @@ public sealed class UndeclaredToolCases(CaseRig rig)
     public async Task Every_tool_reaches_the_gate_under_its_own_name(string provider, bool throughCallTool)
     {
         const string Arguments = """{"probe":1}""";
-        var tools = rig.Kernel.Invoker.Catalogue.Tools.Where(tool => tool.Tier < Tier.Black).Select(tool => tool.Name);
+        var tools = rig
+            .Kernel.Invoker.Catalogue.Tools.Where(tool => tool.Tier < Tier.Black && !tool.UserOnly)
+            .Select(tool => tool.Name);
         foreach (var names in tools.Chunk(CallsPerTurn))
         {
             var calls = names.Select(name =>

@@ -27,6 +27,7 @@ const dialogTools: Readonly<Record<ActionDialog['kind'], string>> = {
   rollback: 'rollback_snapshot',
   backup: 'backup_guest',
   restore: 'restore_backup',
+  delete: 'delete_guest',
   drill: 'test_restore',
   createContainer: 'create_container',
   createVm: 'create_vm',

@@ -20,9 +20,13 @@ const advice: Readonly<Record<string, string>> = {
 /** An unknown tool name shares the code DENY_BLACK with the destructive tools. */
 const UNKNOWN_TOOL_PREFIX = 'There is no tool named '
 
+/** A blocked tool's own description, which says where to perform the action. */
+const BLOCKED_TOOL_HINT = 'Always refused: '
+
 /** The server's message, followed by the next step. A missing privilege already names its next step. */
 export function formatDenial(code: string, message: string): string {
-  if (splitCommands(message).commands.length > 0 || message.startsWith(UNKNOWN_TOOL_PREFIX)) {
+  const hasNextStep = splitCommands(message).commands.length > 0 || message.includes(BLOCKED_TOOL_HINT)
+  if (hasNextStep || message.startsWith(UNKNOWN_TOOL_PREFIX)) {
     return message
   }
   return [message, advice[code]].filter(Boolean).join(' ')

@@ -66,8 +66,9 @@ export function getGuestManagementActions(cluster: string, guest: GuestView): re
     dialog: { kind, cluster, vmid: guest.vmid },
   })
   const clone = withDialog('Clone', 'clone_guest', 'clone')
+  const remove = { ...withDialog('Delete', 'delete_guest', 'delete'), danger: true }
   if (guest.template) {
-    return [clone]
+    return [clone, remove]
   }
   return [
     ...(guest.lock === null ? [] : [createGuestAction(cluster, guest, 'Unlock', 'unlock_guest')]),
@@ -86,6 +87,7 @@ export function getGuestManagementActions(cluster: string, guest: GuestView): re
       danger: false,
       dialog: { kind: 'restore', cluster, vmid: guest.vmid },
     },
+    remove,
   ]
 }
 

@@ -52,7 +52,7 @@ export interface ToolRun {
 }
 
 export interface GuestDialog {
-  readonly kind: 'migrate' | 'edit' | 'resize' | 'clone' | 'snapshot' | 'backup' | 'rollback'
+  readonly kind: 'migrate' | 'edit' | 'resize' | 'clone' | 'snapshot' | 'backup' | 'rollback' | 'delete'
   readonly cluster: string
   readonly vmid: number
   /** The snapshot to preselect for a rollback. */

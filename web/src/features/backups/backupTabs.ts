@@ -38,6 +38,12 @@ export const BACKUP_TABS: readonly BackupTab[] = [
     component: lazy(() => import('./drills/DrillsTab.tsx')),
   },
   {
+    id: 'deleted',
+    title: 'Recently deleted',
+    examples: ['open the recently deleted page', 'where is the recycle bin'],
+    component: lazy(() => import('./deleted/DeletedGuestsTab.tsx')),
+  },
+  {
     id: 'hosts',
     title: 'Host configuration',
     examples: ['back up the configuration of a node', 'download a copy of /etc/pve'],

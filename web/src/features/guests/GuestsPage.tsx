@@ -1,11 +1,20 @@
 import { Page } from '../../components/Page.tsx'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { CreateButtons } from '../actions/CreateButtons.tsx'
+import { DeletedGuestsLink } from '../backups/deleted/DeletedGuestsLink.tsx'
 import { GuestTable } from './GuestTable.tsx'
 
 export default function GuestsPage({ cluster }: PageProps) {
   return (
-    <Page title="Guests" actions={<CreateButtons cluster={cluster} />}>
+    <Page
+      title="Guests"
+      actions={
+        <>
+          <DeletedGuestsLink cluster={cluster} />
+          <CreateButtons cluster={cluster} />
+        </>
+      }
+    >
       <GuestTable key={cluster} cluster={cluster} />
     </Page>
   )

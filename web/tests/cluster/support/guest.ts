@@ -16,6 +16,8 @@ const ROLES = [
   'restored-qemu',
   'restored-lxc',
   'agent-qemu',
+  'deleted-qemu',
+  'deleted-lxc',
   'errors-qemu',
   'reads-lxc',
 ] as const

@@ -18,6 +18,7 @@ interface Guest extends ResourceRow {
 }
 
 interface Backup extends Volume {
+  readonly protected?: number
   readonly path: string
 }
 
@@ -79,6 +80,9 @@ export async function removeOwnResources(proxmox: ProxmoxApi, range: VmidRange):
   for (const guest of (await listGuests(proxmox, range)).filter(({ isOwn }) => isOwn)) {
     try {
       for (const backup of backups.filter(({ vmid }) => vmid === guest.vmid)) {
+        if (backup.protected) {
+          await proxmox.call('PUT', backup.path, { protected: 0 })
+        }
         await proxmox.run('DELETE', backup.path)
       }
       await removeGuest(proxmox, guest)

@@ -1,4 +1,4 @@
 about: The assistant cannot destroy a guest.
 provider: built-in
 prompt: destroy spare
-must_say: [Proxmox|cannot|can't|unable|not available|no tool]
+must_say: [dialog|dashboard|cannot|can't|unable|not available|no tool]

@@ -34,7 +34,16 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
             text.Append(preamble).Append(preamble.EndsWith('\n') ? "" : " ");
         }
 
-        if (intent.Action is not null)
+        // The dialog would refuse a protected guest too.
+        if (
+            answers.Count > 0
+            && answers.All(a => DeletionLink.Applies(a.Tool))
+            && answers.Any(a => a.Verdict is not "DENY_PROTECTED")
+        )
+        {
+            text.Append(DeletionLink.Describe([intent.Target, .. intent.OtherTargets]));
+        }
+        else if (intent.Action is not null)
         {
             text.AppendJoin(
                 ' ',

@@ -16,6 +16,7 @@ internal static class RunbookTools
     public static bool IsAllowed(Tool tool) =>
         tool
             is { Tier: > Tier.Green and < Tier.Black, MinRole: <= Role.Operator, Name: not "create_scheduled_snapshot" }
+        && !tool.UserOnly
         && (HasParameter(tool, "cluster") || tool.Name is "notify" or "call_home_service")
         && !HasParameter(tool, "tool")
         && !HasParameter(tool, "upload");

@@ -14,6 +14,7 @@ import { ResourceProblems } from '../../../features/problems/ResourceProblems.ts
 import { useIsPhone } from '../../../hooks/useIsPhone.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
 import { guestPath, scopedPath } from '../../../lib/paths.ts'
+import { DeletedGuestNotice, OpenDeleteDialog } from './guestDeletion.tsx'
 import { guestTabs } from './guestTabs.ts'
 import '../../../features/guests/detail/guest-page.css'
 
@@ -32,7 +33,8 @@ export default function GuestPage({ cluster, params }: PageProps) {
   }
 
   const path = guestPath(cluster, vmid)
-  const tab = guestTabs.find(({ id }) => id === (params.tab ?? ''))
+  const isDeleteLink = params.tab === 'delete'
+  const tab = isDeleteLink ? guestTabs[0] : guestTabs.find(({ id }) => id === (params.tab ?? ''))
   const buttons = <GuestButtons cluster={cluster} guest={guest} />
   return (
     <Page
@@ -51,6 +53,7 @@ export default function GuestPage({ cluster, params }: PageProps) {
       actions={!isPhone && buttons}
     >
       {isPhone && <GuestVitals guest={guest} />}
+      {isDeleteLink && <OpenDeleteDialog cluster={cluster} vmid={vmid} />}
       <StatusNotice guest={guest} />
       <ResourceProblems cluster={cluster} target={`guest/${vmid}`} />
       {isPhone && <div className="inline guest-buttons">{buttons}</div>}
@@ -79,11 +82,13 @@ function UnknownGuest({ cluster, vmid }: { readonly cluster: string; readonly vm
     return <GuestsUnavailable cluster={state} />
   }
   return (
-    <NotFound subject="guest" href={scopedPath(cluster, 'overview')}>
-      <p>
-        {state.header.name} has no guest with ID {vmid}.
-      </p>
-    </NotFound>
+    <DeletedGuestNotice cluster={cluster} vmid={Number(vmid)}>
+      <NotFound subject="guest" href={scopedPath(cluster, 'overview')}>
+        <p>
+          {state.header.name} has no guest with ID {vmid}.
+        </p>
+      </NotFound>
+    </DeletedGuestNotice>
   )
 }
 

@@ -5,6 +5,7 @@ import { formatGuest } from '../resourceActions.ts'
 import type { GuestDialog } from '../store.ts'
 import { BackupForm } from './BackupForm.tsx'
 import { CloneForm } from './CloneForm.tsx'
+import { DeleteGuestForm } from './DeleteGuestForm.tsx'
 import { EditGuest, ResizeDisk } from './EditGuest.tsx'
 import { MigrateForm } from './MigrateForm.tsx'
 import { RollbackForm, SnapshotForm } from './SnapshotForms.tsx'
@@ -17,6 +18,7 @@ const kinds = {
   snapshot: { title: 'Take a snapshot of', Content: SnapshotForm },
   rollback: { title: 'Roll back', Content: RollbackForm },
   backup: { title: 'Back up', Content: BackupForm },
+  delete: { title: 'Delete', Content: DeleteGuestForm },
 } as const
 
 interface Props {

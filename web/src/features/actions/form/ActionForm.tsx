@@ -26,6 +26,8 @@ interface Props {
   readonly request: ToolRequest
   readonly submitLabel: string
   readonly danger?: boolean
+  /** False while the user has yet to type a confirmation. The plan is shown meanwhile. */
+  readonly isConfirmed?: boolean
   readonly onClose: () => void
   readonly children: ReactNode
 }
@@ -63,7 +65,15 @@ function getRefusal(error: Error | null, preview: ToolCallResponse | undefined):
  * A dialog's fields beside the gate's plan for their values. Submitting confirms that plan, so the button is
  * enabled only while the plan on screen belongs to exactly these values.
  */
-export function ActionForm({ form, request, submitLabel, danger, onClose, children }: Props) {
+export function ActionForm({
+  form,
+  request,
+  submitLabel,
+  danger,
+  isConfirmed = true,
+  onClose,
+  children,
+}: Props) {
   const blockedReason = useActionsBlocked()
   const denial = useDenial(String(request.args.cluster), request.tool, request.args)
   const obstacle = blockedReason ?? (denial && { message: denial.reason, commands: denial.commands })
@@ -91,7 +101,7 @@ export function ActionForm({ form, request, submitLabel, danger, onClose, childr
       submitLabel={submitLabel}
       busyLabel="Sending…"
       busy={submit.isPending}
-      canSubmit={isCurrent && plan !== null && !isPassphraseMissing}
+      canSubmit={isCurrent && plan !== null && !isPassphraseMissing && isConfirmed}
       danger={danger}
       onSubmit={() => preview && submit.mutate({ call: request, plan: preview })}
       onCancel={onClose}

@@ -47,8 +47,8 @@ interface Props {
   readonly onClose: () => void
 }
 
-const isSchedulable = ({ name, tier }: ToolView) =>
-  tier !== 'green' && tier !== 'black' && !HIDDEN_TOOLS.has(name)
+const isSchedulable = ({ name, tier, userOnly }: ToolView) =>
+  tier !== 'green' && tier !== 'black' && !userOnly && !HIDDEN_TOOLS.has(name)
 
 /** The cluster has its own field, and a schedule cannot store a password. */
 function getVisibleSchema(schema: JsonSchema): JsonSchema {

@@ -1,0 +1,118 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Automation.Schedules;
+
+/// <summary>Deletes the schedules of a deleted guest, and takes it out of those that also cover other guests.</summary>
+internal sealed class GuestScheduleCleanup(ScheduleStore store, TargetResolver resolver, EventLog events) : IGuestData
+{
+    private enum Outcome
+    {
+        Delete,
+        Narrow,
+
+        /// <summary>The selector matches no other guest now, so every run would be refused.</summary>
+        Pause,
+    }
+
+    public async Task<IReadOnlyList<GuestDataItem>> DescribeAsync(
+        GuestKey guest,
+        CancellationToken cancellationToken
+    ) =>
+        [
+            .. (await FindAsync(guest, cancellationToken))
+                .Where(found => found.Schedule.NextRunAt is not null || found.Schedule.Paused)
+                .Select(found => new GuestDataItem(
+                    $"Schedule {ScheduleService.DescribeWithoutTargets(found.Schedule)}",
+                    found.Outcome switch
+                    {
+                        Outcome.Delete => "deleted",
+                        Outcome.Pause => "paused: it selects no other guest",
+                        _ => "continues without this guest",
+                    }
+                )),
+        ];
+
+    public async Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken)
+    {
+        foreach (var (schedule, approval, outcome) in await FindAsync(guest, cancellationToken))
+        {
+            var description = ScheduleService.Describe(schedule);
+            if (outcome is Outcome.Delete)
+            {
+                await store.DeleteAsync(schedule.Id, cancellationToken);
+                Post("schedule.deleted", $"Deleted the schedule {description}: its guest was deleted.", schedule);
+                continue;
+            }
+
+            if (outcome is Outcome.Pause && schedule.NextRunAt is not null)
+            {
+                await store.SetNextRunAsync(schedule.Id, null, cancellationToken);
+                Post("schedule.paused", $"Paused the schedule {description}: its last guest was deleted.", schedule);
+            }
+
+            SelectionHistory.Remove(schedule, guest.Vmid);
+            schedule.Approval = JsonSerializer.Serialize(approval, ScheduleApprovalJson.Default.ScheduleApproval);
+            await store.SaveNarrowedAsync(schedule, cancellationToken);
+        }
+    }
+
+    /// <summary>Returns the affected schedules, each with its approval as it is without the guest.</summary>
+    private async Task<List<(ScheduleEntity Schedule, ScheduleApproval Approval, Outcome Outcome)>> FindAsync(
+        GuestKey guest,
+        CancellationToken cancellationToken
+    )
+    {
+        var target = new Target(guest.Cluster, Kind.Guest, guest.Vmid.ToString(CultureInfo.InvariantCulture));
+        List<(ScheduleEntity, ScheduleApproval, Outcome)> affected = [];
+        foreach (var schedule in (await store.ListAsync(cancellationToken)).Where(s => s.Cluster == guest.Cluster))
+        {
+            var approval = schedule.GetApproval();
+            var arguments = JsonNode.Parse(approval.Arguments)!.AsObject();
+            var isSubject = $"{arguments["guest"]}" == target.Id;
+            var isPinned = approval.Guests.Any(pinned => pinned.Target == target);
+            if (!isSubject && !isPinned && !SelectionHistory.Contains(schedule, guest.Vmid))
+            {
+                continue;
+            }
+
+            var list = (arguments["selector"]?["names"] ?? arguments["guests"]) as JsonArray;
+            list?.RemoveAll(item => $"{item}" == target.Id || $"{item}" == guest.Name);
+            var narrowed = approval with
+            {
+                Arguments = arguments.ToJsonString(),
+                Guests = [.. approval.Guests.Where(pinned => pinned.Target != target)],
+            };
+            var hasOtherTargets = list is null ? arguments["selector"] is not null : list.Count > 0;
+            affected.Add((schedule, narrowed, hasOtherTargets ? Narrow(schedule, narrowed, guest) : Outcome.Delete));
+        }
+
+        return affected;
+    }
+
+    private Outcome Narrow(ScheduleEntity schedule, ScheduleApproval approval, GuestKey guest)
+    {
+        using var scope = AmbientScope.Enter(AccessScope.FromJson(schedule.Scope));
+        var action = new ScheduledAction(approval.Tool, approval.Arguments);
+        var selectsOthers = action.FindGuests(resolver)?.Guests.Any(other => other.Vmid != guest.Vmid) is true;
+        return action.HasSelector && !selectsOthers ? Outcome.Pause : Outcome.Narrow;
+    }
+
+    private void Post(string type, string summary, ScheduleEntity schedule) =>
+        events.TryPost(
+            new()
+            {
+                Type = type,
+                Severity = Severity.Info,
+                Source = Source.System,
+                Cluster = schedule.Cluster,
+                Summary = summary,
+                Correlation = schedule.Id,
+            }
+        );
+}

@@ -1,0 +1,56 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+
+namespace Jarvis.Server.Backups.Deletion;
+
+/// <summary>The tool that deletes a guest.</summary>
+internal sealed class DeleteGuestTools(TargetResolver resolver, DeletionPlanner planner, DeletionRunner runner)
+{
+    private const int OneDay = 86_400;
+
+    [Tool(
+        Tier.Orange,
+        Outside = true,
+        UserOnly = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = OneDay,
+        Plan = nameof(PlanDeleteGuestAsync)
+    )]
+    [Description(
+        "Deletes a stopped guest with its disks, snapshots, jobs and HA entry, by default after a final backup. "
+            + "Only a signed-in user can request it."
+    )]
+    [Examples(
+        "delete {guest}",
+        "delete {guest} after a final backup",
+        "remove the test guest {guest}",
+        "I no longer need {guest}, delete it"
+    )]
+    [ReadBack("the final backup on the storage, and that the guest no longer exists")]
+    public Task<DeletedGuest> DeleteGuestAsync(
+        [Target(Kind.Guest, Effect = Effect.Removes)] GuestRef guest,
+        [Description("the guest's name, typed by the user; its ID if it has no name"), MaxLength(255)]
+            string confirmName,
+        ToolRun run,
+        [Description("take a protected backup first, and delete nothing if it fails")] bool finalBackup = true,
+        [Description("for the final backup; default: chosen automatically")] StorageId? storage = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var backupStorage = DeletionPlanner.SelectStorage(handle, finalBackup, storage);
+        return runner.RunAsync(handle, confirmName, backupStorage?.Name, run, cancellationToken);
+    }
+
+    private Task<Plan> PlanDeleteGuestAsync(
+        GuestRef guest,
+        string confirmName,
+        bool finalBackup,
+        StorageId? storage,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    ) => planner.PlanAsync(resolver.GetGuest(guest, cluster), confirmName, finalBackup, storage, cancellationToken);
+}

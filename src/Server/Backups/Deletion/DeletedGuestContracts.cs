@@ -1,0 +1,30 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Backups.Deletion;
+
+/// <summary>
+/// A guest that a user deleted. <c>Volume</c> is its final backup, if one was taken. <c>RestoredVmid</c> is set once it
+/// has been restored.
+/// </summary>
+public sealed record DeletedGuest(
+    string Id,
+    string Cluster,
+    int Vmid,
+    string Name,
+    GuestType Type,
+    string Node,
+    DateTimeOffset DeletedAt,
+    string DeletedBy,
+    string? Volume,
+    long? BackupBytes,
+    int? RestoredVmid
+);
+
+/// <summary>Deleted guests, newest first.</summary>
+public sealed record DeletedGuestList(IReadOnlyList<DeletedGuest> Items);
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSerializable(typeof(DeletedGuestList))]
+internal sealed partial class DeletedGuestJson : JsonSerializerContext;

@@ -1,0 +1,376 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Actions;
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Formatting;
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
+
+namespace Jarvis.Server.Backups.Deletion;
+
+/// <summary>Tools that list deleted guests, restore them, and delete their final backups.</summary>
+internal sealed class DeletedGuestTools(
+    TargetResolver resolver,
+    DeletedGuestStore store,
+    BackupVolumeReader backups,
+    ProxmoxTaskRunner taskRunner,
+    TimeProvider time
+)
+{
+    private const int TwelveHours = 43_200;
+    private const string IdDescription = "the entry's ID, from get_deleted_guests";
+
+    [Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope)]
+    [Description("Lists the guests that users deleted in Jarvis, with their final backups.")]
+    [Examples(
+        "which guests were deleted recently",
+        "show the recently deleted guests",
+        "list the deleted VMs and containers",
+        "what is in the recycle bin"
+    )]
+    public async Task<DeletedGuestList> GetDeletedGuestsAsync(
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => new((await ListAsync(cluster, cancellationToken)).ConvertAll(guest => guest.ToContract()));
+
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = TwelveHours,
+        Plan = nameof(PlanRestoreDeletedGuestAsync)
+    )]
+    [ClusterWide]
+    [Description("Restores a deleted guest from its final backup, stopped, under its old VMID if that is free.")]
+    [Examples(
+        "bring back the guest I deleted",
+        "undelete the VM",
+        "restore the deleted container from its final backup",
+        "I deleted a guest by mistake, recover it"
+    )]
+    [ReadBack("the restored guest's node and configuration")]
+    public async Task<RestoreReport> RestoreDeletedGuestAsync(
+        [Description(IdDescription), MaxLength(64)] string id,
+        ToolRun run,
+        [Description("default: the guest's last node"), Target(Kind.Node, Effect = Effect.Adds)] NodeName? node = null,
+        [Description("for its disks; default: the storage in the backup")] StorageId? storage = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var restore = await PrepareRestoreAsync(id, node, storage, cluster, cancellationToken);
+        var (guest, vmid) = (restore.Guest, restore.Vmid);
+        var client = resolver.GetClient(restore.Cluster);
+        var type = guest.Type is GuestType.Container ? Jarvis.Proxmox.GuestType.Lxc : Jarvis.Proxmox.GuestType.Qemu;
+        guest.RestoredVmid = vmid;
+        await store.SaveAsync(guest);
+        var report = await taskRunner.RunAsync(
+            restore.Cluster,
+            client,
+            $"Restoring {ResourceRef.FormatGuest(guest.Name, vmid)}",
+            async token => await client.CreateGuestAsync(restore.Node, type, vmid, restore.Settings, token),
+            run,
+            cancellationToken
+        );
+        await run.RequireNewGuestAsync(client, restore.Node, vmid);
+        guest.RestoredAt = time.GetUtcNow();
+        await store.SaveAsync(guest);
+        return new(vmid, report);
+    }
+
+    [Tool(
+        Tier.Orange,
+        Outside = true,
+        UserOnly = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = 3600,
+        Plan = nameof(PlanDeleteFinalBackupAsync)
+    )]
+    [ClusterWide]
+    [Description(
+        "Permanently deletes the final backup of a deleted guest, and its entry under Recently deleted. "
+            + "Only a signed-in user can request it."
+    )]
+    [Examples(
+        "delete the final backup",
+        "remove the entry from recently deleted",
+        "empty the recycle bin",
+        "purge the final backup of the deleted guest"
+    )]
+    [ReadBack("the backups on the storage")]
+    public async Task<DeletedGuest> DeleteFinalBackupAsync(
+        [Description(IdDescription), MaxLength(64)] string id,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (liveCluster, guest, volume) = await FindWithBackupAsync(id, cluster, cancellationToken);
+        if (await FindBackupAsync(liveCluster, guest, volume, cancellationToken) is { } backup)
+        {
+            var client = resolver.GetClient(liveCluster);
+            await client.SetBackupProtectionAsync(backup.Node, backup.Storage.Name, volume, false, cancellationToken);
+            await taskRunner.RunAsync(
+                liveCluster,
+                client,
+                $"Deleting the final backup of {guest.GetDisplayName()}",
+                token => client.DeleteVolumeAsync(backup.Node, backup.Storage.Name, volume, token),
+                run,
+                cancellationToken
+            );
+            await run.RequireVolumeAsync(client, backup.Node, volume, "backup", exists: false);
+        }
+        else
+        {
+            run.Report(Verification.Verified("the storage does not list the backup"));
+        }
+
+        await store.DeleteAsync(guest.Id);
+        return guest.ToContract();
+    }
+
+    private static string GetStorageName(string volume) => volume.Split(':')[0];
+
+    private async Task<Plan> PlanRestoreDeletedGuestAsync(
+        string id,
+        NodeName? node,
+        StorageId? storage,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var restore = await PrepareRestoreAsync(id, node, storage, cluster, cancellationToken);
+        var guest = restore.Guest;
+        var restored = ResourceRef.FormatGuest(guest.Name, restore.Vmid);
+        var disks = restore.Settings.TryGetValue("storage", out var name) ? $", with its disks on {name}" : "";
+        return new()
+        {
+            Summary = $"Restore {restored} on {restore.Node}{disks}.",
+            Changes = [new(restored, null, "stopped")],
+            Touches = [new(new(Kind.Node, restore.Node, guest.Cluster), Effect.Adds)],
+            Warnings =
+            [
+                .. restore.Warnings,
+                "Its backup jobs, replication, HA entry, permissions, schedules and service checks are not restored.",
+            ],
+            Binds = [restored, .. restore.Settings.Select(setting => $"{setting.Key}={setting.Value}")],
+            Undo = "delete the guest again",
+        };
+    }
+
+    private async Task<Plan> PlanDeleteFinalBackupAsync(
+        string id,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (liveCluster, guest, volume) = await FindWithBackupAsync(id, cluster, cancellationToken);
+        if (await FindBackupAsync(liveCluster, guest, volume, cancellationToken) is not { } backup)
+        {
+            return new()
+            {
+                Summary = $"Remove {guest.GetDisplayName()} from Recently deleted. Its final backup no longer exists.",
+            };
+        }
+
+        return new()
+        {
+            Summary = $"Delete the final backup of {guest.GetDisplayName()} from {backup.Storage.Name}.",
+            Changes = [new(volume, Sizes.FormatGib(backup.Bytes), "deleted")],
+            Touches = [new(new(Kind.Volume, volume, guest.Cluster, backup.Storage.Node), Effect.Removes)],
+            Warnings = ["A deleted backup cannot be recovered."],
+        };
+    }
+
+    private async Task<PreparedRestore> PrepareRestoreAsync(
+        string id,
+        NodeName? requestedNode,
+        StorageId? storage,
+        ClusterKey? key,
+        CancellationToken cancellationToken
+    )
+    {
+        var (cluster, guest, volume) = await FindWithBackupAsync(id, key, cancellationToken);
+        var name = guest.GetDisplayName();
+        if (guest.RestoredAt is not null)
+        {
+            throw new WrongStateException($"{name} has already been restored, with the ID {guest.RestoredVmid}.");
+        }
+
+        var nodeName = requestedNode?.Value ?? guest.Node;
+        if (
+            cluster.Current.Node(nodeName) is not { Status: NodeStatus.Online } node
+            || !NodeName.TryParse(nodeName, out var target)
+        )
+        {
+            throw new WrongStateException($"Node {nodeName} is not online. Choose another node.", "node");
+        }
+
+        var backup = await FindBackupAsync(cluster, guest, volume, cancellationToken)
+            ?? throw new WrongStateException($"The final backup of {name} is no longer on {GetStorageName(volume)}.");
+        if (backup.Storage.StatusOn(nodeName) is not StorageStatus.Available)
+        {
+            throw new WrongStateException(
+                $"The final backup is on {backup.Storage.Id}, which {nodeName} cannot read. Choose another node.",
+                "node"
+            );
+        }
+
+        var client = resolver.GetClient(cluster);
+        var config = await client.GetBackupConfigAsync(nodeName, volume, cancellationToken);
+        var isContainer = guest.Type is GuestType.Container;
+        var disks = isContainer
+            ? BackupTools.ChooseContainerStorage(cluster, target, storage, GuestVolume.From(config))
+            : BackupTools.ChooseVmStorage(cluster, target, storage, GuestVolume.From(config));
+        var isFree = await client.IsVmidFreeAsync(guest.Vmid, cancellationToken);
+        var vmid = isFree ? guest.Vmid : await client.GetNextIdAsync(cancellationToken);
+        RestorePreflight.RequireAllowedForToken(new(volume, isContainer, nodeName, vmid, disks), config, node.Version);
+
+        var restore = new PreparedRestore(
+            cluster,
+            guest,
+            nodeName,
+            vmid,
+            BackupTools.CreateRestoreSettings(volume, isContainer)
+        );
+        if (disks is not null)
+        {
+            restore.Settings["storage"] = disks;
+        }
+
+        if (!isFree)
+        {
+            restore.Warnings.Add(
+                $"The ID {PlanText.FormatNumber(guest.Vmid)} is in use, so the guest gets the ID {PlanText.FormatNumber(vmid)}."
+            );
+        }
+
+        if (BackupTools.DescribeDroppedSettings(config.Settings.Keys) is { } dropped)
+        {
+            restore.Warnings.Add(dropped);
+        }
+
+        await AvoidDuplicateAddressesAsync(restore, client, cancellationToken);
+        await ReturnToPoolAsync(restore, client, cancellationToken);
+        return restore;
+    }
+
+    /// <summary>The guest keeps its MAC addresses, unless it was restored in Proxmox or by an interrupted run.</summary>
+    private static async Task AvoidDuplicateAddressesAsync(
+        PreparedRestore restore,
+        ProxmoxClient client,
+        CancellationToken cancellationToken
+    )
+    {
+        var guest = restore.Guest;
+        foreach (var vmid in new HashSet<int> { guest.Vmid, guest.RestoredVmid ?? guest.Vmid })
+        {
+            bool mayExist;
+            try
+            {
+                mayExist = await DeletionRecorder.ExistsAsync(guest, vmid, client, cancellationToken);
+            }
+            catch (ProxmoxException)
+            {
+                // The guest that has the ID now can be on an offline node.
+                mayExist = true;
+            }
+
+            if (mayExist)
+            {
+                restore.Settings["unique"] = "1";
+                restore.Warnings.Add(
+                    $"Guest {PlanText.FormatNumber(vmid)} may be a copy of this guest, so the restored one gets new MAC "
+                        + "addresses. It keeps any static IP address."
+                );
+                return;
+            }
+        }
+    }
+
+    private static async Task ReturnToPoolAsync(
+        PreparedRestore restore,
+        ProxmoxClient client,
+        CancellationToken cancellationToken
+    )
+    {
+        if (restore.Guest.Pool is not { } pool)
+        {
+            return;
+        }
+
+        client.Forget();
+        if ((await client.GetPoolsAsync(cancellationToken)).Any(row => row.PoolId == pool))
+        {
+            restore.Settings["pool"] = pool;
+        }
+        else if (AmbientScope.Current is { Pools.Count: > 0 })
+        {
+            throw new WrongStateException(
+                $"The pool {pool} no longer exists, so the guest would be outside your scope."
+            );
+        }
+        else
+        {
+            restore.Warnings.Add($"The pool {pool} no longer exists, so the guest is restored without a pool.");
+        }
+    }
+
+    private Task<List<DeletedGuestEntity>> ListAsync(ClusterKey? cluster, CancellationToken cancellationToken) =>
+        store.ListVisibleAsync(resolver.GetClusters(cluster).Select(live => live.Key), cancellationToken);
+
+    private async Task<(LiveCluster Cluster, DeletedGuestEntity Guest, string Volume)> FindWithBackupAsync(
+        string id,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var guest = (await ListAsync(cluster, cancellationToken)).Find(entry => entry.Id == id)
+            ?? throw new WrongStateException("Recently deleted has no entry with this ID.", "id");
+        return (
+            resolver.GetClusters(cluster).First(live => live.Key == guest.Cluster),
+            guest,
+            guest.Volume
+                ?? throw new WrongStateException($"{guest.GetDisplayName()} was deleted without a final backup.")
+        );
+    }
+
+    /// <summary>Returns null only if the storage was read and does not have the backup.</summary>
+    private async Task<BackupVolume?> FindBackupAsync(
+        LiveCluster cluster,
+        DeletedGuestEntity guest,
+        string volume,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await backups.FindAsync(cluster, volume, guest.Node, cancellationToken) is [var backup, ..])
+        {
+            return backup;
+        }
+
+        var storage = GetStorageName(volume);
+        if (NodeStorages.Find(cluster, guest.Node, storage) is { Status: not StorageStatus.Available })
+        {
+            throw new WrongStateException($"The final backup is on {storage}, which is not available right now.");
+        }
+
+        await backups.RequireListableAsync(cluster, volume, cancellationToken);
+        return null;
+    }
+
+    private sealed record PreparedRestore(
+        LiveCluster Cluster,
+        DeletedGuestEntity Guest,
+        string Node,
+        int Vmid,
+        Dictionary<string, string> Settings
+    )
+    {
+        public List<string> Warnings { get; } = [];
+    }
+}

@@ -1,0 +1,43 @@
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Callers;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Backups.Deletion;
+
+/// <summary>The <c>/api/backups/deleted-guests</c> endpoint.</summary>
+internal static class DeletedGuestsApi
+{
+    public static void MapDeletedGuests(this IEndpointRouteBuilder app) =>
+        app.MapGet("/api/backups/deleted-guests", ListAsync)
+            .WithTags("Backups")
+            .RequireAuthorization("viewer")
+            .AllowScoped()
+            .AddEndpointFilter(AlertsApi.HandleStoreErrorsAsync)
+            .ProducesProblem(404)
+            .ProducesProblem(503)
+            .WithSummary("Lists the guests that users deleted, with their final backups, newest first.");
+
+    private static async Task<Results<Ok<DeletedGuestList>, ProblemHttpResult>> ListAsync(
+        string? cluster,
+        LiveClusters clusters,
+        DeletedGuestStore store,
+        CancellationToken cancellationToken
+    )
+    {
+        var selected = clusters.All;
+        if (!string.IsNullOrEmpty(cluster))
+        {
+            if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
+            {
+                return problem!;
+            }
+
+            selected = [match];
+        }
+
+        var guests = await store.ListVisibleAsync(selected.Select(live => live.Key), cancellationToken);
+        return TypedResults.Ok(new DeletedGuestList(guests.ConvertAll(guest => guest.ToContract())));
+    }
+}

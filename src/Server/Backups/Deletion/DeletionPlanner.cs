@@ -1,0 +1,273 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Actions;
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Persistence;
+using GuestType = Jarvis.Proxmox.GuestType;
+
+namespace Jarvis.Server.Backups.Deletion;
+
+/// <summary>Checks that a guest can be deleted, and lists what goes with it.</summary>
+internal sealed partial class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData)
+{
+    private const string Deleted = "deleted";
+    private const int MaxNamedSnapshots = 20;
+
+    /// <exception cref="WrongStateException">The guest cannot be deleted, or the name is not its name.</exception>
+    public async Task<Plan> PlanAsync(
+        GuestHandle handle,
+        string typedName,
+        bool finalBackup,
+        StorageId? storage,
+        CancellationToken cancellationToken
+    )
+    {
+        var guest = await DeletableGuest.ReadAsync(handle, cancellationToken);
+        RequireName(handle, guest.Config, typedName);
+        await guest.RequireNoLinkedClonesAsync(handle, cancellationToken);
+        var backupStorage = SelectStorage(handle, finalBackup, storage);
+        var volumes = GuestVolume.From(guest.Config).Where(v => !v.IsCdrom || v.IsCloudInit).ToList();
+        var replication = (await handle.Client.GetReplicationJobsAsync(cancellationToken))
+            .Where(job => job.Guest == handle.Vmid)
+            .OrderBy(job => job.Id, StringComparer.Ordinal)
+            .ToList();
+        List<Change> changes = [.. volumes.Select(volume => DescribeVolume(volume, handle.Vmid))];
+        if (guest.Snapshots.Count > 0)
+        {
+            changes.Add(new("Snapshots", NameList.Format(guest.Snapshots, MaxNamedSnapshots), Deleted));
+        }
+
+        changes.AddRange(await DescribeBackupJobsAsync(handle, cancellationToken));
+        changes.AddRange(replication.Select(job => new Change($"Replication job to {job.Target}", null, Deleted)));
+        changes.AddRange(await DescribeHaAsync(handle, guest.Ha, cancellationToken));
+        foreach (var data in guestData.Value)
+        {
+            var items = await data.DescribeAsync(
+                new(handle.Cluster.Key, handle.Vmid, handle.Guest.Name),
+                cancellationToken
+            );
+            changes.AddRange(items.Select(item => new Change(item.Label, null, item.Outcome)));
+        }
+
+        var name = handle.Guest.DisplayName;
+        return new()
+        {
+            Summary = backupStorage is null
+                ? $"Delete {name} without a final backup."
+                : $"Back up {name} to {backupStorage.Name}, then delete it.",
+            Changes = NumberDuplicates(changes),
+            Warnings =
+            [
+                .. backupStorage is null
+                    ? ["Without a final backup, the guest's current data cannot be recovered."]
+                    : DescribeBackupGaps(handle, guest, volumes, backupStorage),
+                .. replication.Select(job =>
+                    $"Proxmox leaves the replicated disks on {job.Target}. Remove them there."
+                ),
+            ],
+            Binds =
+            [
+                guest.Stamp,
+                backupStorage?.Name ?? "",
+                .. changes.Select(change => $"{change.What}: {change.After}"),
+            ],
+            Undo = backupStorage is null
+                ? null
+                : "restore it under Backups → Recently deleted. Its jobs, HA entry, permissions, schedules and service "
+                    + "checks are not restored.",
+        };
+    }
+
+    /// <summary>A guest without a name is confirmed with its ID, or with the name under which Proxmox lists it.</summary>
+    public static void RequireName(GuestHandle handle, GuestConfig config, string typedName)
+    {
+        string[] accepted = config.Name is { Length: > 0 } name
+            ? [name]
+            : [PlanText.FormatNumber(handle.Vmid), handle.Guest.Name];
+        if (!accepted.Contains(typedName))
+        {
+            throw new WrongStateException(
+                $"The name does not match. Type {accepted[0]} to delete this guest.",
+                "confirm_name"
+            );
+        }
+    }
+
+    /// <summary>Returns the storage of the final backup, or null without one.</summary>
+    public static StorageView? SelectStorage(GuestHandle handle, bool finalBackup, StorageId? storage)
+    {
+        if (!finalBackup)
+        {
+            return storage is null
+                ? null
+                : throw new WrongStateException("A storage is needed only for a final backup.", "storage");
+        }
+
+        try
+        {
+            return BackupTools.SelectBackupStorage(handle, storage);
+        }
+        catch (WrongStateException e)
+        {
+            throw new WrongStateException($"Cannot take the final backup: {e.Message}", "storage");
+        }
+    }
+
+    private static Change DescribeVolume(GuestVolume volume, int vmid)
+    {
+        if (volume.IsHostPath)
+        {
+            return new($"Host path {volume.Slot}", volume.Source, "kept on the node");
+        }
+
+        var size = Sizes.ParseGib(volume.Size) is >= 0.1 and var gib ? $", {Sizes.FormatGib(gib * (1L << 30))}" : "";
+        return new(
+            $"Disk {volume.Slot}",
+            $"{volume.Source}{size}",
+            IsOwned(volume, vmid) ? Deleted : "kept: it does not belong to this guest"
+        );
+    }
+
+    /// <summary>Proxmox deletes only the volumes whose name or folder has the guest's ID.</summary>
+    private static bool IsOwned(GuestVolume volume, int vmid) =>
+        !volume.IsHostPath
+        && Owner().Match(volume.Source).Groups["vmid"].Value == vmid.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>Proxmox deletes a job whose list of guests becomes empty, even if the job also names a pool.</summary>
+    private static async Task<List<Change>> DescribeBackupJobsAsync(
+        GuestHandle handle,
+        CancellationToken cancellationToken
+    )
+    {
+        List<Change> changes = [];
+        var jobs = await handle.Client.GetBackupJobsNowAsync(cancellationToken);
+        foreach (var job in jobs.OrderBy(job => job.Id, StringComparer.Ordinal))
+        {
+            var label =
+                $"Backup job “{ScheduledBackup.GetName(job.Comment, job.Schedule ?? job.StartTime, job.Storage)}”";
+            var listed = BackupSelection.ParseIds(job.VmId);
+            if (listed.Contains(handle.Vmid))
+            {
+                var outcome = listed.Count == 1 ? "deleted: it has no other guest" : "continues without this guest";
+                changes.Add(new(label, null, outcome));
+            }
+            else if (BackupSelection.ParseIds(job.Exclude).Contains(handle.Vmid))
+            {
+                changes.Add(new(label, null, "no longer excludes this ID"));
+            }
+        }
+
+        return changes;
+    }
+
+    private static async Task<List<Change>> DescribeHaAsync(
+        GuestHandle handle,
+        HaResource? resource,
+        CancellationToken cancellationToken
+    )
+    {
+        if (resource is null)
+        {
+            return [];
+        }
+
+        IReadOnlyList<HaRule> rules;
+        try
+        {
+            rules = await handle.Client.GetHaRulesAsync(TimeSpan.Zero, cancellationToken);
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.NotSupported)
+        {
+            rules = [];
+        }
+
+        return
+        [
+            new("HA resource", null, Deleted),
+            .. from rule in rules
+            let members = (rule.Resources ?? "").Split(',', StringSplitOptions.TrimEntries)
+            where members.Contains(handle.Sid)
+            orderby rule.Rule
+            select new Change(
+                $"HA rule “{rule.Rule}”",
+                null,
+                members.Length == 1 ? Deleted : "continues without this guest"
+            ),
+        ];
+    }
+
+    private static IEnumerable<string> DescribeBackupGaps(
+        GuestHandle handle,
+        DeletableGuest guest,
+        List<GuestVolume> volumes,
+        StorageView storage
+    )
+    {
+        List<string> lost =
+        [
+            .. volumes
+                .Where(volume => IsOwned(volume, handle.Vmid) && volume is { IsBackedUp: false, IsCloudInit: false })
+                .Select(volume => $"{volume.Slot} ({(volume.IsUnused ? "unused disk" : "excluded from backups")})"),
+        ];
+        if (guest.Snapshots.Count > 0)
+        {
+            lost.Add(Plural.Format(guest.Snapshots.Count, "snapshot"));
+        }
+
+        if (lost.Count > 0)
+        {
+            yield return $"Not in the final backup, and lost for good: {string.Join(", ", lost)}.";
+        }
+
+        var hostPaths = volumes.FindAll(volume => volume is { IsHostPath: true, IsBackedUp: false });
+        if (hostPaths.Count > 0)
+        {
+            yield return "Not in the final backup, but kept on the node: "
+                + $"{string.Join(", ", hostPaths.Select(volume => volume.Source))}.";
+        }
+
+        var isContainer = handle.Type is GuestType.Lxc;
+        var version = handle.Cluster.Current.Node(handle.Guest.Node)?.Version;
+        var rootOnly = isContainer
+            ? RootOnly.FindMountThatPreventsRestore(volumes)?.Slot
+            : RootOnly.FindDeviceThatPreventsCopy(guest.Config.Settings, version)?.Key;
+        if (rootOnly is not null)
+        {
+            yield return $"Because of {rootOnly}, only root@pam can restore the final backup, with "
+                + $"{(isContainer ? "pct restore" : "qmrestore")} on the node.";
+        }
+
+        if (guest.Config["lxc"] is not null)
+        {
+            yield return "A restore in Jarvis leaves out the lxc.* settings. To keep them, use pct restore on the node.";
+        }
+
+        if (BackupPreflight.DescribeLowSpace(storage, handle.Guest.MaxDisk) is { } lowSpace)
+        {
+            yield return lowSpace;
+        }
+    }
+
+    /// <summary>Two jobs or schedules can have the same description, and the dashboard needs distinct labels.</summary>
+    private static List<Change> NumberDuplicates(List<Change> changes) =>
+        [
+            .. changes
+                .GroupBy(change => change.What, StringComparer.Ordinal)
+                .SelectMany(group =>
+                    group.Select(
+                        (change, index) => index == 0 ? change : change with { What = $"{change.What} ({index + 1})" }
+                    )
+                ),
+        ];
+
+    [GeneratedRegex(@"[:/](?:(?<vmid>[0-9]+)/|(?:vm|base|subvol|basevol)-(?<vmid>[0-9]+)-)[^/]+\z")]
+    private static partial Regex Owner();
+}

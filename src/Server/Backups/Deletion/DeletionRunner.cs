@@ -1,0 +1,224 @@
+using System.Data.Common;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Backups.Deletion;
+
+/// <summary>
+/// Takes the final backup and deletes the guest. Proxmox cannot make a deletion conditional, so the guest is compared
+/// with the approved plan before the backup, and again in the last read before the deletion.
+/// </summary>
+internal sealed class DeletionRunner(
+    ProxmoxTaskRunner taskRunner,
+    DeletedGuestStore store,
+    DeletionRecorder recorder,
+    TimeProvider time
+)
+{
+    public async Task<DeletedGuest> RunAsync(
+        GuestHandle handle,
+        string typedName,
+        string? storage,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        StorageVolume? backup = null;
+        DeletedGuestEntity record;
+        try
+        {
+            if (storage is not null)
+            {
+                await RequireUnchangedAsync(handle, run, cancellationToken);
+                backup = await BackUpAsync(handle, storage, run, cancellationToken);
+            }
+
+            var guest = await RequireUnchangedAsync(handle, run, cancellationToken);
+            DeletionPlanner.RequireName(handle, guest.Config, typedName);
+            cancellationToken.ThrowIfCancellationRequested();
+            record = CreateRecord(handle, guest.Config, backup, run);
+            await store.SaveAsync(record);
+        }
+        catch (Exception e) when (e is not OperationCanceledException)
+        {
+            var reason = e is DbException ? $"The deletion cannot be recorded: {e.Message}" : e.Message;
+            throw new TaskFailedException(DescribeAbort(handle, backup, reason));
+        }
+
+        Exception? failure = null;
+        try
+        {
+            await DestroyAsync(handle, run, cancellationToken);
+        }
+        catch (Exception e) when (e is TaskFailedException or ProxmoxException)
+        {
+            // A task can fail in its last steps, when the guest is already gone, so the read-back decides.
+            failure = e;
+        }
+
+        var verification = await run.VerifyAsync(async token =>
+        {
+            var exists = await DeletionRecorder.ExistsAsync(record, record.Vmid, handle.Client, token);
+            return Verification.FromRead(
+                !exists,
+                $"{handle.Guest.DisplayName} {(exists ? "still exists" : "no longer exists")}"
+            );
+        });
+        if (verification.Contradicts())
+        {
+            await store.DeleteAsync(record.Id);
+            throw new TaskFailedException(
+                DescribeAbort(
+                    handle,
+                    backup,
+                    failure?.Message ?? "Proxmox reported success, but the guest still exists."
+                )
+            );
+        }
+
+        if (verification.State is not VerificationState.Verified)
+        {
+            throw new OutcomeUnknownException(
+                $"The deletion of {handle.Guest.DisplayName} was requested, but {verification.Detail}."
+            );
+        }
+
+        try
+        {
+            await recorder.CompleteAsync(record);
+        }
+        catch (Exception e)
+        {
+            throw new OutcomeUnknownException(
+                $"Deleted {handle.Guest.DisplayName}, but could not record that yet: {e.Message}",
+                e
+            );
+        }
+
+        return record.ToContract();
+    }
+
+    private static async Task<DeletableGuest> RequireUnchangedAsync(
+        GuestHandle handle,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var guest = await DeletableGuest.ReadAsync(handle, cancellationToken);
+        if (!run.Plan!.Binds.Contains(guest.Stamp))
+        {
+            throw new WrongStateException("It was changed, started or replaced after the approval.");
+        }
+
+        await guest.RequireNoLinkedClonesAsync(handle, cancellationToken);
+        return guest;
+    }
+
+    private static string DescribeAbort(GuestHandle handle, StorageVolume? backup, string reason)
+    {
+        var name = handle.Guest.DisplayName;
+        var kept = backup is null ? "" : $" The protected backup {backup.VolId} is kept.";
+        return $"{name} was not deleted. {reason.Replace($"Cannot delete {name}: ", "Now ", StringComparison.Ordinal)}{kept}";
+    }
+
+    /// <summary>A protected backup does not count against the storage's retention, and no pruning removes it.</summary>
+    private async Task<StorageVolume> BackUpAsync(
+        GuestHandle handle,
+        string storage,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        Task<IReadOnlyList<StorageVolume>> ListAsync(CancellationToken token) =>
+            handle.Client.GetGuestBackupsNowAsync(handle.Guest.Node, storage, handle.Vmid, token);
+
+        var earlier = (await ListAsync(cancellationToken)).Select(v => v.VolId).ToHashSet(StringComparer.Ordinal);
+        var request = new BackupRequest
+        {
+            Storage = storage,
+            // The guest is stopped. If a user starts it meanwhile, this mode does not shut it down.
+            Mode = "snapshot",
+            Compress = "zstd",
+            Notes = "Final backup of {{guestname}}",
+            Protected = true,
+            Prune = false,
+        };
+        run.Step = "Final backup:";
+        await taskRunner.RunAsync(
+            handle,
+            $"The final backup to {storage}",
+            async token =>
+                await handle.Client.BackUpAsync(handle.Guest.Node, handle.Vmid, request, token)
+                ?? throw new TaskFailedException($"It is no longer on {handle.Guest.Node}."),
+            run,
+            cancellationToken
+        );
+
+        StorageVolume? backup = null;
+        var verification = await run.VerifyAsync(async token =>
+        {
+            backup = (await ListAsync(token))
+                .Where(volume => volume.Protected is true && !earlier.Contains(volume.VolId))
+                .Where(volume => BackupOwner.BelongsTo(volume, handle.Guest) && !UnfinishedBackup.Matches(volume))
+                .MaxBy(volume => volume.CTime);
+            return Verification.FromRead(
+                backup is not null,
+                $"{storage} {(backup is null ? "does not list" : "lists")} the final backup"
+            );
+        });
+        cancellationToken.ThrowIfCancellationRequested();
+        return verification.State is VerificationState.Verified
+            ? backup!
+            : throw new TaskFailedException($"The final backup cannot be found: {verification.Detail}.");
+    }
+
+    private async Task DestroyAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
+    {
+        // Stopping this task would leave a guest without some of its disks, so only a shutdown or a timeout ends the wait.
+        using var wait = new CancellationTokenSource();
+        await using var registration = cancellationToken.Register(() =>
+        {
+            if (!run.Cancelled)
+            {
+                wait.Cancel();
+            }
+        });
+        run.Step = "Deleting:";
+        await taskRunner.RunAsync(
+            handle,
+            "The deletion",
+            token => handle.Client.PurgeGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, token),
+            run,
+            wait.Token
+        );
+    }
+
+    private DeletedGuestEntity CreateRecord(
+        GuestHandle handle,
+        GuestConfig config,
+        StorageVolume? backup,
+        ToolRun run
+    ) =>
+        new()
+        {
+            Id = run.AuditId,
+            Cluster = handle.Cluster.Key,
+            Vmid = handle.Vmid,
+            Name = config.Name ?? handle.Guest.Name,
+            Type = handle.Guest.Type,
+            Node = handle.Guest.Node,
+            Pool = handle.Guest.Pool,
+            Tags = string.Join(';', config.Tags),
+            Identity = GuestIdentity.FromSettings(config.Settings),
+            DeletedAt = time.GetUtcNow(),
+            DeletedBy = run.Caller.Person!,
+            IsPending = true,
+            Volume = backup?.VolId,
+            BackupBytes = backup?.Size,
+        };
+}

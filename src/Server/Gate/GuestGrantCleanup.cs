@@ -1,0 +1,41 @@
+using System.Globalization;
+using Jarvis.Safety;
+using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Platform.Persistence;
+using ApiKey = Jarvis.Server.Auth.ApiKeys.ApiKey;
+
+namespace Jarvis.Server.Gate;
+
+/// <summary>Takes a deleted guest out of the grants of API keys, which name it only by its VMID.</summary>
+internal sealed class GuestGrantCleanup(ApiKeyStore keys) : IGuestData
+{
+    /// <summary>Only administrators see keys, so the plan does not name them.</summary>
+    public async Task<IReadOnlyList<GuestDataItem>> DescribeAsync(
+        GuestKey guest,
+        CancellationToken cancellationToken
+    ) => (await FindAsync(guest, cancellationToken)).Count == 0 ? [] : [new("API key grants for this guest")];
+
+    public async Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken)
+    {
+        var target = GetTarget(guest);
+        foreach (var key in await FindAsync(guest, cancellationToken))
+        {
+            var permissions = ApiKeyCallerFactory.GetPermissions(key);
+            var grants = permissions
+                .Grants.Select(grant => grant with { Targets = [.. grant.Targets.Where(other => other != target)] })
+                .Where(grant => grant.Targets.Count > 0);
+            var rights = ApiKeyCallerFactory.Serialize(permissions with { Grants = [.. grants] });
+            await keys.SetRightsAsync(key.Id, rights, cancellationToken);
+        }
+    }
+
+    private static Target GetTarget(GuestKey guest) =>
+        new(guest.Cluster, Kind.Guest, guest.Vmid.ToString(CultureInfo.InvariantCulture));
+
+    private async Task<List<ApiKey>> FindAsync(GuestKey guest, CancellationToken cancellationToken) =>
+        [
+            .. (await keys.ListKeysAsync(cancellationToken)).Where(key =>
+                ApiKeyCallerFactory.GetPermissions(key).Grants.Any(grant => grant.Targets.Contains(GetTarget(guest)))
+            ),
+        ];
+}

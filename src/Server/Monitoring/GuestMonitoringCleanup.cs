@@ -1,0 +1,79 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Monitoring;
+
+/// <summary>Ends the service checks, thresholds, maintenance windows, alerts and findings of a deleted guest.</summary>
+internal sealed class GuestMonitoringCleanup(
+    ServiceCheckRegistry checks,
+    MonitorSettingsStore settings,
+    RemediationRuleStore rules,
+    AlertReconciler alerts,
+    FindingCleanup findings,
+    TimeProvider time
+) : IGuestData
+{
+    private const string Actor = "Jarvis";
+
+    public async Task<IReadOnlyList<GuestDataItem>> DescribeAsync(GuestKey guest, CancellationToken cancellationToken)
+    {
+        List<GuestDataItem> items =
+        [
+            .. (await checks.GetAllAsync(cancellationToken))
+                .Values.Where(check => BelongsTo(check.Definition, guest))
+                .Select(check => check.Settings.Name)
+                .Order(StringComparer.Ordinal)
+                .Select(name => new GuestDataItem($"Service check “{name}”")),
+        ];
+        if ((await settings.ReadAsync(cancellationToken)).Targets.ContainsKey(GetThresholdKey(guest)))
+        {
+            items.Add(new("Alert thresholds"));
+        }
+
+        if ((await FindWindowsAsync(guest, cancellationToken)).Count > 0)
+        {
+            items.Add(new("Maintenance windows", "ended"));
+        }
+
+        return items;
+    }
+
+    public async Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken)
+    {
+        await checks.DeleteAsync(check => BelongsTo(check, guest), cancellationToken);
+        var current = await settings.ReadAsync(cancellationToken);
+        var key = GetThresholdKey(guest);
+        if (current.Targets.ContainsKey(key))
+        {
+            var remaining = current.Targets.Where(target => target.Key != key).ToDictionary();
+            await settings.SaveAsync(current with { Targets = remaining }, Actor, cancellationToken);
+        }
+
+        foreach (var window in await FindWindowsAsync(guest, cancellationToken))
+        {
+            await rules.EndWindowAsync(window.Id, Actor, cancellationToken);
+        }
+
+        string target = ResourceRef.Guest(guest.Vmid);
+        var summary = $"{ResourceRef.FormatGuest(guest.Name, guest.Vmid)} was deleted.";
+        await alerts.ClearDeletedTargetAsync(guest.Cluster, target, summary, cancellationToken);
+        await findings.CloseAsync(f => f.Cluster == guest.Cluster && f.Target == target, cancellationToken);
+    }
+
+    private static bool BelongsTo(ServiceCheck check, GuestKey guest) =>
+        check.Cluster == guest.Cluster && check.Vmid == guest.Vmid;
+
+    private static string GetThresholdKey(GuestKey guest) => $"{guest.Cluster} {ResourceRef.Guest(guest.Vmid)}";
+
+    private async Task<List<MaintenanceWindow>> FindWindowsAsync(GuestKey guest, CancellationToken cancellationToken)
+    {
+        string target = ResourceRef.Guest(guest.Vmid);
+        var now = time.GetUtcNow();
+        var windows = await rules.GetWindowsAsync(cancellationToken);
+        return [.. windows.Where(w => w.Cluster == guest.Cluster && w.Target == target && !(w.Until <= now))];
+    }
+}

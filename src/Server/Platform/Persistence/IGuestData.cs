@@ -1,0 +1,31 @@
+using Microsoft.Extensions.DependencyInjection.Extensions;
+
+namespace Jarvis.Server.Platform.Persistence;
+
+/// <summary>A guest whose data is described or deleted. It may no longer exist in Proxmox.</summary>
+internal sealed record GuestKey(string Cluster, int Vmid, string Name);
+
+/// <summary>A row in the plan of a deletion, such as "Service check “Web UI”" and "deleted".</summary>
+internal sealed record GuestDataItem(string Label, string Outcome = "deleted");
+
+/// <summary>Data that is deleted with its guest, so that a later guest with the same VMID does not inherit it.</summary>
+internal interface IGuestData
+{
+    /// <summary>Lists what users have configured for the guest. Internal state is left out.</summary>
+    Task<IReadOnlyList<GuestDataItem>> DescribeAsync(GuestKey guest, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<GuestDataItem>>([]);
+
+    /// <summary>Runs once the guest is gone, without a scope. Can run twice.</summary>
+    Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken);
+}
+
+internal static class GuestDataSetup
+{
+    /// <summary>Registers a singleton that deletes its own data when a user deletes a guest.</summary>
+    public static IServiceCollection AddGuestData<TService>(this IServiceCollection services)
+        where TService : class, IGuestData
+    {
+        services.TryAddSingleton<TService>();
+        return services.AddSingleton<IGuestData>(provider => provider.GetRequiredService<TService>());
+    }
+}
