@@ -162,11 +162,29 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
+    /// <summary>Returns lines of the node's journal, and a cursor for reading those that follow.</summary>
+    public Task<JournalLines> GetJournalLinesAsync(
+        string node,
+        JournalRequest request,
+        CancellationToken cancellationToken
+    ) =>
+        ReadJournalLinesAsync(
+            node,
+            new Form()
+                .Add("lastentries", request.After is null ? request.Entries : null)
+                .Add("startcursor", request.After)
+                .Add("priority", request.Priority)
+                .Add("unit", request.Unit),
+            cancellationToken
+        );
+
     private async Task<IReadOnlyList<string>> ReadJournalAsync(
         string node,
         Form query,
         CancellationToken cancellationToken
-    )
+    ) => (await ReadJournalLinesAsync(node, query, cancellationToken)).Lines;
+
+    private async Task<JournalLines> ReadJournalLinesAsync(string node, Form query, CancellationToken cancellationToken)
     {
         var journal = await ReadUncachedAsync<IReadOnlyList<string>>(
             ApiPath.Create("/nodes/{node}/journal", node).WithQuery(query),
@@ -174,13 +192,11 @@ public sealed partial class ProxmoxClient
         );
 
         // The first and the last item are cursors, not lines.
-        return
-        [
-            .. journal.Where(
-                (text, index) =>
-                    (index > 0 && index < journal.Count - 1) || !text.StartsWith("s=", StringComparison.Ordinal)
-            ),
-        ];
+        static bool IsCursor(string text) => text.StartsWith("s=", StringComparison.Ordinal);
+        return new(
+            [.. journal.Where((text, index) => (index > 0 && index < journal.Count - 1) || !IsCursor(text))],
+            journal is [.., var last] && IsCursor(last) ? last : null
+        );
     }
 
     /// <summary>Returns the latest log lines of a systemd unit since a date in the node's time zone.</summary>

@@ -246,7 +246,7 @@ public sealed partial class ProxmoxClient : IDisposable
         Endpoint endpoint,
         HttpMethod method,
         ApiPath path,
-        TrackedFormContent? body,
+        HttpContent? body,
         Action<RequestCredentials>? onAuthenticated,
         TimeoutSource timeout,
         CancellationToken cancellationToken
@@ -281,13 +281,14 @@ public sealed partial class ProxmoxClient : IDisposable
             }
         }
 
-        return await ExchangeAsync<T>(
-            requestContext,
-            request,
-            body is null ? endpoint.Reads : endpoint.Writes,
-            timeout,
-            cancellationToken
-        );
+        var connection = body switch
+        {
+            null => endpoint.Reads,
+            // Like a terminal, an upload must not hold one of the few connections for API calls.
+            UploadContent => endpoint.Terminals,
+            _ => endpoint.Writes,
+        };
+        return await ExchangeAsync<T>(requestContext, request, connection, timeout, cancellationToken);
     }
 
     private async Task<Envelope<T>> ExchangeAsync<T>(

@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
@@ -91,6 +92,8 @@ internal static class ClusterSetup
             .AddSingleton<ActionHistory>()
             .AddSingleton<ActivityRowFactory>()
             .AddSingleton<ActivityFeed>()
+            .AddSingleton<NodeJournalReader>()
+            .AddSingleton<JournalRateLimiter>()
             .AddSingleton<FanOutQuery>();
         builder.Services.AddHealthChecks().AddCheck<ClusterHealthCheck>("clusters");
         builder.Services.ConfigureHttpJsonOptions(o =>
@@ -117,6 +120,7 @@ internal static class ClusterSetup
         app.MapClusterApi();
         app.MapClusterRegistryApi();
         app.MapLookupApi();
+        app.MapJournalApi();
         app.MapGuestDetailApi();
         app.MapProxmoxLinkApi();
         app.MapActivityApi();

@@ -3,6 +3,7 @@ using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Operations.Pickers;
 using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Operations.Provisioning.Uploads;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Persistence;
 
@@ -16,6 +17,7 @@ internal static class OperationsSetup
         builder.Services.AddSingleton<GuestMigrator>();
         builder.Services.AddSingleton<NewGuestFinisher>().AddSingleton<DownloadUrlChecker>();
         builder.Services.AddSingleton<ProvisioningChoicesReader>();
+        builder.Services.AddSingleton<IsoUploader>();
         builder.Services.AddSingleton(new AptLimits()).AddSingleton<AptRunner>();
         builder.Services.AddSingleton<CephRebootGuard>().AddSingleton<QDeviceRebootGuard>();
         builder.Services.AddSingleton<PackageUpgrader>().AddSingleton<CephNooutLog>();

@@ -1,15 +1,16 @@
+using System.Security.Cryptography;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Net.Http.Headers;
 
 namespace Jarvis.Simulator.Api;
 
-/// <summary>Reads a multipart upload. Keeps the form fields, but only the name and size of the file.</summary>
+/// <summary>Reads a multipart upload. Keeps the form fields, but only the name, size and hash of the file.</summary>
 internal static class MultipartUpload
 {
-    private const long MaxFileBytes = 256L << 20;
+    private const long MaxFileBytes = 64L << 30;
     private const int MaxFieldLength = 64 * 1024;
 
-    /// <summary>The argument that carries the size of the file.</summary>
+    /// <summary>The argument that carries the size of the file and, after a space, its hash if one was requested.</summary>
     public const string SizeArgument = "tmpfilename";
 
     public static async Task<RequestArguments> ReadAsync(HttpContext http, CancellationToken cancellationToken)
@@ -31,10 +32,10 @@ internal static class MultipartUpload
             if (part.FileName.HasValue)
             {
                 arguments["filename"] = [HeaderUtilities.RemoveQuotes(part.FileName).ToString()];
-                arguments[SizeArgument] =
-                [
-                    (await CountBytesAsync(section.Body, MaxFileBytes, cancellationToken)).ToString(null, null),
-                ];
+                using var hash = CreateHash(arguments);
+                var size = await CountBytesAsync(section.Body, hash, cancellationToken);
+                var digest = hash is null ? "" : Convert.ToHexStringLower(hash.GetHashAndReset());
+                arguments[SizeArgument] = [$"{size.ToString(null, null)} {digest}"];
                 continue;
             }
 
@@ -47,14 +48,25 @@ internal static class MultipartUpload
         return arguments;
     }
 
-    private static async Task<long> CountBytesAsync(Stream stream, long limit, CancellationToken cancellationToken)
+    /// <summary>Returns null without a checksum, and for the algorithms that are not simulated.</summary>
+    private static IncrementalHash? CreateHash(RequestArguments arguments) =>
+        arguments.TryGetValue("checksum-algorithm", out var algorithm)
+        && algorithm is ["sha256" or "sha384" or "sha512"]
+            ? IncrementalHash.CreateHash(new(algorithm[0].ToUpperInvariant()))
+            : null;
+
+    private static async Task<long> CountBytesAsync(
+        Stream stream,
+        IncrementalHash? hash,
+        CancellationToken cancellationToken
+    )
     {
         var buffer = new byte[64 * 1024];
         var total = 0L;
         for (int read; (read = await stream.ReadAsync(buffer, cancellationToken)) > 0; )
         {
             total += read;
-            _ = total <= limit ? true : throw new PveException(501, "for data too large");
+            hash?.AppendData(buffer, 0, read);
         }
 
         return total;

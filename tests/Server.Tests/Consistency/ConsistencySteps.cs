@@ -22,6 +22,7 @@ internal static class ConsistencySteps
         CancelBackupAsync,
         SnapshotAsync,
         MigrateAsync,
+        ConvertToTemplateAsync,
         ScheduleRestartAsync,
         RestartWithScopeAsync,
         ApproveFixAsync,
@@ -59,6 +60,11 @@ internal static class ConsistencySteps
         var guest = PickGuest(world, UserGuests);
         return await RunAsync(world, GetPowerTool("restart", guest), guest, new { guest = guest.Vmid });
     }
+
+    private static async Task<string?> ConvertToTemplateAsync(ConsistencyWorld world) =>
+        world.Rig.Snapshot.Guest(105) is { Missing: false } spare
+            ? await RunAsync(world, "convert_to_template", spare, new { guest = spare.Vmid })
+            : null;
 
     private static async Task<string?> BackUpAsync(ConsistencyWorld world)
     {

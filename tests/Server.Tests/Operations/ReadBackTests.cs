@@ -44,6 +44,7 @@ public sealed class ReadBackTests(SharedServers shared) : IClassFixture<SharedSe
     [InlineData("rollback_snapshot", """{"guest":104,"name":"kept"}""", "has been running since before the request")]
     [InlineData("backup_guest", """{"guest":103}""", "has no new backup of cache (103)")]
     [InlineData("migrate_guest", """{"guest":103,"target_node":"pve1"}""", "cache (103) is on pve2")]
+    [InlineData("convert_to_template", """{"guest":105}""", "is not a template")]
     [InlineData("clone_guest", """{"guest":105,"name":"copy","new_vmid":950}""", "guest 950 does not exist")]
     [InlineData("update_guest", """{"guest":104,"cores":7,"name":"other"}""", "lacks the change to cores, name")]
     [InlineData("resize_disk", """{"guest":103,"disk":"rootfs","add_gib":1}""", "rootfs of cache (103) has")]

@@ -78,6 +78,7 @@ public sealed class ToolPrivilegeTests
                     iso = "local:iso/debian-13.2.0-amd64-netinst.iso",
                 }
             ),
+            ("convert_to_template", new { guest = 105 }),
             ("backup_guest", new { guest = 103, storage = "nfs" }),
             ("refresh_updates", new { node = "pve2" }),
         ];

@@ -108,6 +108,51 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/clusters/{key}/nodes/{node}/journal": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** The newest lines of a node's journal that match a search, a unit and a priority. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly search?: string | null;
+                    readonly unit?: string | null;
+                    readonly priority?: string | null;
+                    readonly depth?: number | null;
+                    readonly after?: string | null;
+                };
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                    readonly node: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["JournalPage"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/clusters/{key}/proxmox-link": {
         readonly parameters: {
             readonly query?: never;
@@ -11734,6 +11779,34 @@ export interface components {
         };
         /** @enum {string} */
         readonly InvestigationStepState: "running" | "completed" | "failed" | "refused";
+        /** @description A redacted journal line, with its time in the node's time zone. */
+        readonly JournalLine: {
+            /** @description The line. It is untrusted text. */
+            readonly text: string;
+            /** @description `error`, `warning` or null. It is estimated from the text. */
+            readonly priority: null | string;
+        };
+        /** @description The newest matching lines of a node's journal, oldest first. */
+        readonly JournalPage: {
+            /** @description The matches. */
+            readonly lines: readonly components["schemas"]["JournalLine"][];
+            /**
+             * Format: int32
+             * @description The number of lines that were searched.
+             */
+            readonly searched: number;
+            /** @description Whether older matches may exist, because a limit was reached. */
+            readonly hasOlder: boolean;
+            /** @description Whether the priority filter used the text, because the node cannot filter. */
+            readonly priorityEstimated: boolean;
+            /**
+             * Format: date
+             * @description The first day that was read, if the lines are limited by time.
+             */
+            readonly since: null | string;
+            /** @description Pass it as `after` to get only newer lines. If it is null, repeat the request instead. */
+            readonly cursor: null | string;
+        };
         readonly JsonElement: unknown;
         readonly KillSwitchRequest: {
             readonly active: boolean;
@@ -11842,6 +11915,8 @@ export interface components {
             readonly name: string;
             /** Format: int64 */
             readonly size: null | number;
+            /** @description The `os_type` that the name of an ISO image suggests. */
+            readonly osType: null | string;
         };
         /** @description A stored memory of one user. */
         readonly MemoryEntry: {
@@ -12490,6 +12565,17 @@ export interface components {
             /** @description The provider's name, or null if single sign-on is off. */
             readonly name: null | string;
         };
+        /** @description An `os_type` of a new VM, with its default sizes. */
+        readonly OperatingSystemOption: {
+            readonly type: string;
+            readonly name: string;
+            /** Format: int32 */
+            readonly memoryMib: number;
+            /** Format: int32 */
+            readonly diskGib: number;
+            readonly supportsDriverCd: boolean;
+            readonly hasDriverCdByDefault: boolean;
+        };
         /** @description Requests a passkey challenge for one approval request. */
         readonly PasskeyApprovalRequest: {
             /** @description The digest of the plan that the user reviewed. */
@@ -12954,6 +13040,9 @@ export interface components {
             readonly images: readonly components["schemas"]["MediaOption"][];
             readonly vmTemplates: readonly components["schemas"]["VmTemplateOption"][];
             readonly unread: readonly components["schemas"]["UnreadOption"][];
+            readonly operatingSystems: readonly components["schemas"]["OperatingSystemOption"][];
+            /** @description The volume IDs of the ISO images with VirtIO drivers for Windows, highest version first. */
+            readonly driverIsos: readonly string[];
         };
         /** @description An address in Proxmox's own web UI. Null for a simulated cluster, which has none. */
         readonly ProxmoxLink: {
@@ -14770,6 +14859,8 @@ export type InvestigationResult = components['schemas']['InvestigationResult'];
 export type InvestigationState = components['schemas']['InvestigationState'];
 export type InvestigationStep = components['schemas']['InvestigationStep'];
 export type InvestigationStepState = components['schemas']['InvestigationStepState'];
+export type JournalLine = components['schemas']['JournalLine'];
+export type JournalPage = components['schemas']['JournalPage'];
 export type JsonElement = components['schemas']['JsonElement'];
 export type KillSwitchRequest = components['schemas']['KillSwitchRequest'];
 export type KillSwitchView = components['schemas']['KillSwitchView'];
@@ -14833,6 +14924,7 @@ export type OidcSettingsRequest = components['schemas']['OidcSettingsRequest'];
 export type OidcSettingsView = components['schemas']['OidcSettingsView'];
 export type OidcSignInTest = components['schemas']['OidcSignInTest'];
 export type OidcStatus = components['schemas']['OidcStatus'];
+export type OperatingSystemOption = components['schemas']['OperatingSystemOption'];
 export type PasskeyApprovalRequest = components['schemas']['PasskeyApprovalRequest'];
 export type PasskeyChallenge = components['schemas']['PasskeyChallenge'];
 export type PasskeyResponse = components['schemas']['PasskeyResponse'];

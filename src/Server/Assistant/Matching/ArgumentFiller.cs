@@ -149,6 +149,12 @@ internal sealed class ArgumentFiller(MatchRequest request, CapabilityVocabulary 
     private JsonNode? FindEnumValue(ToolParameter parameter)
     {
         var values = parameter.Schema.ReadRows("enum").Select(v => v.GetString() ?? "").ToList();
+        // The tool recognizes the operating system by the name of the ISO image.
+        if (parameter.Name is "os_type" && values.Contains("auto"))
+        {
+            return "auto";
+        }
+
         var value = values.Contains("week") ? QuantityParser.ParseMetricRange(request.Message.Corrected) : null;
         // "Disk write" is more specific than "disk", and "outgoing traffic" than "traffic".
         value ??= values

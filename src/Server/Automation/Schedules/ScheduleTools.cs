@@ -32,7 +32,8 @@ internal sealed class ScheduleTools(
         "remember",
         "resume_schedule",
         "transfer_file",
-        "upload_file"
+        "upload_file",
+        "upload_iso"
     );
 
     [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanCreateAsync)), ClusterWide]

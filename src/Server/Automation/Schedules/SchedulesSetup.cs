@@ -1,3 +1,4 @@
+using Jarvis.Server.Operations.Provisioning.Templates;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Scheduling;
@@ -15,6 +16,7 @@ internal static class SchedulesSetup
             .AddSingleton<ScheduleStore>()
             .AddClusterTable<ScheduleEntity>("Schedules and their runs")
             .AddClusterTable<ScheduleRunEntity>(description: null)
+            .AddSingleton<IGuestScheduleSource, GuestScheduleSource>()
             .AddSingleton<ISnapshotExpirySource, SnapshotExpirySource>()
             .AddSingleton<ScheduleService>()
             .AddSingleton<IScheduleSource>(services => services.GetRequiredService<ScheduleService>())

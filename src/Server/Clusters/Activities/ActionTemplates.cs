@@ -27,6 +27,7 @@ internal static class ActionTemplates
             ["call_home_service"] = "control {entity}",
             ["cancel_reminder"] = "cancel a reminder",
             ["clone_guest"] = "clone {guest} as {new_guest}",
+            ["convert_to_template"] = "convert {guest} to a template",
             ["copy_file"] = "copy a file on {node}",
             ["create_backup_job"] = "create a backup job that writes to {storage}",
             ["create_container"] = "create the container {new_guest} on {node}",
@@ -111,6 +112,7 @@ internal static class ActionTemplates
             ["upgrade_container"] = "install updates in {guest}",
             ["upgrade_node"] = "install updates on {node}",
             ["upload_file"] = "upload a file to {node}",
+            ["upload_iso"] = "upload {file_name} to {storage}",
             ["wake_node"] = "wake {node}",
             ["write_file"] = "write a file on {node}",
         }.ToFrozenDictionary(StringComparer.Ordinal);

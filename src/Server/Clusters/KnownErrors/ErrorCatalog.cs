@@ -45,6 +45,12 @@ internal sealed class ErrorCatalog(UserEntryFile? userFile = null)
     public IReadOnlyList<string> FindUnknownErrors(IEnumerable<string> journalLines) =>
         new LogScan(GetEntries(), LogScopes.Journal, [.. journalLines]).FindUnknownErrors();
 
+    /// <summary>Returns for each line whether it reports a known or an unknown error.</summary>
+    public IEnumerable<bool> FindErrorLines(IReadOnlyList<string> journalLines) =>
+        Enumerable
+            .Range(0, journalLines.Count)
+            .Select(new LogScan(GetEntries(), LogScopes.Journal, journalLines).IsError);
+
     /// <summary>Returns the lines that are not noise.</summary>
     public IReadOnlyList<string> RemoveNoise(IReadOnlyList<string> journalLines)
     {

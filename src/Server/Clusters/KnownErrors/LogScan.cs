@@ -95,6 +95,9 @@ internal sealed partial class LogScan
                 .Select(index => _lines[index]),
         ];
 
+    /// <summary>Whether a line matches a known error or has the words of one, and is not known to be harmless.</summary>
+    public bool IsError(int index) => (LooksLikeError(index) || Matches(EntryKind.Error, index)) && !IsNoise(index);
+
     public bool IsNoise(int index) => _isNoise[index] ??= Matches(EntryKind.Noise, index);
 
     private bool LooksLikeError(int index) =>

@@ -3,15 +3,15 @@ using System.ComponentModel.DataAnnotations;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Tools;
 
 /// <summary>Read-only tools for the package updates, services and journals of nodes.</summary>
-internal sealed partial class NodeSystemTools(FanOutQuery fanOut, TimeProvider time)
+internal sealed partial class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader journal)
 {
-    private const int UnitJournalDays = 7;
-    private const int MaxLineLength = 1_000;
+    private const int MaxLineLength = JournalText.MaxLineLength;
     private const int MaxTotalLength = 40_000;
 
     [
@@ -130,7 +130,10 @@ internal sealed partial class NodeSystemTools(FanOutQuery fanOut, TimeProvider t
 
     [
         Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters),
-        Description("The latest lines of a node's journal, oldest first. With a unit, covers at most the last 7 days.")
+        Description(
+            "The latest lines of a node's journal, oldest first. With a unit, covers at most the last 7 days. "
+                + "Filters search the last 5,000 lines."
+        )
     ]
     [Examples(
         "show the logs of {node}",
@@ -145,47 +148,40 @@ internal sealed partial class NodeSystemTools(FanOutQuery fanOut, TimeProvider t
         NodeName node,
         ServiceUnit? unit = null,
         [Range(1, 500)] int lines = 100,
+        [Description("words that a line must contain"), Length(1, 200)] string? search = null,
+        [Description("the least severe lines to return")] JournalPriority? priority = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) =>
         fanOut.QueryNodeAsync(
             node,
             cluster,
-            $"journal {unit} {lines}",
+            $"journal {unit} {lines} {priority} {search}",
             async (client, target) =>
             {
-                DateOnly? since = unit is null
-                    ? null
-                    : DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime.AddDays(-UnitJournalDays));
-                var all = unit is { } serviceUnit
-                    ? await client.GetUnitLogAsync(
-                        target.Node,
-                        await GetLoggingUnitAsync(client, target.Node, serviceUnit.Value),
-                        since!.Value,
-                        lines,
-                        CancellationToken.None
-                    )
-                    : await client.GetJournalAsync(target.Node, lines, CancellationToken.None);
-                var shown = TakeNewestLines(all);
-                return new JournalExcerpt(target.Key, target.Node, unit?.Value, since, shown, all.Count - shown.Count);
+                var filter = new JournalSearch(lines)
+                {
+                    Unit = unit?.Value,
+                    Text = search,
+                    Priority = priority,
+                };
+                var page = await journal.ReadAsync(client, target.Node, filter);
+                var shown = TakeNewestLines([.. page.Lines.Select(line => line.Text)]);
+                return new JournalExcerpt(
+                    target.Key,
+                    target.Node,
+                    unit?.Value,
+                    page.Since,
+                    shown,
+                    page.Lines.Count - shown.Count
+                )
+                {
+                    Searched = search is null && priority is null ? null : page.Searched,
+                    PriorityEstimated = page.PriorityEstimated,
+                };
             },
             cancellationToken
         );
-
-    /// <summary>Returns the name to ask Proxmox for. Two services log under another unit than their own.</summary>
-    private static async Task<string> GetLoggingUnitAsync(
-        Jarvis.Proxmox.ProxmoxClient client,
-        string node,
-        string unit
-    ) =>
-        unit switch
-        {
-            "sshd.service" => "ssh.service",
-            // Proxmox maps the short name to postfix@-, which runs the daemon only before version 9.
-            "postfix.service" when await NodeRelease.GetAsync(client, node, CancellationToken.None) is { Major: < 9 } =>
-                "postfix",
-            _ => unit,
-        };
 
     /// <summary>Returns the newest lines that fit the length limit, oldest first.</summary>
     internal static IReadOnlyList<string> TakeNewestLines(IReadOnlyList<string> lines)
@@ -251,4 +247,11 @@ public sealed record JournalExcerpt(
     DateOnly? Since,
     IReadOnlyList<string> Lines,
     int NotShown
-);
+)
+{
+    /// <summary>The number of latest lines that the filters were applied to. Null without filters.</summary>
+    public int? Searched { get; init; }
+
+    /// <summary>Whether the priority filter used the text of the lines, because the node cannot filter.</summary>
+    public bool PriorityEstimated { get; init; }
+}

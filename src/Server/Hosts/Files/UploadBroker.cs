@@ -34,7 +34,8 @@ internal sealed class UploadBroker(TimeProvider time)
         catch (TimeoutException)
         {
             throw new WrongStateException(
-                $"The browser of {userName} did not send the file. The page may have been closed. Upload it again."
+                $"The browser of {userName} did not send the file. The page may have been closed, "
+                    + "or a reverse proxy may have refused or buffered the file."
             );
         }
         finally

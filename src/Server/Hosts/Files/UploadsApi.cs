@@ -1,4 +1,6 @@
 using System.Security.Claims;
+using Jarvis.Safety;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -6,8 +8,8 @@ using Microsoft.AspNetCore.Mvc;
 namespace Jarvis.Server.Hosts.Files;
 
 /// <summary>
-/// <c>/api/files/uploads</c>: receives the content that <c>upload_file</c> writes. Content is read only if a tool is
-/// waiting for it.
+/// <c>/api/files/uploads</c>: receives the content that <c>upload_file</c> and <c>upload_iso</c> write. Content is read
+/// only if a tool is waiting for it.
 /// </summary>
 internal static class UploadsApi
 {
@@ -18,12 +20,14 @@ internal static class UploadsApi
             .MapGet("/{id}", (string id, ClaimsPrincipal user, UploadBroker waiting) =>
                 waiting.IsPending(user.Identity?.Name ?? "", id)
             )
+            .AllowScoped(ScopeAccess.WholeClusters)
             .WithSummary("Checks whether a tool is waiting for this upload from the current user.");
         uploads
             .MapPut("/{id}", UploadAsync)
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .Accepts<Stream>("application/octet-stream")
             .ProducesProblem(404)
+            .AllowScoped(ScopeAccess.WholeClusters)
             .WithSummary("Uploads the content. The tool run reports the result of the write.");
     }
 
@@ -38,7 +42,7 @@ internal static class UploadsApi
             : ApiError
                 .NotFound(
                     "UPLOAD_NOT_WANTED",
-                    "No tool is waiting for this file. Send it after upload_file has been approved and is running."
+                    "No upload is waiting for this file. Send it after the upload has been approved and is running."
                 )
                 .ToProblem();
 }

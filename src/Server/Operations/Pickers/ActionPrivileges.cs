@@ -59,6 +59,7 @@ internal static class ActionPrivileges
             new("remove_network_interface", [On("VM.Config.Network"), .. bridge]),
             new("clone_guest", clone),
             .. isVm ? (ActionRequirements[])[new("create_vm_from_template", clone)] : [],
+            new("convert_to_template", On("VM.Allocate")),
             new("create_snapshot", snapshot),
             new("delete_snapshot", snapshot),
             new("rollback_snapshot", snapshot with { Alternative = On("VM.Snapshot.Rollback") }),
@@ -104,6 +105,7 @@ internal static class ActionPrivileges
                         Alternative = accessNetwork,
                     }
             ),
+            new("upload_iso", AllocateTemplate),
             new("delete_install_media", Below("/storage", "Datastore.Allocate")),
             new("evacuate_node", Below("/vms", "VM.Migrate")),
             new("reboot_node", new PrivilegeRequirement(path, "Sys.PowerMgmt")),

@@ -28,6 +28,22 @@ public sealed record ProvisioningChoices(
     IReadOnlyList<MediaOption> Images,
     IReadOnlyList<VmTemplateOption> VmTemplates,
     IReadOnlyList<UnreadOption> Unread
+)
+{
+    public required IReadOnlyList<OperatingSystemOption> OperatingSystems { get; init; }
+
+    /// <summary>The volume IDs of the ISO images with VirtIO drivers for Windows, highest version first.</summary>
+    public required IReadOnlyList<string> DriverIsos { get; init; }
+}
+
+/// <summary>An <c>os_type</c> of a new VM, with its default sizes.</summary>
+public sealed record OperatingSystemOption(
+    string Type,
+    string Name,
+    int MemoryMib,
+    int DiskGib,
+    bool SupportsDriverCd,
+    bool HasDriverCdByDefault
 );
 
 /// <summary>A storage that is configured for the node. Sizes are in bytes.</summary>
@@ -45,7 +61,11 @@ public sealed record StorageOption(
 public sealed record BridgeOption(string Name, bool Vnet, string? Cidr, string? Comment);
 
 /// <summary>A container template, ISO image or cloud image on a storage.</summary>
-public sealed record MediaOption(string Volume, string Storage, string Name, long? Size);
+public sealed record MediaOption(string Volume, string Storage, string Name, long? Size)
+{
+    /// <summary>The <c>os_type</c> that the name of an ISO image suggests.</summary>
+    public string? OsType { get; init; }
+}
 
 public sealed record VmTemplateOption(int Vmid, string Name, string Node);
 

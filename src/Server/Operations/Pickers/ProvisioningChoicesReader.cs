@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Operations.Provisioning.OperatingSystems;
 using Jarvis.Server.Platform.Http;
 using StorageVolume = Jarvis.Proxmox.Wire.StorageVolume;
 
@@ -65,6 +66,7 @@ internal sealed class ProvisioningChoicesReader(LookupService lookupService, Tim
             ("bridges", bridges.Error?.Detail),
             .. listings.Select(l => ($"storage {l.Storage}", l.Problem)),
         ];
+        var isos = GetMedia(listings, "iso");
         return new(
             nextId.Value?.Value,
             storages,
@@ -75,7 +77,7 @@ internal sealed class ProvisioningChoicesReader(LookupService lookupService, Tim
                     .ThenBy(b => b.Name, StringComparer.Ordinal),
             ],
             GetMedia(listings, "vztmpl"),
-            GetMedia(listings, "iso"),
+            isos.ConvertAll(iso => iso with { OsType = OperatingSystemCatalog.Suggest(iso.Name)?.Type }),
             [.. GetMedia(listings, "import").Where(m => ImageFiles.IsDiskImage(m.Name))],
             [
                 .. view
@@ -88,7 +90,11 @@ internal sealed class ProvisioningChoicesReader(LookupService lookupService, Tim
                     .Select(p => new UnreadOption(p.Source, p.Reason!))
                     .DistinctBy(u => u.Source),
             ]
-        );
+        )
+        {
+            OperatingSystems = [.. OperatingSystemCatalog.All.Select(ToOption)],
+            DriverIsos = DriverCdFinder.Sort(isos.Select(iso => iso.Volume)),
+        };
     }
 
     private async Task<Listing> ListAsync(
@@ -149,6 +155,16 @@ internal sealed class ProvisioningChoicesReader(LookupService lookupService, Tim
             storage.Content,
             storage.Total - storage.Used,
             storage.Total
+        );
+
+    private static OperatingSystemOption ToOption(OperatingSystemProfile system) =>
+        new(
+            system.Type,
+            system.Name,
+            system.MemoryMib,
+            system.DiskGib,
+            system.SupportsDriverCd,
+            system.HasDriverCdByDefault
         );
 
     private static List<MediaOption> GetMedia(Listing[] listings, string content) =>

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Operations.Provisioning.OperatingSystems;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
@@ -76,6 +77,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
     )]
     [Description(
         "Creates a virtual machine, either with an empty disk and an installation ISO, or from a cloud image. "
+            + "With an ISO, set os_type: Windows 11 needs it for UEFI and a TPM. "
             + "The login and a static address need a cloud image. Starts it only if start is set."
     )]
     [Examples(
@@ -94,8 +96,8 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         [Description("e.g. local:iso/debian-….iso")] VolumeId? iso = null,
         [Description("cloud image, e.g. local:import/debian-….qcow2")] VolumeId? image = null,
         [Range(1, 512)] int cores = 2,
-        [Range(64, 8_388_608)] int memoryMib = 2048,
-        [Range(1, 16_384)] int diskGib = 32,
+        [Description("default: 2048; 4096 for win11"), Range(64, 8_388_608)] int? memoryMib = null,
+        [Description("default: 32; 64 for win11"), Range(1, 16_384)] int? diskGib = null,
         [Description("for the disk; default: a storage of the node")] StorageId? storage = null,
         [Description("bridge or SDN vnet"), Length(1, 15)] string bridge = "vmbr0",
         [Description("default: the image's own user"), Length(1, 32)] string? user = null,
@@ -107,6 +109,10 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         [MaxLength(64)] string? gateway = null,
         [Description("start at boot")] bool onboot = false,
         [Description("start when created")] bool start = false,
+        [Description("auto: from the ISO's name; win11 includes Server 2022 and 2025; default: l26 (Linux)")]
+            OsType? osType = null,
+        [Description("attach the VirtIO driver CD to a Windows VM")] bool virtioDrivers = true,
+        [Description("default: the node's newest virtio-win ISO")] VolumeId? driverIso = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) =>
@@ -115,7 +121,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
                 node,
                 name,
                 GuestSource.ForVm(iso, image),
-                new(cores, memoryMib, diskGib, storage),
+                GetVmSize(osType, iso ?? image, cores, memoryMib, diskGib, storage),
                 new(bridge, vlan, ipAddress, gateway),
                 new(user, password, sshPublicKeys)
             )
@@ -123,11 +129,27 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
                 NewVmid = newVmid,
                 OnBoot = onboot,
                 Start = start,
+                OsType = osType,
+                // The plan has chosen the driver CD.
+                DriverCd = virtioDrivers ? driverIso?.Value ?? run.Plan?.Binds.SingleOrDefault() : null,
             },
             cluster,
             run,
             cancellationToken
         );
+
+    private static GuestSize GetVmSize(
+        OsType? osType,
+        VolumeId? image,
+        int cores,
+        int? memoryMib,
+        int? diskGib,
+        StorageId? storage
+    )
+    {
+        var system = OperatingSystemCatalog.Select(osType, image?.Value ?? "");
+        return new(cores, memoryMib ?? system.MemoryMib, diskGib ?? system.DiskGib, storage);
+    }
 
     private async Task<CreateReport> CreateAsync(
         GuestSpec spec,
@@ -208,8 +230,8 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         VolumeId? iso,
         VolumeId? image,
         int cores,
-        int memoryMib,
-        int diskGib,
+        int? memoryMib,
+        int? diskGib,
         StorageId? storage,
         string bridge,
         string? user,
@@ -221,6 +243,9 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         string? gateway,
         bool onboot,
         bool start,
+        OsType? osType,
+        bool virtioDrivers,
+        VolumeId? driverIso,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -230,7 +255,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
             node,
             name,
             GuestSource.ForVm(iso, image),
-            new(cores, memoryMib, diskGib, storage),
+            GetVmSize(osType, iso ?? image, cores, memoryMib, diskGib, storage),
             new(bridge, vlan, ipAddress, gateway),
             new(user, password, sshPublicKeys)
         )
@@ -238,8 +263,33 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
             NewVmid = newVmid,
             OnBoot = onboot,
             Start = start,
+            OsType = osType,
         };
-        return await NewGuestPlanner.PlanAsync(liveCluster, client, spec, cancellationToken);
+        var canHaveDriverCd = virtioDrivers && iso is not null && spec.System.SupportsDriverCd;
+        if (driverIso is not null && !canHaveDriverCd)
+        {
+            throw new WrongStateException(
+                "A driver CD is only for installing Windows Vista or later from an ISO image, with VirtIO drivers on.",
+                "driver_iso"
+            );
+        }
+
+        if (driverIso is { } requested)
+        {
+            var source = new GuestSource(requested, "iso", "driver_iso");
+            await NewGuestPlanner.RequireSourceAsync(liveCluster, client, node, source, cancellationToken);
+            spec = spec with { DriverCd = requested.Value };
+        }
+        else if (canHaveDriverCd && spec.System.HasDriverCdByDefault)
+        {
+            spec = spec with
+            {
+                DriverCd = await DriverCdFinder.FindAsync(liveCluster, client, node.Value, cancellationToken),
+            };
+        }
+
+        var plan = await NewGuestPlanner.PlanAsync(liveCluster, client, spec, cancellationToken);
+        return spec.DriverCd is null ? plan : plan with { Binds = [spec.DriverCd] };
     }
 }
 

@@ -1,4 +1,5 @@
 using Jarvis.Safety;
+using Jarvis.Server.Operations.Provisioning.OperatingSystems;
 using GuestType = Jarvis.Proxmox.GuestType;
 using StorageView = Jarvis.Server.Clusters.State.StorageView;
 
@@ -43,9 +44,19 @@ internal sealed record GuestSpec(
 
     public bool Start { get; init; }
 
+    /// <summary>The requested operating system of a VM.</summary>
+    public OsType? OsType { get; init; }
+
+    /// <summary>The volume ID of the VirtIO drivers for a Windows VM.</summary>
+    public string? DriverCd { get; init; }
+
+    public OperatingSystemProfile System => OperatingSystemCatalog.Select(OsType, Source.Volume.Value);
+
     public GuestType Type => Source.Content == "vztmpl" ? GuestType.Lxc : GuestType.Qemu;
 
     public string DiskContent => Type is GuestType.Lxc ? "rootdir" : "images";
+
+    public static bool SupportsQcow2Tpm(Version? release) => release >= new Version(9, 1);
 
     /// <summary>
     /// The parameters of the create request. A VM's login is not among them: Proxmox hashes <c>cipassword</c> only when
@@ -96,23 +107,46 @@ internal sealed record GuestSpec(
 
     private void AddVmSettings(Dictionary<string, string> settings, StorageView storage, Version? release)
     {
+        var system = System;
+        var hasVirtioDrivers = DriverCd is not null || Source.IsCloudImage || system.DiskBus == "scsi";
+        var controller = hasVirtioDrivers ? NewDisks.ScsiController : system.ScsiController;
         settings["name"] = Name;
-        settings["scsihw"] = NewDisks.ScsiController;
-        settings["net0"] = Network.ApplyLink("virtio") + NetworkSettings.Firewall;
-        settings["ostype"] = "l26";
-        settings["agent"] = "1";
+        settings["ostype"] = system.Type;
+        settings["net0"] =
+            Network.ApplyLink(hasVirtioDrivers ? "virtio" : system.NetworkModel) + NetworkSettings.Firewall;
+        if (controller is not null)
+        {
+            settings["scsihw"] = controller;
+        }
+
+        if (hasVirtioDrivers)
+        {
+            settings["agent"] = "1";
+        }
+
+        if (system.NeedsUefiAndTpm)
+        {
+            AddUefiAndTpm(settings, storage, release);
+        }
+
         // The default of Proxmox's wizard. Version 7 does not have this type, and the API's default is kvm64.
         if (release is not { Major: < 8 })
         {
             settings["cpu"] = "x86-64-v2-AES";
         }
 
-        var diskOptions = NewDisks.GetOptions(storage, "scsi0", NewDisks.ScsiController);
+        var disk = hasVirtioDrivers ? "scsi0" : $"{system.DiskBus}0";
+        var diskOptions = NewDisks.GetOptions(storage, disk, controller);
         if (!Source.IsCloudImage)
         {
-            settings["scsi0"] = $"{storage.Name}:{PlanText.FormatNumber(Size.DiskGib)}{diskOptions}";
+            settings[disk] = $"{storage.Name}:{PlanText.FormatNumber(Size.DiskGib)}{diskOptions}";
             settings["ide2"] = $"{Source.Volume.Value},media=cdrom";
-            settings["boot"] = "order=scsi0;ide2";
+            settings["boot"] = $"order={disk};ide2";
+            if (DriverCd is not null)
+            {
+                settings["ide0"] = $"{DriverCd},media=cdrom";
+            }
+
             return;
         }
 
@@ -122,5 +156,15 @@ internal sealed record GuestSpec(
         settings["ipconfig0"] = Network.ApplyAddress("");
         // Cloud images expect a serial console.
         settings["serial0"] = "socket";
+    }
+
+    /// <summary>Proxmox ignores the requested size of both volumes.</summary>
+    private static void AddUefiAndTpm(Dictionary<string, string> settings, StorageView storage, Version? release)
+    {
+        var format = NewDisks.GetFormat(storage) is { } name ? $",format={name}" : "";
+        settings["machine"] = "q35";
+        settings["bios"] = "ovmf";
+        settings["efidisk0"] = $"{storage.Name}:1,efitype=4m,pre-enrolled-keys=1{format}";
+        settings["tpmstate0"] = $"{storage.Name}:1,version=v2.0{(SupportsQcow2Tpm(release) ? format : "")}";
     }
 }

@@ -12,7 +12,7 @@ public enum ImageContent
     Import,
 }
 
-/// <summary>Proxmox's rules for the names and checksums of downloaded images.</summary>
+/// <summary>Proxmox's rules for the names and checksums of downloaded and uploaded images.</summary>
 internal static partial class ImageFiles
 {
     public static bool IsDiskImage(string name) => Path.GetExtension(name) is ".qcow2" or ".raw" or ".vmdk";
@@ -28,6 +28,13 @@ internal static partial class ImageFiles
             name = Path.ChangeExtension(name, ".qcow2");
         }
 
+        return ValidateName(name, content);
+    }
+
+    /// <summary>Returns the name.</summary>
+    /// <exception cref="WrongStateException">Proxmox would change or refuse the name.</exception>
+    public static string ValidateName(string name, ImageContent content)
+    {
         var (hasExtension, extensions) =
             content is ImageContent.Import
                 ? (IsDiskImage(name), ".qcow2, .raw or .vmdk")

@@ -3,7 +3,6 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
-using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
@@ -110,11 +109,11 @@ internal sealed class MediaDownloadTools(
         CancellationToken cancellationToken
     )
     {
-        var volume = await RequireNewFileAsync(
+        var volume = await StorageFiles.RequireNewAsync(
+            resolver.GetCluster(cluster),
             node,
             storage,
             ("vztmpl", template, "template"),
-            cluster,
             cancellationToken
         );
         var index = await resolver.GetCluster(cluster).Client.GetApplianceTemplatesAsync(node.Value, cancellationToken);
@@ -154,11 +153,11 @@ internal sealed class MediaDownloadTools(
     {
         urlChecker.Validate(url);
         var request = CreateRequest(url, content, fileName, checksum);
-        var volume = await RequireNewFileAsync(
+        var volume = await StorageFiles.RequireNewAsync(
+            resolver.GetCluster(cluster),
             node,
             storage,
             (request.Content, request.FileName, "file_name"),
-            cluster,
             cancellationToken
         );
         return new()
@@ -195,36 +194,7 @@ internal sealed class MediaDownloadTools(
             Checksum = checksum,
             ChecksumAlgorithm = checksum is null ? null : ImageFiles.GetChecksumAlgorithm(checksum),
         };
-
-    /// <summary>Returns the volume ID that the file will have.</summary>
-    /// <exception cref="WrongStateException">The storage cannot take the file, or already has it.</exception>
-    private async Task<string> RequireNewFileAsync(
-        NodeName node,
-        StorageId storage,
-        (string Content, string Name, string Argument) file,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var (liveCluster, client) = resolver.GetCluster(cluster);
-        if (liveCluster.Current.Node(node.Value) is not { Status: NodeStatus.Online })
-        {
-            throw new WrongStateException($"Node {node} is not online.", "node");
-        }
-
-        NodeStorages.GetRequired(liveCluster, node.Value, storage, file.Content);
-        var volume = $"{storage}:{file.Content}/{file.Name}";
-        var existing = await client.GetStorageContentNowAsync(
-            node.Value,
-            storage.Value,
-            file.Content,
-            cancellationToken
-        );
-        return existing.Any(v => v.VolId == volume)
-            ? throw new WrongStateException($"{storage} on {node} already has {file.Name}.", file.Argument)
-            : volume;
-    }
 }
 
-/// <summary>The volume ID of the downloaded file and the result of the task.</summary>
+/// <summary>The volume ID of the new file and the result of the task.</summary>
 public sealed record MediaDownloadReport(string Volume, TaskReport Task);

@@ -1,7 +1,9 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Provisioning.OperatingSystems;
 using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
@@ -40,6 +42,13 @@ internal static class NewGuestPlanner
         warnings.AddRange(await network.ValidateAsync(client, node.Value, cancellationToken));
         await RequireSourceAsync(cluster, client, node, source, cancellationToken);
         var storage = NodeStorages.Select(cluster, node.Value, size.Storage, spec.DiskContent);
+        var isVm = spec.Type is GuestType.Qemu;
+        if (isVm)
+        {
+            var release = await NodeRelease.GetAsync(client, node.Value, cancellationToken);
+            warnings.InsertRange(0, OperatingSystemPlanner.GetWarnings(spec, storage, release));
+        }
+
         warnings.AddRange(GetLoginWarnings(spec));
         warnings.AddRange(NodeStorages.WarnOfLowSpace(storage, size.DiskGib));
         warnings.AddRange(await NewDisks.WarnOfNoSnapshotsAsync(client, spec.Type, storage, cancellationToken));
@@ -54,22 +63,24 @@ internal static class NewGuestPlanner
         if (isInstalledManually)
         {
             warnings.Add(
-                "Eject the ISO image in Proxmox after the installation. On a local storage, it blocks migration."
+                "After the installation, eject the ISO image on the Hardware tab. On a local storage, it blocks migration."
             );
         }
 
         var vmid = spec.NewVmid?.Value ?? await client.GetNextIdAsync(cancellationToken);
-        var label = $"{(spec.Type is GuestType.Lxc ? "Container" : "VM")} {PlanText.FormatNumber(vmid)} ({name})";
+        var label = ResourceRef.FormatGuest(name, vmid);
         var link = network.ApplyLink("") + NetworkSettings.Firewall;
         return new()
         {
             Summary =
-                $"Create {label} on {node} from {source.Volume}: {Plural.Format(size.Cores, "core")}, "
-                + $"{PlanText.FormatNumber(size.MemoryMib)} MiB of memory, a {PlanText.FormatNumber(size.DiskGib)} GiB "
-                + $"disk on {storage.Name}, bridge {network.Bridge}.{(spec.Start ? " Then start it." : "")}",
+                $"Create {(isVm ? "VM" : "container")} {label} on {node} from {Path.GetFileName(source.Volume.Value)}: "
+                + $"{Plural.Format(size.Cores, "core")}, {FormatMemory(size.MemoryMib)} of memory, "
+                + $"{PlanText.FormatNumber(size.DiskGib)} GiB of disk space on {storage.Name}, bridge {network.Bridge}."
+                + (spec.Start ? " Then start it." : ""),
             Changes =
             [
                 new(label, null, spec.Start ? "running" : "stopped"),
+                .. isVm ? OperatingSystemPlanner.Describe(spec) : [],
                 new("network", null, NetworkSettings.Describe(isInstalledManually ? link : network.ApplyAddress(link))),
                 .. login.Describe(),
                 .. spec.OnBoot ? (Change[])[new("start at boot", null, "yes")] : [],
@@ -78,6 +89,9 @@ internal static class NewGuestPlanner
             Undo = "delete the guest",
         };
     }
+
+    private static string FormatMemory(int mib) =>
+        mib % 1024 == 0 ? $"{PlanText.FormatNumber(mib / 1024)} GiB" : $"{PlanText.FormatNumber(mib)} MiB";
 
     private static IReadOnlyList<string> GetLoginWarnings(GuestSpec spec) =>
         spec switch
@@ -96,7 +110,8 @@ internal static class NewGuestPlanner
         }
     }
 
-    private static async Task RequireSourceAsync(
+    /// <exception cref="WrongStateException">The node has no such file.</exception>
+    public static async Task RequireSourceAsync(
         LiveCluster cluster,
         ProxmoxClient client,
         NodeName node,

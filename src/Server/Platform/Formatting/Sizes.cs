@@ -12,6 +12,15 @@ internal static class Sizes
             ? string.Create(CultureInfo.InvariantCulture, $"{value / GibiByte:0.#} GiB")
             : "an unknown size";
 
+    /// <summary>Formats the size of a file, which can be far below one GiB.</summary>
+    public static string Format(double? bytes) =>
+        bytes switch
+        {
+            < 1 << 20 => string.Create(CultureInfo.InvariantCulture, $"{bytes / (1 << 10):0.#} KiB"),
+            < GibiByte => string.Create(CultureInfo.InvariantCulture, $"{bytes / (1 << 20):0} MiB"),
+            _ => FormatGib(bytes),
+        };
+
     /// <summary>Parses a Proxmox size such as 32G. Returns null for any other format.</summary>
     public static double? ParseGib(string? text) =>
         text is [.. var number, var unit]

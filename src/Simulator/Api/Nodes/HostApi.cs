@@ -8,6 +8,9 @@ namespace Jarvis.Simulator.Api.Nodes;
 /// <summary>A node's packages, journal, clock, certificates and settings.</summary>
 internal static class HostApi
 {
+    private static readonly string[] JournalFilters = ["priority", "unit"];
+    private static readonly Version FirstVersionWithFilters = new(9, 2, 4);
+
     public static void Updates(ApiCall call, Utf8JsonWriter json) =>
         json.WriteObjectArray(call.LiveNode.Updates, update =>
             WritePackage(json, update, update.Version, update.OldVersion)
@@ -141,21 +144,40 @@ internal static class HostApi
     public static void Journal(ApiCall call, Utf8JsonWriter json)
     {
         var node = call.LiveNode;
-        var lines = call.Cluster.Journal.Read(
+        if (
+            JournalFilters.FirstOrDefault(call.Arguments.ContainsKey) is { } filter
+            && !(System.Version.TryParse(call.Cluster.Version, out var version) && version >= FirstVersionWithFilters)
+        )
+        {
+            throw PveException.InvalidParameter(
+                filter,
+                "property is not defined in schema and the schema does not allow additional properties"
+            );
+        }
+
+        var startCursor = call.GetOptional("startcursor");
+        var start = startCursor is null ? default : ParseCursor(startCursor);
+        var all = call.Cluster.Journal.Read(
             node,
-            call.GetInt("lastentries") ?? 500,
-            null,
-            ReadUnixTime(call, "since"),
+            int.MaxValue,
+            GetSystemdUnit(call, "unit"),
+            startCursor is null ? ReadUnixTime(call, "since") : start.At,
             ReadUnixTime(call, "until")
         );
+        var priority = call.GetInt("priority") ?? 7;
+        var lines = all.Skip(start.Count)
+            .Where(line => line.Priority <= priority)
+            .TakeLast(call.GetInt("lastentries") ?? (startCursor is null ? 500 : int.MaxValue))
+            .ToList();
+        var end = all.Count > 0 ? all[^1].At : call.Cluster.Now;
         json.WriteStartArray();
-        json.WriteStringValue(Cursor(lines.Count > 0 ? lines[0].At : call.Cluster.Now));
+        json.WriteStringValue(startCursor ?? Cursor(lines.Count > 0 ? lines[0].At : end, 1));
         foreach (var line in lines)
         {
             json.WriteStringValue(NodeJournal.Format(line, node));
         }
 
-        json.WriteStringValue(Cursor(lines.Count > 0 ? lines[^1].At : call.Cluster.Now));
+        json.WriteStringValue(Cursor(end, all.Count(line => line.At == end)));
         json.WriteEndArray();
     }
 
@@ -165,7 +187,7 @@ internal static class HostApi
         var lines = call.Cluster.Journal.Read(
             node,
             5000,
-            GetSystemdUnit(call),
+            GetSystemdUnit(call, "service"),
             ReadDateTime(call, "since"),
             ReadDateTime(call, "until")
         );
@@ -184,8 +206,8 @@ internal static class HostApi
     /// <summary>
     /// Proxmox resolves its aliases only for short names. systemd accepts a service name with or without ".service".
     /// </summary>
-    private static string? GetSystemdUnit(ApiCall call) =>
-        call.GetOptional("service") switch
+    private static string? GetSystemdUnit(ApiCall call, string parameter) =>
+        call.GetOptional(parameter) switch
         {
             "postfix" => "postfix@-",
             "sshd" when call.MajorVersion >= 9 => "ssh",
@@ -193,11 +215,18 @@ internal static class HostApi
             var name => name,
         };
 
-    private static string Cursor(DateTimeOffset at) =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"s=5f2c9d;i={at.ToUnixTimeSeconds():x};t={at.ToUnixTimeMilliseconds():x}"
-        );
+    /// <summary>The position after <paramref name="count"/> lines of the same time.</summary>
+    private static string Cursor(DateTimeOffset at, int count) =>
+        string.Create(CultureInfo.InvariantCulture, $"s=5f2c9d;i={count:x};t={at.UtcTicks:x}");
+
+    private static (DateTimeOffset At, int Count) ParseCursor(string cursor) =>
+        cursor.Split(';', '=') is ["s", _, "i", var countText, "t", var ticksText]
+        && int.TryParse(countText, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var count)
+        && long.TryParse(ticksText, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var ticks)
+        && ticks >= 0
+        && ticks <= DateTimeOffset.MaxValue.UtcTicks
+            ? (new DateTimeOffset(ticks, TimeSpan.Zero), count)
+            : throw PveException.Failed("Failed to seek to begin/cursor: Invalid argument");
 
     private static DateTimeOffset? ReadUnixTime(ApiCall call, string name) =>
         call.GetInt(name) is { } seconds ? DateTimeOffset.FromUnixTimeSeconds(seconds) : null;

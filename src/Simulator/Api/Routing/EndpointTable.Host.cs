@@ -50,7 +50,8 @@ internal static partial class EndpointTable
             Get(
                 "/nodes/{node}/journal",
                 "/nodes/{node} Sys.Syslog",
-                "endcursor? lastentries?:integer(0..) since?:integer(0..) startcursor? until?:integer(0..)",
+                "endcursor? lastentries?:integer(0..) priority?:integer(0..7) since?:integer(0..) startcursor? "
+                    + "unit? until?:integer(0..)",
                 HostApi.Journal
             ),
             Get(

@@ -81,7 +81,13 @@ internal static class ContentApi
     public static void Upload(ApiCall call, Utf8JsonWriter json)
     {
         var name = GetFileName(call);
-        var size = long.Parse(call.GetOptional(MultipartUpload.SizeArgument) ?? "0", CultureInfo.InvariantCulture);
+        var file = (call.GetOptional(MultipartUpload.SizeArgument) ?? "0").Split(' ');
+        var size = long.Parse(file[0], CultureInfo.InvariantCulture);
+        var expected = call.GetOptional("checksum");
+        var checksumError =
+            file is [_, { Length: > 0 } actual] && !actual.Equals(expected, StringComparison.OrdinalIgnoreCase)
+                ? $"checksum mismatch: got '{actual}' != expect '{expected}'"
+                : null;
         json.WriteStringValue(
             call.Cluster.Volumes.StoreUpload(
                 call.Node,
@@ -89,6 +95,7 @@ internal static class ContentApi
                 call.GetRequired("content"),
                 name,
                 size,
+                checksumError,
                 call.User
             )
         );

@@ -244,6 +244,19 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
         );
     }
 
+    private void RequireTemplateFeature(VirtualGuest container)
+    {
+        foreach (
+            var disk in container.Config.Disks().Where(d => !d.Slot.StartsWith("unused", StringComparison.Ordinal))
+        )
+        {
+            if (!cluster.Storages.TryGetValue(disk.Storage, out var storage) || storage.Type == "lvm")
+            {
+                throw PveException.Failed($"Template feature is not available for '{disk.Volume}'");
+            }
+        }
+    }
+
     public string ConvertToTemplate(VirtualGuest guest, string user)
     {
         cluster.Quorum.Require(guest.Node);
@@ -267,6 +280,11 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
         return cluster.Tasks.LaunchForGuest(guest, "template", user, run =>
             run.WithLock(guest, () => run.After(cluster.Random.NextDuration(.5, 2), () =>
                 {
+                    if (guest.Kind == GuestKind.Lxc)
+                    {
+                        RequireTemplateFeature(guest);
+                    }
+
                     guest.Config["template"] = "1";
                     guest.Refresh();
                     foreach (

@@ -269,6 +269,7 @@ internal sealed class VolumeService(VirtualCluster cluster)
         string content,
         string fileName,
         long size,
+        string? checksumError,
         string user
     )
     {
@@ -282,6 +283,12 @@ internal sealed class VolumeService(VirtualCluster cluster)
         return cluster.Tasks.Launch(cluster.GetLiveNode(nodeName), "imgcopy", "", user, run =>
             run.After(TimeSpan.FromSeconds(1), () =>
             {
+                if (checksumError is not null)
+                {
+                    throw PveException.Failed(checksumError);
+                }
+
+                RequireSpace(storage, nodeName, size);
                 var volid = $"{storageId}:{content}/{fileName}";
                 if (storage.Find(volid, nodeName) is { } old)
                 {

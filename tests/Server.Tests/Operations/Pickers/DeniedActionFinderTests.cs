@@ -16,7 +16,10 @@ public sealed class DeniedActionFinderTests
             ("/", [.. PrivilegeCatalog.GetManagePrivileges(version)])
         );
 
-        Assert.Equal(["download_template", "download_image", "delete_install_media"], denied.Select(d => d.Tool));
+        Assert.Equal(
+            ["download_template", "download_image", "upload_iso", "delete_install_media"],
+            denied.Select(d => d.Tool)
+        );
         Assert.Equal([new("Datastore.AllocateTemplate", "/storage")], denied[1].Missing);
         Assert.StartsWith("pveum role add JarvisDownloads ", denied[1].Commands[0], StringComparison.Ordinal);
     }

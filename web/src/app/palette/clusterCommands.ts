@@ -21,6 +21,7 @@ const CLUSTER_DIALOGS = [
   { kind: 'createContainer', title: 'Create container…', keywords: 'new add ct lxc guest' },
   { kind: 'createVm', title: 'Create VM…', keywords: 'new add virtual machine qemu guest' },
   { kind: 'download', title: 'Download template or ISO…', keywords: 'image' },
+  { kind: 'uploadIso', title: 'Upload ISO…', keywords: 'image installer' },
   { kind: 'restore', title: 'Restore backup…', keywords: 'recover' },
 ] as const
 

@@ -16,6 +16,7 @@ import {
   namesGuestCommand,
 } from './clusterCommands.ts'
 import { getAppCommands } from './commands.ts'
+import { createLogsEntry } from './logsEntry.ts'
 import { createCommand, createEntry, type PaletteEntry } from './paletteEntry.ts'
 
 /** Each guest has several commands, so a search creates them for at most this many guests per cluster. */
@@ -78,6 +79,9 @@ function getPageEntries(clusters: readonly Cluster[], role: Role | null): Palett
       ),
     ...(canOpen(user, { scope: 'wholeClusters' }) ? scopes : []).map(({ key, name }) =>
       createPageEntry('History', name, 'past replay time', buildPath('c', key, 'past')),
+    ),
+    ...(canOpen(user, { scope: 'wholeClusters' }) ? clusters : []).flatMap(({ key, header, nodes }) =>
+      Array.from(nodes.keys(), (node) => createLogsEntry(key, node, header.name)),
     ),
     ...sections
       .filter(

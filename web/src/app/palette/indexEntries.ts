@@ -4,6 +4,7 @@ import { type ActionDialog, openActionDialog } from '../../features/actions/dial
 import type { GuestDialog, NodeDialog, ProvisioningDialog } from '../../features/actions/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { tokenizeQuery } from '../../lib/fuzzy.ts'
+import { createLogsEntry } from './logsEntry.ts'
 import { createEntry, type PaletteEntry } from './paletteEntry.ts'
 
 const GUEST_DIALOGS: Readonly<Record<string, GuestDialog['kind']>> = {
@@ -28,6 +29,7 @@ const CLUSTER_DIALOGS: Readonly<Record<string, ProvisioningDialog['kind'] | 'res
   download_template: 'download',
   restore_backup: 'restore',
   test_restore: 'drill',
+  upload_iso: 'uploadIso',
 }
 
 /** Results far behind the best one are noise. */
@@ -88,6 +90,9 @@ function findDialog(tool: string, { cluster, guest, node }: IndexQuery): ActionD
 /** A tool without a dialog of its own opens its generated form, which is filled in but not submitted. */
 function createToolEntry({ id, title, summary, link }: SearchResultView, query: IndexQuery): PaletteEntry {
   const { cluster, guest, node } = query
+  if (id === 'get_journal' && cluster && node) {
+    return createLogsEntry(cluster, node, '')
+  }
   const dialog = findDialog(id, query)
   const target = guest ? `${guest.name} (${guest.vmid})` : node
   const values = new URLSearchParams({

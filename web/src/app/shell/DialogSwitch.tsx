@@ -38,6 +38,7 @@ export default function DialogSwitch({ dialog }: { readonly dialog: ActionDialog
     case 'createContainer':
     case 'createVm':
     case 'download':
+    case 'uploadIso':
       return <ProvisioningActionDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />
     case 'evacuate':
     case 'maintenance':

@@ -32,6 +32,7 @@ const dialogTools: Readonly<Record<ActionDialog['kind'], string>> = {
   createContainer: 'create_container',
   createVm: 'create_vm',
   download: 'download_template',
+  uploadIso: 'upload_iso',
   evacuate: 'evacuate_node',
   maintenance: 'maintain_node',
   upgradeNode: 'upgrade_node',

@@ -5,6 +5,7 @@ const verbs: readonly (readonly [string, string, string])[] = [
   ['Change', 'Changing', 'Changed'],
   ['Check', 'Checking', 'Checked'],
   ['Clone', 'Cloning', 'Cloned'],
+  ['Convert', 'Converting', 'Converted'],
   ['Create', 'Creating', 'Created'],
   ['Delete', 'Deleting', 'Deleted'],
   ['Download', 'Downloading', 'Downloaded'],
@@ -29,6 +30,7 @@ const verbs: readonly (readonly [string, string, string])[] = [
   ['Test', 'Testing', 'Tested'],
   ['Unlock', 'Unlocking', 'Unlocked'],
   ['Upgrade', 'Upgrading', 'Upgraded'],
+  ['Upload', 'Uploading', 'Uploaded'],
   ['Wake', 'Waking', 'Woke'],
 ]
 

@@ -56,6 +56,15 @@ export function getGuestPowerActions(cluster: string, guest: GuestView): readonl
   }
 }
 
+export const getConvertAction = (cluster: string, guest: GuestView): ResourceAction => ({
+  label: 'Convert to template…',
+  title: `Convert ${formatGuest(guest)} to a template`,
+  confirmLabel: 'Convert to template',
+  tool: 'convert_to_template',
+  args: { guest: guest.vmid, cluster },
+  danger: false,
+})
+
 export function getGuestManagementActions(cluster: string, guest: GuestView): readonly ResourceAction[] {
   if (guest.missing) {
     return []
@@ -76,6 +85,7 @@ export function getGuestManagementActions(cluster: string, guest: GuestView): re
     withDialog('Edit', 'update_guest', 'edit'),
     withDialog('Resize disk', 'resize_disk', 'resize'),
     clone,
+    getConvertAction(cluster, guest),
     withDialog('Take snapshot', 'create_snapshot', 'snapshot'),
     withDialog('Roll back', 'rollback_snapshot', 'rollback'),
     withDialog('Back up', 'backup_guest', 'backup'),

@@ -74,7 +74,7 @@ export interface DrillDialog {
 }
 
 export interface ProvisioningDialog {
-  readonly kind: 'createContainer' | 'createVm' | 'download'
+  readonly kind: 'createContainer' | 'createVm' | 'download' | 'uploadIso'
   readonly cluster: string
   readonly node?: string | undefined
   readonly storage?: string | undefined

@@ -17,6 +17,7 @@ const nodeTools = new Set([
   'reboot_node',
   'refresh_updates',
   'restore_backup',
+  'upload_iso',
   'wake_node',
 ])
 

@@ -99,10 +99,3 @@ export async function downloadFile(
     throw new ApiError(0, { detail: 'The download was interrupted. Nothing was saved.' })
   }
 }
-
-/** Whether an approved call is waiting for this upload. */
-export const isUploadExpected = (id: string): Promise<boolean> =>
-  api.get('/api/files/uploads/{id}', { path: { id } })
-
-export const uploadFileContent = (id: string, file: File): Promise<void> =>
-  api.put('/api/files/uploads/{id}', { path: { id }, body: file, signal: new AbortController().signal })

@@ -1,43 +1,14 @@
 import { useEffect, useRef, useState } from 'react'
 import { randomId } from '../../lib/randomId.ts'
 import { saveFile } from '../../lib/saveFile.ts'
-import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
-import { sleep } from '../../lib/sleep.ts'
+import { sendWhenApproved } from '../actions/browserUpload.ts'
 import { runTool } from '../actions/runTool.ts'
-import { useToolRunStore } from '../actions/store.ts'
-import { useGateStore } from '../safety/store.ts'
-import { downloadFile, type FileLocation, isUploadExpected, uploadFileContent } from './api.ts'
-
-const POLL_INTERVAL_MS = 500
-/** An upload is abandoned after this long without an open confirmation or a pending approval. */
-const UPLOAD_TIMEOUT_MS = 30_000
-const neverAborted = new AbortController().signal
+import { downloadFile, type FileLocation } from './api.ts'
 
 export const getChildLocation = (directory: FileLocation, name: string): FileLocation => ({
   ...directory,
   path: `${directory.path.replace(/\/$/, '')}/${name}`,
 })
-
-const isAwaitingDecision = (uploadId: string): boolean =>
-  JSON.stringify([useToolRunStore.getState().dialog, useGateStore.getState().pendingApprovals]).includes(
-    uploadId,
-  )
-
-/** Sends the content once the call runs, which may follow an approval on another device. The run reports errors. */
-async function sendWhenApproved(uploadId: string, file: File): Promise<void> {
-  const epoch = getSessionEpoch()
-  let lastPendingAt = Date.now()
-  while (getSessionEpoch() === epoch && Date.now() - lastPendingAt < UPLOAD_TIMEOUT_MS) {
-    await sleep(POLL_INTERVAL_MS, neverAborted)
-    if (isAwaitingDecision(uploadId)) {
-      lastPendingAt = Date.now()
-    }
-    if (await isUploadExpected(uploadId).catch(() => false)) {
-      await uploadFileContent(uploadId, file).catch(() => {})
-      return
-    }
-  }
-}
 
 export async function uploadFile(directory: FileLocation, file: File): Promise<void> {
   const uploadId = randomId()

@@ -8,6 +8,7 @@ export const nodeTabs = [
   { id: 'ceph', title: 'Ceph' },
   { id: 'network', title: 'Network' },
   { id: 'services', title: 'Services' },
+  { id: 'logs', title: 'Logs' },
   { id: 'updates', title: 'Updates' },
   { id: 'changes', title: 'Changes' },
   { id: 'shell', title: 'Shell' },

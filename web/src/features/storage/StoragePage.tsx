@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router'
-import { Download } from 'lucide-react'
+import { Download, Upload } from 'lucide-react'
 import { useMemo } from 'react'
 import { DescriptionList } from '../../components/DescriptionList.tsx'
 import { NotFound } from '../../components/NotFound.tsx'
@@ -106,6 +106,11 @@ function StorageActions({ cluster, storage }: { readonly cluster: string; readon
   const holdsAny = (kinds: readonly string[]) => storage.content.some((kind) => kinds.includes(kind))
   return (
     <>
+      {holdsAny(['iso']) && (
+        <ActionButton cluster={cluster} dialog={{ kind: 'uploadIso', cluster, node, storage: storage.name }}>
+          <Upload size={14} /> Upload ISO…
+        </ActionButton>
+      )}
       {holdsAny(DOWNLOADABLE_CONTENT) && (
         <ActionButton cluster={cluster} dialog={{ kind: 'download', cluster, node, storage: storage.name }}>
           <Download size={14} /> Download template or ISO…

@@ -20,6 +20,8 @@ const ROLES = [
   'deleted-lxc',
   'errors-qemu',
   'reads-lxc',
+  'windows-qemu',
+  'template-lxc',
 ] as const
 
 type Role = (typeof ROLES)[number]

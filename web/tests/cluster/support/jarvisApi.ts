@@ -111,11 +111,11 @@ export class JarvisApi {
     return fetch(this.connection.url + path, {
       method,
       headers: {
-        'content-type': 'application/json',
+        'content-type': body instanceof Blob ? 'application/octet-stream' : 'application/json',
         prefer: 'respond-async',
         ...(this.accessToken && { authorization: `Bearer ${this.accessToken}` }),
       },
-      body: body === undefined ? null : JSON.stringify(body),
+      body: body instanceof Blob ? body : (JSON.stringify(body) ?? null),
       signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
     })
   }

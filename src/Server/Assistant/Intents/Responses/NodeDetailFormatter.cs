@@ -100,7 +100,17 @@ internal static class NodeDetailFormatter
     {
         var unit = result.ReadString("unit") is { } name ? $" ({name})" : "";
         var lines = result.ReadRows("lines").TakeLast(15).Select(l => PlainText.Shown(l.GetString() ?? "", 220));
-        return $"Latest journal entries of {result.ReadString("node")}{unit}:\n{string.Join('\n', lines)}";
+        var journal = $"{result.ReadString("node")}{unit}";
+        if (result.ReadNumber("searched") is not { } searched)
+        {
+            return $"Latest journal entries of {journal}:\n{string.Join('\n', lines)}";
+        }
+
+        var estimate = result.ReadBoolean("priorityEstimated") is true
+            ? ", with priorities estimated from the text"
+            : "";
+        return $"Matches in the last {DisplayFormat.Pluralize((int)searched, "journal line")} of {journal}{estimate}:\n"
+            + string.Join('\n', lines.DefaultIfEmpty("None."));
     }
 
     private static string DescribePhysicalDisks(JsonElement result)

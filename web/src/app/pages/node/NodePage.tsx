@@ -4,6 +4,7 @@ import type { NodeView } from '../../../contract/hubs.gen.ts'
 import { CreateButtons } from '../../../features/actions/CreateButtons.tsx'
 import { getResourceStatus } from '../../../features/clusters/resources/resourceStatus.ts'
 import { GuestTable } from '../../../features/guests/GuestTable.tsx'
+import { LogsTab } from '../../../features/nodes/logs/LogsTab.tsx'
 import { NodeLayout } from '../../../features/nodes/NodeLayout.tsx'
 import { type NodeTab, nodeTabs } from '../../../features/nodes/nodeTabs.ts'
 import { CephTab } from '../../../features/nodes/tabs/CephTab.tsx'
@@ -44,6 +45,7 @@ const tabComponents: Readonly<Partial<Record<NodeTab, ComponentType<NodeTabProps
   ceph: CephTab,
   network: NetworkTab,
   services: ServicesTab,
+  logs: LogsTab,
   updates: UpdatesTab,
   changes: NodeChangesTab,
   shell: ShellTab,

@@ -5,6 +5,7 @@ import { ActionForm } from '../form/ActionForm.tsx'
 import { type FormModel, useFormModel } from '../form/FormModel.ts'
 import { CheckboxInput, SelectInput, TextInput } from '../form/inputs.tsx'
 import { formatGuest } from '../resourceActions.ts'
+import { isRunFinished } from '../store.ts'
 import { DownloadButton } from './DownloadForm.tsx'
 import {
   AddressFields,
@@ -21,6 +22,8 @@ import {
   SshKeysInput,
   StartFields,
 } from './guestFields.tsx'
+import { IsoSources, useIsoUpload } from './IsoSources.tsx'
+import { OperatingSystemFields, readOperatingSystem } from './operatingSystemFields.tsx'
 import {
   getStorages,
   MediaSelect,
@@ -104,11 +107,20 @@ function FromMediaForm({
   const node = readNode(form, 'node', nodes)
   const options = useProvisioningOptions(cluster, node)
   requireOptions(form, options)
-  const { isos = [], images = [], bridges = [] } = options.data ?? {}
+  const { isos = [], driverIsos = [], images = [], bridges = [] } = options.data ?? {}
   const isIso = source === 'iso'
-  const media = isIso ? isos : images
+  const media = isIso ? isos.filter(({ volume }) => !driverIsos.includes(volume)) : images
+  const { upload, setStarted } = useIsoUpload(form, media)
+  if (isIso && upload && (!isRunFinished(upload) || options.isFetching)) {
+    form.prompts.push('Waiting for the upload…')
+  }
   const volumes = media.map(({ volume }) => volume)
-  const volume = form.required(form.choice(source, volumes), 'Download an image first.')
+  const volume = form.required(
+    form.choice(source, volumes),
+    isIso ? 'Upload or download an ISO image first.' : 'Download an image first.',
+  )
+  const selected = media.find((file) => file.volume === volume)
+  const os = isIso ? readOperatingSystem(form, options.data, selected) : undefined
   const storages = getStorages(options.data, 'images')
   const name = readName(form)
   const request = {
@@ -118,6 +130,7 @@ function FromMediaForm({
       node,
       name,
       [source]: volume,
+      ...os?.args,
       new_vmid: readNewVmid(form),
       storage: readStorage(form, storages),
       ...readSize(form),
@@ -141,12 +154,20 @@ function FromMediaForm({
       <NodeSelect name="node" nodes={nodes} />
       <OptionsProblems query={options} />
       <MediaSelect name={source} label="Image" media={media} />
-      <DownloadButton
-        cluster={cluster}
-        node={node}
-        content={isIso ? 'iso' : 'import'}
-        label="Download image"
-      />
+      {isIso ? (
+        <>
+          <IsoSources cluster={cluster} node={node} upload={upload} onUploadStarted={setStarted} />
+          <OperatingSystemFields
+            cluster={cluster}
+            node={node}
+            options={options.data}
+            iso={selected}
+            system={os?.system}
+          />
+        </>
+      ) : (
+        <DownloadButton cluster={cluster} node={node} content="import" label="Download image" />
+      )}
       <StorageSelect storages={storages} />
       <SizeFields />
       <BridgeFields bridges={bridges} />

@@ -37,25 +37,29 @@ const sortTemplates = (templates: readonly DownloadableTemplate[]) =>
       Number(b.section === 'system') - Number(a.section === 'system') || a.template.localeCompare(b.template),
   )
 
+export const readChecksum = (form: FormModel) =>
+  form.matching('checksum', CHECKSUM, 'Enter an MD5, SHA-1 or SHA-2 checksum in hexadecimal.')
+
 const readImageSource = (form: FormModel) => ({
   url: form.required(
     form.matching('url', /^https?:\/\/\S+$/, 'Enter a URL that starts with https:// or http://.'),
     'Enter a URL.',
   ),
   file_name: form.text('file_name'),
-  checksum: form.matching('checksum', CHECKSUM, 'Enter an MD5, SHA-1 or SHA-2 checksum in hexadecimal.'),
+  checksum: readChecksum(form),
 })
 
 export function DownloadForm({
   cluster,
   onClose,
   ...defaults
-}: ProvisioningFormProps & { readonly content?: Content }) {
+}: ProvisioningFormProps & { readonly content?: Content; readonly url?: string | undefined }) {
   const nodes = useNodes(cluster)
   const form = useFormModel({
     content: defaults.content ?? 'vztmpl',
     node: defaults.node ?? suggestNode(nodes),
     storage: defaults.storage ?? '',
+    url: defaults.url ?? '',
   })
   const node = readNode(form, 'node', nodes)
   const options = useProvisioningOptions(cluster, node)
@@ -122,6 +126,7 @@ interface DownloadButtonProps {
   readonly node: string | undefined
   readonly content: Content
   readonly label: string
+  readonly url?: string
 }
 
 /** Opens the download dialog on top of a create dialog, which keeps its values. */

@@ -6,11 +6,13 @@ import type { ProvisioningDialog } from '../store.ts'
 import { CreateContainerForm } from './CreateContainerForm.tsx'
 import { CreateVmForm } from './CreateVmForm.tsx'
 import { DownloadForm } from './DownloadForm.tsx'
+import { UploadIsoForm } from './UploadIsoForm.tsx'
 
 const kinds = {
   createContainer: { title: 'Create container', Content: CreateContainerForm },
   createVm: { title: 'Create VM', Content: CreateVmForm },
   download: { title: 'Download a template or image', Content: DownloadForm },
+  uploadIso: { title: 'Upload an ISO image', Content: UploadIsoForm },
 } as const
 
 interface Props {

@@ -28,6 +28,8 @@ interface Props {
   readonly danger?: boolean
   /** False while the user has yet to type a confirmation. The plan is shown meanwhile. */
   readonly isConfirmed?: boolean
+  /** Called when the server has accepted the call, before the dialog closes. */
+  readonly onAccepted?: () => void
   readonly onClose: () => void
   readonly children: ReactNode
 }
@@ -71,6 +73,7 @@ export function ActionForm({
   submitLabel,
   danger,
   isConfirmed = true,
+  onAccepted,
   onClose,
   children,
 }: Props) {
@@ -84,7 +87,10 @@ export function ActionForm({
   const submit = useMutation({
     mutationFn: ({ call, plan }: { readonly call: ToolRequest; readonly plan: ToolCallResponse }) =>
       submitToolCall(call, plan.verdict.startsWith('NEEDS') ? { planDigest: plan.seen } : null),
-    onSuccess: onClose,
+    onSuccess: () => {
+      onAccepted?.()
+      onClose()
+    },
     // The target may have changed, so the user needs to see a new plan before trying again.
     onError: () => void refetch(),
   })

@@ -16,10 +16,12 @@ export class FormModel {
   readonly prompts: string[] = []
   readonly set: (name: string, value: string | boolean) => void
   private readonly initial: FormValues
+  private readonly edits: FormValues
   private readonly values: Record<string, string | boolean>
 
   constructor(initial: FormValues, edits: FormValues, set: FormModel['set']) {
     this.initial = initial
+    this.edits = edits
     this.values = { ...initial, ...edits }
     this.set = set
   }
@@ -49,6 +51,11 @@ export class FormModel {
     const value = available.includes(this.raw(name)) ? this.raw(name) : available[0]
     this.values[name] = value ?? ''
     return value
+  }
+
+  /** Sets a value that depends on another field, unless the user has edited it. */
+  suggest(name: string, value: string): void {
+    this.values[name] = this.edits[name] ?? value
   }
 
   integer(name: string, min: number, max: number): number | undefined {

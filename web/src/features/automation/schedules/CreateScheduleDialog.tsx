@@ -32,6 +32,7 @@ const HIDDEN_TOOLS = new Set([
   'resume_schedule',
   'transfer_file',
   'upload_file',
+  'upload_iso',
 ])
 
 /** The initial action and arguments. */

@@ -1,0 +1,26 @@
+using System.Globalization;
+using Jarvis.Server.Gate;
+using Jarvis.Server.Operations.Provisioning.Templates;
+
+namespace Jarvis.Server.Automation.Schedules;
+
+/// <summary>Finds the active and paused schedules whose <c>guest</c> argument is one guest.</summary>
+internal sealed class GuestScheduleSource(ScheduleStore store) : IGuestScheduleSource
+{
+    public async Task<IReadOnlyList<string>> GetActionTitlesAsync(
+        string cluster,
+        int vmid,
+        CancellationToken cancellationToken
+    )
+    {
+        var guest = vmid.ToString(CultureInfo.InvariantCulture);
+        return
+        [
+            .. (await store.ListAsync(cancellationToken))
+                .Where(s => s.Cluster == cluster && (s.Paused || s.NextRunAt is not null))
+                .Where(s => new ScheduledAction(s.Tool, s.GetApproval().Arguments).GetArgument("guest") == guest)
+                .Select(s => ApprovalDescriber.GetTitle(s.Tool))
+                .Distinct(),
+        ];
+    }
+}

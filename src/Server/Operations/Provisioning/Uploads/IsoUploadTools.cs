@@ -1,0 +1,154 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Operations.Provisioning.Uploads;
+
+/// <summary>The tool that uploads an ISO image from a user's browser to a storage.</summary>
+internal sealed class IsoUploadTools(TargetResolver resolver, IsoUploader uploader)
+{
+    private const int TwelveHours = 43_200;
+    private const long MaxSize = 64L << 30;
+    private const string Privilege = "Datastore.AllocateTemplate";
+
+    [Tool(
+        Tier.Yellow,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = TwelveHours,
+        Plan = nameof(PlanUploadIsoAsync)
+    )]
+    [Description(
+        "Uploads an ISO image of up to 64 GiB from the user's browser to a storage. Never overwrites. "
+            + "Users do this with Upload ISO on the storage's page."
+    )]
+    [Examples(
+        "upload an ISO",
+        "upload an ISO image from my computer to {storage}",
+        "put the installer ISO from my laptop on {storage}",
+        "I have an ISO file on my PC and want it in Proxmox"
+    )]
+    [ReadBack("the file and its size in the storage's content")]
+    public Task<MediaDownloadReport> UploadIsoAsync(
+        [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
+        [Target(Kind.Storage, Effect = Effect.Adds)] StorageId storage,
+        [Description("file name, e.g. debian-….iso"), Length(1, 255)] string fileName,
+        [Description("the browser's upload ID"), Length(32, 32)] string upload,
+        [Description("bytes")] long size,
+        ToolRun run,
+        [Description("MD5, SHA-1 or SHA-2 in hex digits"), MaxLength(400)] string? checksum = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (run.Caller is not Caller.Operator || run.Turn.Channel != Turn.RestChannel)
+        {
+            throw new WrongStateException(
+                "The file must come from a browser. Choose Upload ISO on the storage's page."
+            );
+        }
+
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        return uploader.UploadAsync(
+            new(liveCluster, client, node, storage, fileName, size, checksum),
+            upload,
+            run,
+            cancellationToken
+        );
+    }
+
+    private async Task<Plan> PlanUploadIsoAsync(
+        NodeName node,
+        StorageId storage,
+        string fileName,
+        long size,
+        string? checksum,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        if (size is <= 0 or > MaxSize)
+        {
+            throw new WrongStateException(
+                size <= 0 ? "The file is empty." : $"The file is larger than the limit of {Sizes.FormatGib(MaxSize)}.",
+                "size"
+            );
+        }
+
+        ImageFiles.ValidateName(fileName, ImageContent.Iso);
+        var algorithm = checksum is null ? null : ImageFiles.GetChecksumAlgorithm(checksum);
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        await StorageFiles.RequireNewAsync(
+            (liveCluster, client),
+            node,
+            storage,
+            ("iso", fileName, "file_name"),
+            cancellationToken
+        );
+        await RequirePrivilegeAsync(liveCluster, client, storage, cancellationToken);
+        var status = await client.GetStorageAsync(node.Value, storage.Value, cancellationToken);
+        if (status.Avail < size)
+        {
+            throw new WrongStateException(
+                $"{storage} has only {Sizes.Format(status.Avail)} free, and the file has {Sizes.Format(size)}.",
+                "storage"
+            );
+        }
+
+        return new()
+        {
+            Summary = $"Upload {fileName} ({Sizes.Format(size)}) to {storage} on {node}.",
+            Changes = [new(fileName, null, algorithm is null ? "uploaded" : $"uploaded and verified ({algorithm})")],
+            Warnings =
+            [
+                .. CheckTemporarySpace(liveCluster, size),
+                .. status is { Type: "dir", Shared: not true } && status.Avail < 2 * size
+                    ? (string[])
+                        [
+                            $"If {storage} is on the node's root disk, the upload briefly needs twice the file's size and will fail.",
+                        ]
+                    : [],
+                "Keep this browser tab open until the upload has finished.",
+            ],
+            Undo = "delete the file from the storage",
+        };
+    }
+
+    /// <summary>Proxmox checks the privilege only after it has received the whole file, and then leaves that in /var/tmp.</summary>
+    private async Task RequirePrivilegeAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        StorageId storage,
+        CancellationToken cancellationToken
+    )
+    {
+        var path = $"/storage/{storage}";
+        if (!PermissionEvaluator.HasPrivilege(await client.GetPermissionsAsync(cancellationToken), path, Privilege))
+        {
+            throw new WrongStateException(
+                PermissionDenial.ForPrivileges(resolver.GetTokenId(cluster), path, [Privilege]).Message
+            );
+        }
+    }
+
+    /// <summary>The file goes to whichever node serves the API, which can change by failover.</summary>
+    private static IReadOnlyList<string> CheckTemporarySpace(LiveCluster cluster, long size)
+    {
+        var tooSmall = cluster
+            .Current.View.Nodes.Where(n => n.Status is NodeStatus.Online && n.RootTotal - n.RootUsed < size)
+            .Select(n => n.Name)
+            .ToList();
+        return tooSmall.Count == 0
+            ? []
+            :
+            [
+                "Proxmox first stores the file in /var/tmp on the node that Jarvis is connected to. "
+                    + $"The root disk has too little free space on {PlanText.FormatList(tooSmall)}.",
+            ];
+    }
+}
