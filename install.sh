@@ -556,7 +556,9 @@ select_role() {
   ((pve_major < 8)) || privileges+=' Mapping.Use SDN.Use'
   privileges+=' Sys.Modify Sys.PowerMgmt Sys.Syslog VM.Allocate VM.Backup VM.Clone VM.Config.CDROM VM.Config.CPU'
   privileges+=' VM.Config.Disk VM.Config.HWType VM.Config.Memory VM.Config.Network VM.Config.Options VM.Migrate'
-  privileges+=' VM.PowerMgmt VM.Snapshot VM.Snapshot.Rollback'
+  privileges+=' VM.PowerMgmt'
+  ((pve_major < 9)) || privileges+=' VM.Replicate'
+  privileges+=' VM.Snapshot VM.Snapshot.Rollback'
 }
 
 plan_access() {

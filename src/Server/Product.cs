@@ -17,6 +17,7 @@ using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Backups.Pbs;
 using Jarvis.Server.Cameras;
 using Jarvis.Server.Capacity;
+using Jarvis.Server.Capacity.HighAvailability;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Hubs;
 using Jarvis.Server.Demo;
@@ -123,6 +124,7 @@ internal static class Product
         app.MapMonitoring();
         app.MapInvestigationApi();
         app.MapStorageOutlookApi();
+        app.MapHaApi();
         app.MapBackups();
         app.MapGuestBackupsApi();
         app.MapPbs();

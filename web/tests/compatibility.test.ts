@@ -7,11 +7,12 @@ import { steps } from '../src/app/pages/setup/steps.ts'
 import { allDestinations } from '../src/app/routing/destinations.ts'
 import { readFiltersFromUrl } from '../src/features/activity/events/feedUrlFilters.ts'
 import { useSessionStore } from '../src/features/auth/store.ts'
-import { automationTabs } from '../src/features/automation/tabs.ts'
+import { automationTabs, movedToUpdates } from '../src/features/automation/tabs.ts'
 import { BACKUP_TABS } from '../src/features/backups/backupTabs.ts'
 import { getCurrentClusterKey } from '../src/features/clusters/store.ts'
 import { useTimeRangeStore } from '../src/features/history/timeRangeStore.ts'
 import { ToolDetail } from '../src/features/tools/ToolDetail.tsx'
+import { updateTabs } from '../src/features/updates/tabs.ts'
 import { navigate } from '../src/lib/navigation.ts'
 import { renderWithProviders } from './support/render.tsx'
 import { matchRoute } from './support/routes.ts'
@@ -76,6 +77,10 @@ const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/backups/drills', ['drills']],
   ['/c/lab/automation/runs', ['lab', 'runs']],
   ['/c/lab/backups/drills', ['lab', 'drills']],
+  ['/ha', []],
+  ['/c/lab/ha', ['lab']],
+  ['/updates/history', ['history']],
+  ['/c/lab/updates/history', ['lab', 'history']],
   ['/problems', []],
   ['/problems/p1', ['p1']],
   ['/c/lab/problems', ['lab']],
@@ -139,7 +144,11 @@ it.each(['config', 'snapshots', 'backups', 'tasks'])('/c/lab/guest/100/%s is a t
   expect(ids(guestTabs)).toContain(id)
 })
 
-it.each(['runs', 'guest-updates', 'rolling-updates'])('/automation/%s is a tab', (id) => {
+it.each(['guest-updates', 'rolling-updates'])('/automation/%s leads to a tab of Updates', (id) => {
+  expect(ids(updateTabs)).toContain(movedToUpdates.get(id))
+})
+
+it.each(['runs'])('/automation/%s is a tab', (id) => {
   expect(ids(automationTabs)).toContain(id)
 })
 

@@ -4,6 +4,7 @@ import { sections } from '../src/app/pages/settings/sections.ts'
 import { allDestinations, destinations, getDestinationPath } from '../src/app/routing/destinations.ts'
 import { automationTabs } from '../src/features/automation/tabs.ts'
 import { BACKUP_TABS } from '../src/features/backups/backupTabs.ts'
+import { updateTabs } from '../src/features/updates/tabs.ts'
 import type { Searchable } from '../src/lib/searchable.ts'
 import { matchRoute } from './support/routes.ts'
 
@@ -20,7 +21,10 @@ const createEntry = (kind: string, link: string, options: EntryOptions) => {
   return { kind, link, title, keywords, settings, examples, role, scope, requires: options.requires }
 }
 
-const createTabEntries = (page: 'backups' | 'automation', tabs: readonly (EntryOptions & { id: string })[]) =>
+const createTabEntries = (
+  page: 'backups' | 'automation' | 'updates',
+  tabs: readonly (EntryOptions & { id: string })[],
+) =>
   tabs
     .filter(({ id }) => id !== '')
     .map((tab) =>
@@ -37,6 +41,7 @@ const scopedSettings = groupSections(sections, 'admin', true).flatMap(({ links }
 const entries = [
   ...allDestinations.map((page) => createEntry('page', getDestinationPath(page, ''), page)),
   ...createTabEntries('backups', BACKUP_TABS),
+  ...createTabEntries('updates', updateTabs),
   ...createTabEntries(
     'automation',
     automationTabs.map((tab) => ({ ...tab, scope: tab.allowScoped ? 'anyScope' : 'none' })),

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { sections } from '../src/app/pages/settings/sections.ts'
 import { automationTabs } from '../src/features/automation/tabs.ts'
 import { BACKUP_TABS } from '../src/features/backups/backupTabs.ts'
+import { updateTabs } from '../src/features/updates/tabs.ts'
 import { matchRoute } from './support/routes.ts'
 import { serverLinks } from './support/serverLinks.ts'
 
@@ -14,7 +15,7 @@ const expectedPages: Readonly<Record<string, readonly [pageId: string, part?: st
   CameraEvents: ['cameras'],
   Cameras: ['cameras'],
   DeleteGuest: ['guest'],
-  GuestUpdates: ['automation', 'Guest updates'],
+  GuestUpdates: ['updates', 'History'],
   HostBackups: ['backups', 'Host configuration'],
   Incident: ['incidents'],
   Incidents: ['incidents'],
@@ -23,7 +24,7 @@ const expectedPages: Readonly<Record<string, readonly [pageId: string, part?: st
   OAuthConsent: ['consent'],
   Overview: ['/'],
   RestoreDrills: ['backups', 'Restore drills'],
-  RollingUpdates: ['automation', 'Rolling updates'],
+  RollingUpdates: ['updates', 'History'],
   ScheduleRuns: ['automation', 'Runs'],
   Setup: ['setup'],
   SmartHome: ['home'],
@@ -36,6 +37,7 @@ const partsByPage: Readonly<Record<string, readonly { readonly id: string; reado
   automation: automationTabs,
   backups: BACKUP_TABS,
   settings: sections,
+  updates: updateTabs,
 }
 
 it('every link of the server has an expected page', () => {

@@ -107,6 +107,13 @@ public sealed record ReplicationJob
     [JsonPropertyName("fail_count")]
     public int? FailCount { get; init; }
 
+    /// <summary>Set while the job runs.</summary>
+    public int? Pid { get; init; }
+
+    /// <summary><c>local</c> or <c>full</c> if the job is marked for removal.</summary>
+    [JsonPropertyName("remove_job")]
+    public string? RemoveJob { get; init; }
+
     public string? Error { get; init; }
 }
 

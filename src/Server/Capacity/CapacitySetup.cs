@@ -1,4 +1,6 @@
+using Jarvis.Server.Capacity.HighAvailability;
 using Jarvis.Server.Monitoring.HealthChecks.Reports;
+using Jarvis.Server.Search;
 
 namespace Jarvis.Server.Capacity;
 
@@ -8,6 +10,9 @@ internal static class CapacitySetup
     {
         builder
             .Services.AddSingleton<StorageOutlookService>()
+            .AddSingleton<HaStateReader>()
+            .AddSingleton<ReplicationRunner>()
+            .AddSingleton<IIntegrationStatus, HaIntegrationStatus>()
             .AddSingleton<IWeeklyReportSection, StorageTrendSection>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, CapacityJson.Default)

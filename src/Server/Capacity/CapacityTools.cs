@@ -167,7 +167,7 @@ internal sealed class CapacityTools(
     {
         var (live, lost) = resolver.GetNode(node, cluster);
         RequireObserved(live);
-        var input = await NodeLossReader.ReadAsync(resolver, live, lost.Name, cancellationToken);
+        var input = await NodeLossReader.ReadAsync(resolver, live, lost.Name, onlyVmid: null, cancellationToken);
         Dictionary<string, MemoryHeadroom> memory = [];
         var needed = input.View.Guests.Where(g => input.Configs.ContainsKey(g.Vmid)).Sum(g => g.MaxMemory);
         foreach (var other in input.View.Nodes.Where(n => !n.Missing && n.Name != lost.Name))

@@ -22,17 +22,12 @@ internal sealed class HaScheduler
     public HaScheduler(NodeLossInput input)
     {
         _ha = input.Ha;
-        var inMaintenance = _ha
-            .Status.Where(r =>
-                r.Type == "lrm" && r.Status?.Contains("maintenance mode", StringComparison.Ordinal) is true
-            )
-            .Select(r => r.Node);
         _nodes =
         [
             .. input
                 .View.Nodes.Where(n => n is { Missing: false, Status: NodeStatus.Online } && n.Name != input.Node)
                 .Select(n => n.Name)
-                .Where(name => !inMaintenance.Contains(name)),
+                .Where(name => !_ha.IsInMaintenance(name)),
         ];
         var countsAll = Version.TryParse(input.View.Header.Version, out var version) && version >= CountsAllGuestsSince;
         foreach (var guest in input.View.Guests.Where(g => !g.Missing && g.Node != input.Node))
@@ -65,15 +60,14 @@ internal sealed class HaScheduler
     /// <summary>Returns the best node, or the reason why there is none.</summary>
     public (string? Node, string? Reason) SelectNode(HaResource resource, IReadOnlyCollection<string> failedNodes)
     {
-        var placement = _ha.Groups.FirstOrDefault(g => g.Group == resource.Group) is { } group
-            ? HaPlacement.FromGroup(group)
-            : HaPlacement.FromRules(resource.Sid, _ha.Rules, _ha.Resources);
-        var preferred = placement?.GetPreferredNodes(_nodes) ?? _nodes;
+        var preferred = GetPreferredNodes(resource);
         if (preferred.Count == 0)
         {
             return (
                 null,
-                _nodes.Count == 0 ? "no other node is available" : $"{placement?.Source} allows no other available node"
+                _nodes.Count == 0
+                    ? "no other node is available"
+                    : $"{FindPlacement(resource)?.Source} allows no other available node"
             );
         }
 
@@ -98,8 +92,17 @@ internal sealed class HaScheduler
         return (best, null);
     }
 
+    /// <summary>The available nodes with the highest priority in the resource's group or rule.</summary>
+    public List<string> GetPreferredNodes(HaResource resource) =>
+        FindPlacement(resource)?.GetPreferredNodes(_nodes) ?? _nodes;
+
     /// <summary>The resource and all resources that positive affinity rules connect to it.</summary>
     public HashSet<string> GetPositiveSet(string sid) => HaPlacement.GetPositiveSet(sid, _ha.Rules);
+
+    private HaPlacement? FindPlacement(HaResource resource) =>
+        _ha.Groups.FirstOrDefault(g => g.Group == resource.Group) is { } group
+            ? HaPlacement.FromGroup(group)
+            : HaPlacement.FromRules(resource.Sid, _ha.Rules, _ha.Resources);
 
     private IEnumerable<string> GetNodes(IEnumerable<string> sids) =>
         sids.Select(sid => _activeGuestNodes.GetValueOrDefault(sid)).OfType<string>();

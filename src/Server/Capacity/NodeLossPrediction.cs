@@ -13,7 +13,21 @@ public sealed record NodeLossPrediction(
 );
 
 /// <summary>The outcome for a guest of the failed node. <c>Target</c> is the node to which HA moves the guest.</summary>
-public sealed record GuestRecovery(int Vmid, string Name, RecoveryOutcome Outcome, string? Target, string? Reason);
+public sealed record GuestRecovery(int Vmid, string Name, RecoveryOutcome Outcome, string? Target, string? Reason)
+{
+    /// <summary>The next step that helps the guest to restart; null if there is none.</summary>
+    public RecoveryFix? Fix { get; init; }
+}
+
+public enum RecoveryFix
+{
+    AddToHa,
+    CreateReplicationJob,
+    RunReplication,
+
+    /// <summary>A disk is on a local storage that does not support replication.</summary>
+    MoveDisk,
+}
 
 public enum RecoveryOutcome
 {

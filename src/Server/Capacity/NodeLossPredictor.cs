@@ -22,8 +22,6 @@ internal sealed class NodeLossPredictor
 
     private bool IsQuorate => _input.Votes.Remaining >= _input.Votes.Needed;
 
-    private bool IsDisarmed => _input.Ha.Status.Any(r => r.ArmedState is "disarming" or "disarmed");
-
     public static NodeLossPrediction Predict(NodeLossInput input) => new NodeLossPredictor(input).Run();
 
     private NodeLossPrediction Run()
@@ -36,7 +34,7 @@ internal sealed class NodeLossPredictor
             IsQuorate,
             _input.Votes.Remaining,
             _input.Votes.Needed,
-            IsQuorate || IsDisarmed ? [] : GetNodesWithActiveResources(),
+            IsQuorate || _input.Ha.IsDisarmed ? [] : GetNodesWithActiveResources(),
             [.. _results.Values.OrderBy(r => r.Outcome).ThenBy(r => r.Vmid)],
             _warnings
         );
@@ -55,7 +53,7 @@ internal sealed class NodeLossPredictor
                 : _scheduler.SelectNode(resource!, []);
             var shouldRun = resource is null ? guest.MayBeRunning() : HaScheduler.IsStarted(resource);
             _results[guest.Vmid] = shouldRun
-                ? new(guest.Vmid, guest.Name, RecoveryOutcome.Down, node, reason)
+                ? new(guest.Vmid, guest.Name, RecoveryOutcome.Down, node, reason) { Fix = FindFix(guest) }
                 : new(guest.Vmid, guest.Name, RecoveryOutcome.Stopped, node, null);
             if (node is not null)
             {
@@ -73,13 +71,17 @@ internal sealed class NodeLossPredictor
         return moved.FindAll(a => HaScheduler.IsStarted(a.Resource));
     }
 
+    /// <summary>HA does not help if the failure also loses quorum. An ignored resource cannot be added again.</summary>
+    private RecoveryFix? FindFix(GuestView guest) =>
+        IsQuorate && _input.Ha.Resources.All(r => r.Sid != HaScheduler.GetSid(guest)) ? RecoveryFix.AddToHa : null;
+
     private string? FindObstacle(HaResource? resource) =>
         resource switch
         {
             null => "not managed by HA",
             { State: "disabled" } => "disabled in HA",
             _ when !IsQuorate => "HA cannot act without quorum",
-            _ when IsDisarmed => "HA is disarmed",
+            _ when _input.Ha.IsDisarmed => "HA is disarmed",
             _ when _input.Ha.Status.Any(r => r.Sid == resource.Sid && (r.CrmState ?? r.State) is "error" or "freeze") =>
                 "the HA state is error or freeze",
             _ => null,
@@ -93,8 +95,8 @@ internal sealed class NodeLossPredictor
         while (queue.TryDequeue(out var attempt))
         {
             var (guest, resource, node, failedNodes) = attempt;
-            var (outcome, reason) = checker.Check(guest, node);
-            _results[guest.Vmid] = new(guest.Vmid, guest.Name, outcome, node, reason);
+            var (outcome, reason, fix) = checker.Check(guest, node);
+            _results[guest.Vmid] = new(guest.Vmid, guest.Name, outcome, node, reason) { Fix = fix };
             if (
                 outcome is not RecoveryOutcome.Down
                 || failedNodes.Count >= (resource.MaxRelocate ?? 1)

@@ -16,7 +16,17 @@ internal sealed record HaConfiguration(
     IReadOnlyList<HaGroup> Groups,
     IReadOnlyList<HaRule> Rules,
     string Scheduler
-);
+)
+{
+    public bool IsDisarmed => Status.Any(r => r.ArmedState is "disarming" or "disarmed");
+
+    public bool IsInMaintenance(string node) =>
+        Status.Any(r =>
+            r.Type == "lrm"
+            && r.Node == node
+            && r.Status?.Contains("maintenance mode", StringComparison.Ordinal) is true
+        );
+}
 
 /// <summary>The input of a prediction. <c>Configs</c> has the readable configurations of the node's HA guests.</summary>
 internal sealed record NodeLossInput(
@@ -39,34 +49,37 @@ internal static class NodeLossReader
     private const int HaCalls = 5;
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
 
+    /// <summary>With <c>onlyVmid</c>, the prediction is complete only for that guest, and needs fewer calls.</summary>
     /// <exception cref="ReadFailedException">The quorum or the HA configuration cannot be read.</exception>
     public static async Task<NodeLossInput> ReadAsync(
         TargetResolver resolver,
         LiveCluster cluster,
         string node,
+        int? onlyVmid,
         CancellationToken cancellationToken
     )
     {
         var view = cluster.Current.View;
-        var ha = await resolver.QueryAsync(cluster, "HA configuration", ReadHaAsync, HaCalls, cancellationToken);
-        var votes = await resolver.QueryAsync(
-            cluster,
-            $"votes without {node}",
-            client => QuorumVotes.ReadAsync(client, cluster, new HashSet<string> { node }, CancellationToken.None),
-            cancellationToken
-        );
+        var ha = await ReadHaAsync(resolver, cluster, cancellationToken);
+        var votes = await ReadVotesAsync(resolver, cluster, node, cancellationToken);
         var managed = ha.Resources.Select(r => r.Sid).ToHashSet();
         Dictionary<int, IReadOnlyDictionary<string, string>> configs = [];
         foreach (
             var guest in view
                 .Guests.Where(g => !g.Missing && g.Node == node && managed.Contains(HaScheduler.GetSid(g)))
+                .Where(g => onlyVmid is null || g.Vmid == onlyVmid)
                 .Take(MaxConfigs)
         )
         {
             var type = LookupService.GetApiGuestType(guest);
             if (
-                await TryQueryAsync($"recovery config {guest.Vmid}", client =>
-                    client.GetGuestConfigAsync(node, type, guest.Vmid, CancellationToken.None)
+                await TryAsync(
+                    resolver.QueryAsync(
+                        cluster,
+                        $"recovery config {guest.Vmid}",
+                        client => client.GetGuestConfigAsync(node, type, guest.Vmid, CancellationToken.None),
+                        cancellationToken
+                    )
                 ) is
                 { } config
             )
@@ -76,24 +89,84 @@ internal static class NodeLossReader
         }
 
         var replication =
-            configs.Count == 0
+            configs.Count == 0 && onlyVmid is null
                 ? []
-                : await TryQueryAsync($"recovery replication {node}", client =>
-                    client.GetNodeReplicationAsync(node, CancellationToken.None)
-                );
+                : await TryAsync(ReadReplicationAsync(resolver, cluster, node, cancellationToken));
         return new(view, node, votes, ha, configs, replication);
 
-        async Task<T?> TryQueryAsync<T>(string key, Func<ProxmoxClient, Task<T>> query)
+        static async Task<T?> TryAsync<T>(Task<T> query)
             where T : class
         {
             try
             {
-                return await resolver.QueryAsync(cluster, key, query, cancellationToken);
+                return await query;
             }
             catch (ReadFailedException)
             {
                 return null;
             }
+        }
+    }
+
+    public static Task<HaConfiguration> ReadHaAsync(
+        TargetResolver resolver,
+        LiveCluster cluster,
+        CancellationToken cancellationToken
+    ) => resolver.QueryAsync(cluster, "HA configuration", ReadHaAsync, HaCalls, cancellationToken);
+
+    /// <summary>Counts the votes that remain without the node.</summary>
+    public static Task<QuorumVotes> ReadVotesAsync(
+        TargetResolver resolver,
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    ) =>
+        resolver.QueryAsync(
+            cluster,
+            $"votes without {node}",
+            client => QuorumVotes.ReadAsync(client, cluster, new HashSet<string> { node }, CancellationToken.None),
+            cancellationToken
+        );
+
+    /// <summary>Reads the status of the replication jobs of a node's guests.</summary>
+    public static Task<IReadOnlyList<ReplicationJob>> ReadReplicationAsync(
+        TargetResolver resolver,
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    ) =>
+        resolver.QueryAsync(
+            cluster,
+            $"recovery replication {node}",
+            client => client.GetNodeReplicationNowAsync(node, CancellationToken.None),
+            cancellationToken
+        );
+
+    /// <summary>Returns null once Proxmox VE 9 has migrated the groups to rules.</summary>
+    public static async Task<IReadOnlyList<HaGroup>?> ReadGroupsAsync(
+        ProxmoxClient client,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await client.GetHaGroupsAsync(MaxAge, cancellationToken);
+        }
+        catch (ProxmoxException e) when (e.Reason?.Contains("migrated to rules", StringComparison.Ordinal) is true)
+        {
+            return null;
+        }
+    }
+
+    public static async Task<IReadOnlyList<HaRule>> ReadRulesAsync(ProxmoxClient client)
+    {
+        try
+        {
+            return await client.GetHaRulesAsync(MaxAge, CancellationToken.None);
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.NotSupported)
+        {
+            return [];
         }
     }
 
@@ -114,18 +187,6 @@ internal static class NodeLossReader
             await ReadRulesAsync(client),
             await ReadSchedulerAsync(client)
         );
-    }
-
-    private static async Task<IReadOnlyList<HaRule>> ReadRulesAsync(ProxmoxClient client)
-    {
-        try
-        {
-            return await client.GetHaRulesAsync(MaxAge, CancellationToken.None);
-        }
-        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.NotSupported)
-        {
-            return [];
-        }
     }
 
     private static async Task<string> ReadSchedulerAsync(ProxmoxClient client)

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Server.Capacity.HighAvailability;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Capacity;
@@ -29,4 +30,7 @@ public enum StorageTrend
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(StorageOutlookList))]
+[JsonSerializable(typeof(HaOverview))]
+[JsonSerializable(typeof(GuestHaState))]
+[JsonSerializable(typeof(GuestHaChoices))]
 internal sealed partial class CapacityJson : JsonSerializerContext;

@@ -21,6 +21,7 @@ internal static class OperationsSetup
         builder.Services.AddSingleton(new AptLimits()).AddSingleton<AptRunner>();
         builder.Services.AddSingleton<CephRebootGuard>().AddSingleton<QDeviceRebootGuard>();
         builder.Services.AddSingleton<PackageUpgrader>().AddSingleton<CephNooutLog>();
+        builder.Services.AddSingleton<PendingUpdateCache>().AddSingleton<UpgradeHistory>();
         builder
             .Services.AddSingleton<SafetySnapshotService>()
             .AddGuestData<ManagedSnapshotStore>()

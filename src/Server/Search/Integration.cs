@@ -6,6 +6,9 @@ internal enum Integration
     Home,
     Cameras,
     Ssh,
+
+    /// <summary>A cluster of several nodes, or a guest that HA manages.</summary>
+    Ha,
 }
 
 /// <summary>Declares that all tools of a class need an integration. Without it, the search does not suggest them.</summary>

@@ -45,6 +45,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
             .. await CheckFalseAlarmsAsync(),
             .. await ScheduleSteps.CheckAsync(world, _texts),
             .. await ActivityChecks.CheckAsync(world, _texts),
+            .. await HaSteps.CheckAsync(world),
             .. await CheckTextsAsync(problems, messages),
         ];
     }

@@ -46,6 +46,8 @@ internal static class ConsistencySteps
         ScheduleSteps.AddUserAsync,
         DeletionSteps.DeleteOrRestoreAsync,
         PatrolSteps.HangNetworkAdapterAsync,
+        HaSteps.ToggleHaAsync,
+        HaSteps.RunReplicationAsync,
     ];
 
     private static async Task<string?> TogglePowerAsync(ConsistencyWorld world)

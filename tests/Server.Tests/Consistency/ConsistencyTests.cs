@@ -51,6 +51,20 @@ public sealed class ConsistencyTests
         await PlayAsync(world, seed: 1, stepCount: 2, _ => DeletionSteps.DeleteOrRestoreAsync);
     }
 
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task HA_and_replication_agree_between_the_page_the_guest_and_the_prediction()
+    {
+        Func<ConsistencyWorld, Task<string?>>[] steps =
+        [
+            HaSteps.ToggleHaAsync,
+            HaSteps.RunReplicationAsync,
+            HaSteps.ToggleHaAsync,
+        ];
+        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
+        await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);
+    }
+
     private static async Task PlayAsync(
         ConsistencyWorld world,
         int seed,

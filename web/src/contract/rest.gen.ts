@@ -160,11 +160,12 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** The address of the cluster, or of a guest, node or storage, in Proxmox's web UI. */
+        /** The address of the cluster, or of a guest, node or storage, in Proxmox's web UI. tab selects a panel there. */
         readonly get: {
             readonly parameters: {
                 readonly query?: {
                     readonly target?: string | null;
+                    readonly tab?: string | null;
                 };
                 readonly header?: never;
                 readonly path: {
@@ -581,6 +582,44 @@ export interface paths {
                     };
                     content: {
                         readonly "application/json": components["schemas"]["GuestUpdateList"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/clusters/{key}/pending-guest-updates": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** The pending updates of the containers and VMs that were checked in the last day. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["PendingGuestUpdateList"];
                     };
                 };
             };
@@ -8029,6 +8068,122 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/clusters/{key}/ha": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** The HA resources and replication jobs of a cluster, with their states. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["HaOverview"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/clusters/{key}/guests/{vmid}/ha": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** A guest's HA state and replication jobs, and what happens to it if its node fails. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                    readonly vmid: number;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["GuestHaState"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/clusters/{key}/guests/{vmid}/ha-choices": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** The HA groups, and the nodes to which a guest can be replicated. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                    readonly vmid: number;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["GuestHaChoices"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/pbs": {
         readonly parameters: {
             readonly query?: never;
@@ -11248,11 +11403,41 @@ export interface components {
             /** Format: int64 */
             readonly totalBytes: null | number;
         };
+        /** @description The choices for a new HA resource or replication job of a guest. */
+        readonly GuestHaChoices: {
+            /** @description The HA groups. Empty once rules have replaced them. */
+            readonly groups: readonly string[];
+            /** @description Why the guest cannot be replicated to any node. */
+            readonly replicationObstacle: null | string;
+            /** @description The other nodes. */
+            readonly replicationTargets: readonly components["schemas"]["ReplicationTarget"][];
+        };
+        /** @description The HA and replication state of one guest. */
+        readonly GuestHaState: {
+            readonly ha: null | components["schemas"]["HaGuestView"];
+            /** @description Why the HA state could not be read. */
+            readonly haError: null | string;
+            /** @description The guest's jobs; null if they could not be read. */
+            readonly replication: null | readonly components["schemas"]["ReplicationJobView"][];
+            /** @description Why the jobs could not be read. */
+            readonly replicationError: null | string;
+            readonly recovery: null | components["schemas"]["GuestRecovery"];
+        };
         readonly GuestInterfaceAddress: {
             readonly interface: string;
             readonly address: string;
             /** Format: int32 */
             readonly prefix: null | number;
+        };
+        /** @description The outcome for a guest of the failed node. `Target` is the node to which HA moves the guest. */
+        readonly GuestRecovery: {
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly name: string;
+            readonly outcome: components["schemas"]["RecoveryOutcome"];
+            readonly target: null | string;
+            readonly reason: null | string;
+            readonly fix: null | components["schemas"]["RecoveryFix"];
         };
         readonly GuestResponse: {
             /** Format: int32 */
@@ -11338,6 +11523,51 @@ export interface components {
         readonly GuestUpdateState: "pending" | "running" | "updated" | "upToDate" | "notVerified" | "skipped" | "blocked" | "rolledBack" | "failed" | "unknown" | "interrupted";
         /** @enum {string} */
         readonly GuestUpdateStep: "check" | "snapshot" | "upgrade" | "reboot" | "verify" | "rollback" | "deleteSnapshot";
+        /** @description The HA manager and its guests. */
+        readonly HaClusterState: {
+            /** @description Null if Proxmox does not report it. */
+            readonly quorate: null | boolean;
+            /** @description The node of the active HA manager; null if none is active. */
+            readonly managerNode: null | string;
+            /** @description Whether rules (Proxmox VE 9) place the guests, instead of groups. */
+            readonly usesRules: boolean;
+            /** @description What keeps HA from recovering guests. */
+            readonly warnings: readonly string[];
+            /** @description The HA resources, those with problems first. */
+            readonly guests: readonly components["schemas"]["HaGuestView"][];
+        };
+        /** @description A guest that is an HA resource. */
+        readonly HaGuestView: {
+            /**
+             * Format: int32
+             * @description The guest's ID.
+             */
+            readonly vmid: number;
+            /** @description Null if Proxmox does not list the guest. */
+            readonly name: null | string;
+            /** @description The guest's node. */
+            readonly node: null | string;
+            /** @description Proxmox's name for the state, such as `started`. Null if it is not known to be current. */
+            readonly state: null | string;
+            /** @description The state that HA works towards. */
+            readonly requestedState: string;
+            /** @description How to judge the state. */
+            readonly health: components["schemas"]["HaHealth"];
+            /** @description The groups and rules that apply to the guest. */
+            readonly placement: readonly string[];
+        };
+        /**
+         * @description Declared from worst to best.
+         * @enum {string}
+         */
+        readonly HaHealth: "failed" | "unknown" | "changing" | "inactive" | "ok";
+        /** @description The HA and replication state of a cluster. A part that could not be read is null, with the reason beside it. */
+        readonly HaOverview: {
+            readonly ha: null | components["schemas"]["HaClusterState"];
+            readonly haError: null | string;
+            readonly replication: null | readonly components["schemas"]["ReplicationJobView"][];
+            readonly replicationError: null | string;
+        };
         readonly HealthCheckView: {
             readonly name: string;
             readonly status: components["schemas"]["HealthStatus"];
@@ -12779,6 +13009,22 @@ export interface components {
             readonly notes: null | string;
             readonly entries: readonly components["schemas"]["PendingConfigEntry"][];
         };
+        /** @description The guests that were checked recently. The updates of all others are unknown. */
+        readonly PendingGuestUpdateList: {
+            readonly items: readonly components["schemas"]["PendingGuestUpdates"][];
+        };
+        /** @description The latest check of a guest for updates. If the counts are null, `Error` has the reason. */
+        readonly PendingGuestUpdates: {
+            /** Format: int32 */
+            readonly vmid: number;
+            /** Format: date-time */
+            readonly checkedAt: string;
+            /** Format: int32 */
+            readonly total: null | number;
+            /** Format: int32 */
+            readonly security: null | number;
+            readonly error: null | string;
+        };
         /** @description A resident. If the presence is unknown, the state is null and `why` gives the reason. */
         readonly PersonView: {
             readonly name: string;
@@ -13062,6 +13308,10 @@ export interface components {
         readonly RecoveryCodesResponse: {
             readonly recoveryCodes: readonly string[];
         };
+        /** @enum {string} */
+        readonly RecoveryFix: "addToHa" | "createReplicationJob" | "runReplication" | "moveDisk";
+        /** @enum {string} */
+        readonly RecoveryOutcome: "down" | "unknown" | "restarts" | "stopped";
         /** @description One run of a runbook for an incident. The audit ID identifies the tool call and its result. */
         readonly RemediationAttempt: {
             /** Format: date-time */
@@ -13087,6 +13337,32 @@ export interface components {
             readonly limit?: null | components["schemas"]["AlertThresholdInput"];
             /** Format: int32 */
             readonly days?: null | number;
+        };
+        /** @description A replication job. `Schedule` is in words, and `Detail` is the error or why the state is unknown. */
+        readonly ReplicationJobView: {
+            readonly id: string;
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly name: null | string;
+            readonly source: null | string;
+            readonly target: null | string;
+            readonly schedule: string;
+            readonly state: components["schemas"]["ReplicationState"];
+            /** Format: date-time */
+            readonly lastSyncAt: null | string;
+            /** Format: date-time */
+            readonly nextSyncAt: null | string;
+            readonly detail: null | string;
+        };
+        /**
+         * @description Declared from worst to best.
+         * @enum {string}
+         */
+        readonly ReplicationState: "failed" | "unknown" | "overdue" | "disabled" | "removing" | "waiting" | "running" | "ok";
+        /** @description A node, and why it cannot receive a replica; null if it can. */
+        readonly ReplicationTarget: {
+            readonly node: string;
+            readonly obstacle: null | string;
         };
         /** @description A resident and the sources of their presence. */
         readonly Resident: {
@@ -14810,7 +15086,10 @@ export type GuestBackupCoverage = components['schemas']['GuestBackupCoverage'];
 export type GuestConfig = components['schemas']['GuestConfig'];
 export type GuestDetail = components['schemas']['GuestDetail'];
 export type GuestFileSystemUsage = components['schemas']['GuestFileSystemUsage'];
+export type GuestHaChoices = components['schemas']['GuestHaChoices'];
+export type GuestHaState = components['schemas']['GuestHaState'];
 export type GuestInterfaceAddress = components['schemas']['GuestInterfaceAddress'];
+export type GuestRecovery = components['schemas']['GuestRecovery'];
 export type GuestResponse = components['schemas']['GuestResponse'];
 export type GuestStatus = components['schemas']['GuestStatus'];
 export type GuestSystemInfo = components['schemas']['GuestSystemInfo'];
@@ -14819,6 +15098,10 @@ export type GuestUpdate = components['schemas']['GuestUpdate'];
 export type GuestUpdateList = components['schemas']['GuestUpdateList'];
 export type GuestUpdateState = components['schemas']['GuestUpdateState'];
 export type GuestUpdateStep = components['schemas']['GuestUpdateStep'];
+export type HaClusterState = components['schemas']['HaClusterState'];
+export type HaGuestView = components['schemas']['HaGuestView'];
+export type HaHealth = components['schemas']['HaHealth'];
+export type HaOverview = components['schemas']['HaOverview'];
 export type HealthCheckView = components['schemas']['HealthCheckView'];
 export type HealthDetails = components['schemas']['HealthDetails'];
 export type HealthLevel = components['schemas']['HealthLevel'];
@@ -14949,6 +15232,8 @@ export type PbsVerification = components['schemas']['PbsVerification'];
 export type PendingConfigEntry = components['schemas']['PendingConfigEntry'];
 export type PendingFix = components['schemas']['PendingFix'];
 export type PendingGuestConfig = components['schemas']['PendingGuestConfig'];
+export type PendingGuestUpdateList = components['schemas']['PendingGuestUpdateList'];
+export type PendingGuestUpdates = components['schemas']['PendingGuestUpdates'];
 export type PersonView = components['schemas']['PersonView'];
 export type PlannedFix = components['schemas']['PlannedFix'];
 export type Policy = components['schemas']['Policy'];
@@ -14973,9 +15258,14 @@ export type ProxmoxLink = components['schemas']['ProxmoxLink'];
 export type ReadBackDeclaration = components['schemas']['ReadBackDeclaration'];
 export type ReadBackKind = components['schemas']['ReadBackKind'];
 export type RecoveryCodesResponse = components['schemas']['RecoveryCodesResponse'];
+export type RecoveryFix = components['schemas']['RecoveryFix'];
+export type RecoveryOutcome = components['schemas']['RecoveryOutcome'];
 export type RemediationAttempt = components['schemas']['RemediationAttempt'];
 export type RemovalOption = components['schemas']['RemovalOption'];
 export type ReplayRequest = components['schemas']['ReplayRequest'];
+export type ReplicationJobView = components['schemas']['ReplicationJobView'];
+export type ReplicationState = components['schemas']['ReplicationState'];
+export type ReplicationTarget = components['schemas']['ReplicationTarget'];
 export type Resident = components['schemas']['Resident'];
 export type ResidentInput = components['schemas']['ResidentInput'];
 export type RestoreDrill = components['schemas']['RestoreDrill'];

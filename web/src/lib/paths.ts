@@ -25,6 +25,7 @@ export type ScopedPage =
   | 'nodes'
   | 'storage'
   | 'capacity'
+  | 'ha'
   | 'backups'
   | 'updates'
   | 'problems'

@@ -29,7 +29,7 @@ test('the capacity page finds a node for a guest and predicts a node failure', a
   await expect(row('Placement', 'pve1')).toContainText('Fits')
   await expect(row('Placement', 'pve2')).toContainText('Does not fit')
 
-  await page.getByLabel('Predict the failure of').selectOption('pve1')
+  await page.getByLabel('If this node fails').selectOption('pve1')
   await expect(page.getByText('The cluster keeps quorum')).toBeVisible()
   await expect(row('Affected guests', 'web (100)')).toContainText('Restarts')
   await expect(row('Affected guests', 'dns (101)')).toContainText('Not managed by HA')

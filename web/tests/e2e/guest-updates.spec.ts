@@ -22,7 +22,8 @@ test('updates a guest without a service check and reports it as not verified', a
   test.setTimeout(120_000)
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/automation/guest-updates')
-  await expect(page.getByText('No guest updates')).toBeVisible()
+  await expect(page.getByText('No updates installed yet')).toBeVisible()
+  await page.getByRole('link', { name: 'Pending' }).click()
 
   await page.getByRole('button', { name: 'Update guests…' }).click()
   const dialog = page.getByRole('dialog')
@@ -34,6 +35,7 @@ test('updates a guest without a service check and reports it as not verified', a
   await dialog.getByLabel('Approval passphrase').fill(passphrase)
   await dialog.getByRole('button', { name: 'Approve' }).click()
 
+  await page.getByRole('link', { name: /^Last update/ }).click()
   await expect(page.getByRole('row', { name: /^ci \(104\)/ })).toContainText('Not verified', {
     timeout: 90_000,
   })

@@ -20,11 +20,15 @@ test.afterAll(async () => {
 
 test('starts a rolling update of the selected nodes with the passphrase, and pauses it', async ({ page }) => {
   const pageErrors = collectPageErrors(page)
-  await signIn(page, server.url, '/c/lab/automation/rolling-updates')
-  await expect(page.getByText('No rolling updates')).toBeVisible()
+  await signIn(page, server.url, '/c/lab/updates')
 
   await page.getByRole('button', { name: 'Start rolling update…' }).click()
   const dialog = page.getByRole('dialog')
+  const shutdownOptions = dialog.getByRole('checkbox', { name: /Allow shutdowns|Delete snapshots/ })
+  await dialog.getByRole('checkbox', { name: 'Reboot the nodes' }).uncheck()
+  await expect(shutdownOptions).toHaveCount(0)
+  await dialog.getByRole('checkbox', { name: 'Reboot the nodes' }).check()
+  await expect(shutdownOptions).toHaveCount(2)
   await dialog.getByRole('checkbox', { name: 'node001' }).uncheck()
   await expect(dialog).toContainText(
     'Update 4 nodes of lab, one at a time: node002, node003, node004, node005.',

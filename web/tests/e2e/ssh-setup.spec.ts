@@ -36,7 +36,7 @@ test('Upgrade leads to the setup, one pasted command enables all nodes, and anot
   nodes = sandbox
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/updates')
-  await expect(page.getByText(/SSH is not set up/)).toHaveText('SSH is not set up for pve1, pve2, pve3')
+  await expect(page.getByText(/needs SSH/)).toHaveText('Installing updates needs SSH.')
   await page.getByRole('region', { name: 'pve1' }).getByRole('button', { name: 'Upgrade' }).click()
 
   const dialog = page.getByRole('dialog', { name: 'Set up SSH' })
@@ -58,7 +58,7 @@ test('Upgrade leads to the setup, one pasted command enables all nodes, and anot
   await expect(dialog).toContainText('SSH works on all nodes.')
   await expect(dialog).not.toContainText('no sudo rules')
   await dialog.getByRole('button', { name: 'Close', exact: true }).click()
-  await expect(page.getByText(/SSH is not set up/)).toHaveCount(0)
+  await expect(page.getByText(/needs SSH/)).toHaveCount(0)
 
   await page.goto(`${server.url}/c/lab/node/pve2/files/%2Fetc%2Fpve%2Fstorage.cfg`)
   await expect(page.getByText('dir: local')).toBeVisible()

@@ -55,7 +55,10 @@ test('lists node and container updates, and upgrades a container with the passph
   await page.getByRole('navigation', { name: 'Node sections' }).getByRole('link', { name: 'Updates' }).click()
   await expect(page.getByText(/^\d+ packages/)).toBeVisible()
   await expect(page.getByText(/ → /).first()).toBeVisible()
-  const container = page.getByRole('list', { name: 'Containers on pve1' }).getByRole('listitem')
+  const container = page
+    .getByRole('list', { name: 'Guests on pve1' })
+    .getByRole('listitem')
+    .filter({ hasText: 'dns (101)' })
   await expect(container).toContainText('1 package')
   await expect(container).toContainText('1 security update')
   await checkAccessibility(page, 'updates of a node')
@@ -69,6 +72,9 @@ test('lists node and container updates, and upgrades a container with the passph
   await dialog.getByRole('button', { name: 'Approve' }).click()
   await expect(container).toContainText('Up to date')
   expect(existsSync(join(folder, 'done'))).toBe(true)
+
+  await page.goto(`${server.url}/c/lab/updates/history`)
+  await expect(page.getByRole('row', { name: /Upgraded 1 package on dns \(101\)/ })).toContainText('Updated')
   expect(pageErrors).toEqual([])
 })
 
@@ -77,8 +83,54 @@ test('lists the updates of all nodes, and explains missing container data', asyn
   for (const node of ['pve1', 'pve2', 'pve3']) {
     await expect(page.getByRole('region', { name: node })).toContainText(/\d+ packages/)
   }
-  await expect(page.getByText(/SSH is not set up/)).toHaveText('SSH is not set up for pve2, pve3')
+  await expect(page.getByText(/needs SSH/)).toHaveText('Installing updates needs SSH.')
+  await expect(page.getByText('It is missing on pve2, pve3.')).toBeVisible()
   await page.getByRole('region', { name: 'pve1' }).getByRole('button', { name: 'Show packages' }).click()
   await expect(page.getByRole('table', { name: 'Packages on pve1' })).toContainText(' → ')
   await checkAccessibility(page, 'updates of all nodes')
+})
+
+test('says that the updates of a VM are unknown, and checks them', async ({ page }, testInfo) => {
+  await signIn(page, server.url, '/c/lab/updates')
+  const guest = (name: string) => page.getByRole('listitem').filter({ has: page.getByRole('link', { name }) })
+  await expect(guest('spare (105)')).toContainText('Unknown Not running')
+  await expect(guest('ci (104)')).toContainText('Unknown Not checked')
+  await guest('ci (104)').getByRole('button', { name: 'Check' }).click()
+  await expect(guest('ci (104)')).toContainText(/\d+ packages?/, { timeout: 60_000 })
+  await page.screenshot({ path: testInfo.outputPath('updates.png') })
+  await guest('ci (104)').getByRole('button', { name: 'Upgrade…' }).click()
+  await expect(page.getByRole('dialog', { name: 'Upgrade ci (104)' })).toContainText('create a snapshot')
+  await page.getByRole('button', { name: 'Cancel' }).click()
+
+  await page.setViewportSize({ width: 390, height: 844 })
+  await checkAccessibility(page, 'updates on a phone')
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
+  await page.screenshot({ path: testInfo.outputPath('updates-phone.png'), fullPage: true })
+})
+
+test('lists only update schedules, and redirects the released URLs', async ({ page }) => {
+  const schedule = (tool: string, args: object) =>
+    server.api('/api/tools/execute', {
+      tool: 'create_schedule',
+      args: { tool, args: { ...args, cluster: 'lab' }, schedule: '0 4 * * *', time_zone: 'UTC' },
+      confirmed: true,
+    })
+  await schedule('refresh_vm_updates', { guest: 104 })
+  await schedule('restart_vm', { guest: 102 })
+  await signIn(page, server.url, '/c/lab/automation/rolling-updates')
+  await expect(page).toHaveURL(/\/c\/lab\/updates\/history$/)
+  await page
+    .getByRole('navigation', { name: 'Update sections' })
+    .getByRole('link', { name: 'Schedules' })
+    .click()
+  await expect(page.getByRole('table', { name: 'Update schedules' }).getByRole('rowheader')).toHaveText([
+    /ci \(104\)/,
+  ])
+  await page.getByRole('button', { name: 'Schedule guest updates…' }).click()
+  await expect(page.getByRole('dialog').getByLabel('Apply to')).toBeVisible()
+  await checkAccessibility(page, 'update schedules')
+
+  await page.goto(`${server.url}/c/lab/updates/pve2`)
+  await expect(page).toHaveURL(/\/c\/lab\/node\/pve2\/updates$/)
+  await expect(page.getByText('Installing updates needs SSH.')).toBeVisible()
 })

@@ -22,6 +22,8 @@ internal sealed record ActionWaits
         "download_file",
         "refresh_container_updates",
         "refresh_updates",
+        "refresh_vm_updates",
+        "run_replication",
         "transfer_file",
         "wake_node"
     );

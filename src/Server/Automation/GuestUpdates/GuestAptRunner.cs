@@ -34,6 +34,14 @@ internal sealed class GuestAptRunner(GuestCommandRunner commands, AptRunner apt,
         return AptPolicy.DescribeOtherReleases(host.DisplayName, system.OsRelease, others);
     }
 
+    /// <summary>Refreshes the package lists and returns all pending updates, for display.</summary>
+    public async Task<PendingUpgrade> CheckAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
+    {
+        var host = GetHost(handle);
+        await apt.RefreshAsync(host, skipThirdParty: false, run, cancellationToken);
+        return await UpgradeSelector.ListAvailableAsync(host, cancellationToken);
+    }
+
     /// <summary>Refreshes the package lists and returns the available upgrades.</summary>
     public Task<PendingUpgrade> PrepareAsync(
         GuestUpdateJob job,

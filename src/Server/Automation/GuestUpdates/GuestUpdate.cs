@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Operations.Packages;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
@@ -125,4 +126,5 @@ public sealed record GuestUpdateList(IReadOnlyList<GuestUpdate> Items);
 
 [JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(GuestUpdateList))]
+[JsonSerializable(typeof(PendingGuestUpdateList))]
 internal sealed partial class GuestUpdatesJson : JsonSerializerContext;

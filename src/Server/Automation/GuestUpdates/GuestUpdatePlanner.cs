@@ -185,7 +185,7 @@ internal sealed class GuestUpdatePlanner(
                 handle.Vmid,
                 cancellationToken
             );
-            candidate.SkipReason = FindObstacle(handle, config);
+            candidate.SkipReason = FindAptObstacle(handle, config) ?? FindSnapshotObstacle(handle, config);
             candidate.SnapshotWarnings = MigrationRules.WarnOfSnapshot(handle, config);
             candidate.ExternalSettings = FindExternalSettings(config.Settings);
             candidate.Checks = (await checks.Value.ListAsync(handle.Cluster.Key, handle.Vmid, cancellationToken)).Count;
@@ -221,7 +221,8 @@ internal sealed class GuestUpdatePlanner(
         }
     }
 
-    private static string? FindObstacle(GuestHandle handle, GuestConfig config)
+    /// <summary>Returns why apt cannot run in the guest, as far as its configuration shows.</summary>
+    internal static string? FindAptObstacle(GuestHandle handle, GuestConfig config)
     {
         // Every Windows OS type starts with a w, and no other type does.
         if (config.OsType is ['w', ..])
@@ -234,10 +235,13 @@ internal sealed class GuestUpdatePlanner(
             return "It has no guest agent. Install qemu-guest-agent and enable it in the VM's options.";
         }
 
-        return SnapshotRules.FindObstacle(handle, config) is { } obstacle
+        return null;
+    }
+
+    private static string? FindSnapshotObstacle(GuestHandle handle, GuestConfig config) =>
+        SnapshotRules.FindObstacle(handle, config) is { } obstacle
             ? $"Proxmox cannot create a snapshot of it: {obstacle}."
             : null;
-    }
 
     private sealed class Candidate(GuestHandle handle)
     {

@@ -33,6 +33,6 @@ internal sealed class GuestUpdateReconciler(GuestUpdateStore store, GuestUpdateT
 
         return updates.Count > 0 && !updates.Any(u => u.NeedsAttention())
             ? new(RunState.Completed, string.Join(' ', updates.Select(u => u.Describe())))
-            : new(RunState.Failed, "The update was not confirmed. See Automation → Guest updates.");
+            : new(RunState.Failed, "The update was not confirmed. See Updates → History.");
     }
 }

@@ -17,6 +17,7 @@ internal sealed class GuestUpdateTools(
     GuestUpdateStore store,
     GuestUpdateTracker tracker,
     GuestUpdateGuard guard,
+    PendingUpdateCache pendingUpdates,
     TimeProvider time
 )
 {
@@ -92,6 +93,7 @@ internal sealed class GuestUpdateTools(
         }
         finally
         {
+            jobs.ForEach(job => pendingUpdates.Invalidate(liveCluster, job.Update.Vmid));
             tracker.End(run.AuditId);
         }
 

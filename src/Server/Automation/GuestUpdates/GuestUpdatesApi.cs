@@ -1,14 +1,16 @@
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Platform.Callers;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
-/// <summary>The <c>/api/guest-updates</c> endpoint. The <c>safe_update_guest</c> tool starts an update.</summary>
+/// <summary>The endpoints for pending and past guest updates. The <c>safe_update_guest</c> tool starts an update.</summary>
 internal static class GuestUpdatesApi
 {
-    public static void MapGuestUpdates(this IEndpointRouteBuilder app) =>
+    public static void MapGuestUpdates(this IEndpointRouteBuilder app)
+    {
         app.MapGet("/api/guest-updates", ListAsync)
             .WithTags("Automation")
             .RequireAuthorization("viewer")
@@ -16,6 +18,22 @@ internal static class GuestUpdatesApi
             .ProducesProblem(404)
             .ProducesProblem(503)
             .WithSummary("Lists the progress and result of safe updates per guest, newest first.");
+        app.MapGet("/api/clusters/{key}/pending-guest-updates", ListPending)
+            .WithTags("Automation")
+            .RequireAuthorization("viewer")
+            .AllowScoped()
+            .ProducesProblem(404)
+            .WithSummary("The pending updates of the containers and VMs that were checked in the last day.");
+    }
+
+    private static Results<Ok<PendingGuestUpdateList>, ProblemHttpResult> ListPending(
+        string key,
+        LiveClusters clusters,
+        PendingUpdateCache cache
+    ) =>
+        ClusterApi.Find(clusters, key, out var problem) is { } cluster
+            ? TypedResults.Ok(cache.List(cluster))
+            : problem!;
 
     private static async Task<Results<Ok<GuestUpdateList>, ProblemHttpResult>> ListAsync(
         string? cluster,

@@ -18,6 +18,7 @@ internal static class ActionTemplates
             ["acknowledge_incident"] = "acknowledge a problem",
             ["add_disk"] = "add a disk of {size_gib} GiB to {guest}",
             ["add_to_backup_job"] = "add {guests} to the backup job[ {quoted}] | add guests to a backup job",
+            ["add_to_ha"] = "add {guest} to HA",
             ["analyze_camera_snapshot"] = "ask a model about a camera's image",
             ["backup_guest"] = "back up {guest}[ to {storage}]",
             ["bulk_guests"] =
@@ -31,6 +32,7 @@ internal static class ActionTemplates
             ["copy_file"] = "copy a file on {node}",
             ["create_backup_job"] = "create a backup job that writes to {storage}",
             ["create_container"] = "create the container {new_guest} on {node}",
+            ["create_replication_job"] = "create a replication job for {guest} to {target_node}",
             ["create_schedule"] = "schedule {tool:title}[ for {guests}]",
             ["create_scheduled_snapshot"] = "take a snapshot of {guests}",
             ["create_snapshot"] = "take the snapshot {name} of {guest}",
@@ -70,7 +72,9 @@ internal static class ActionTemplates
             ["reboot_node"] = "reboot {node}",
             ["refresh_container_updates"] = "check {guest} for updates",
             ["refresh_updates"] = "check {node} for updates",
+            ["refresh_vm_updates"] = "check {guest} for updates",
             ["remember"] = "save a memory",
+            ["remove_from_ha"] = "remove {guest} from HA",
             ["remove_network_interface"] = "remove the network interface {device} from {guest}",
             ["resize_disk"] = "grow {disk} of {guest} by {add_gib} GiB",
             ["restart_container"] = "reboot {guest}",
@@ -86,6 +90,7 @@ internal static class ActionTemplates
             ["rolling_update"] = "run a rolling update[ of {nodes}]",
             ["run_backup_job"] = "run the backup job {quoted} | run a backup job",
             ["run_pbs_job"] = "start the {type} job {job} on the backup server[ {server}]",
+            ["run_replication"] = "run the replication of {guest}[ to {target_node}]",
             ["safe_update_guest"] = "install updates in {guests}",
             ["set_network_interface"] =
                 "change the network interface {device} of {guest} | add a network interface to {guest}",

@@ -91,6 +91,14 @@ internal static class PrivilegeCatalog
             + "making a node request any URL."
     );
 
+    private static readonly OptionalRole HighAvailability = new(
+        "JarvisHa",
+        "Add guests to HA and remove them",
+        ["Sys.Console"],
+        "Sys.Console also allows opening a login prompt on every node, and starting, stopping and migrating any guest "
+            + "through HA."
+    );
+
     /// <summary>
     /// What "Monitor only" adds to PVEAuditor. The journal is needed to distinguish a guest's own shutdown from a
     /// crash.
@@ -117,6 +125,7 @@ internal static class PrivilegeCatalog
         ("VM.Config.Options", 7),
         ("VM.Migrate", 7),
         ("VM.PowerMgmt", 7),
+        ("VM.Replicate", 9),
         ("VM.Snapshot", 7),
         ("VM.Snapshot.Rollback", 7),
     ];
@@ -154,6 +163,7 @@ internal static class PrivilegeCatalog
             Consoles,
             InstallMedia,
             Downloads,
+            HighAvailability,
         }.FirstOrDefault(role => role.Privileges.Contains(privilege, StringComparer.Ordinal));
 
     /// <summary>Returns the commands that give an existing token the role of "Monitor and manage".</summary>
@@ -184,9 +194,9 @@ internal static class PrivilegeCatalog
             CreateCommands(PveumCommands.GrantNewRole(ManageRole, GetManagePrivileges(major), TokenId)),
             major switch
             {
-                7 => CreateExtras(LegacyAgent, InstallMedia, Downloads),
-                8 => CreateExtras(LegacyAgent, Consoles, InstallMedia, Downloads),
-                _ => CreateExtras(GuestCommands, Consoles, InstallMedia, Downloads),
+                7 => CreateExtras(LegacyAgent, InstallMedia, Downloads, HighAvailability),
+                8 => CreateExtras(LegacyAgent, Consoles, InstallMedia, Downloads, HighAvailability),
+                _ => CreateExtras(GuestCommands, Consoles, InstallMedia, Downloads, HighAvailability),
             }
         );
 

@@ -17,12 +17,16 @@ internal static class ProxmoxLinkApi
             .AllowScoped()
             .WithTags("Cluster")
             .RequireAuthorization("viewer")
+            .ProducesProblem(400)
             .ProducesProblem(404)
-            .WithSummary("The address of the cluster, or of a guest, node or storage, in Proxmox's web UI.");
+            .WithSummary(
+                "The address of the cluster, or of a guest, node or storage, in Proxmox's web UI. tab selects a panel there."
+            );
 
     private static Results<Ok<ProxmoxLink>, ProblemHttpResult> GetLink(
         string key,
         string? target,
+        string? tab,
         LiveClusters clusters,
         ClusterClients clients
     )
@@ -40,6 +44,12 @@ internal static class ProxmoxLinkApi
                 .ToProblem();
         }
 
+        var selection = string.IsNullOrEmpty(tab) ? "" : SelectTab(resourceId, tab);
+        if (selection is null)
+        {
+            return ApiError.BadRequest("TAB_UNKNOWN", "Proxmox has no such tab for this target.").ToProblem();
+        }
+
         if (cluster.Entry.IsDemo || clients.Find(cluster) is not { } connection)
         {
             return TypedResults.Ok(new ProxmoxLink(null));
@@ -49,9 +59,26 @@ internal static class ProxmoxLinkApi
         var endpoint = connection.Client.Statistics.Endpoints.FirstOrDefault(e => e.InUse)?.Endpoint
             ?? connection.Options.Endpoints[0];
         return TypedResults.Ok(
-            new ProxmoxLink($"{endpoint.Scheme}://{endpoint.Authority}/#v1:=server:={Uri.EscapeDataString(resourceId)}")
+            new ProxmoxLink(
+                $"{endpoint.Scheme}://{endpoint.Authority}/#v1:=server:={Uri.EscapeDataString(resourceId)}{selection}"
+            )
         );
     }
+
+    /// <summary>
+    /// Returns the rest of the fragment, or null for an unknown tab. After the log panel, it has one field for the tab of
+    /// each of these: node, storage, SDN zone, pool, VM, container, datacenter.
+    /// </summary>
+    private static string? SelectTab(string resourceId, string tab) =>
+        (resourceId.Split('/')[0], tab) switch
+        {
+            ("node", "firewall" or "network") => $":=tasks:={tab}",
+            ("qemu", "firewall" or "replication") => $":=tasks:::::={tab}",
+            ("lxc", "firewall" or "replication") => $":=tasks::::::={tab}",
+            ("root", "firewall" or "storage" or "replication" or "ha" or "ha-groups" or "ha-rules") =>
+                $":=tasks:::::::={tab}",
+            _ => null,
+        };
 
     /// <summary>Returns the target's ID in Proxmox's resource tree.</summary>
     private static string? FindResourceId(ClusterSnapshot snapshot, string target) =>

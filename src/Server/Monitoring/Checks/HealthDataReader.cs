@@ -6,6 +6,7 @@ using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
 
@@ -186,8 +187,7 @@ internal sealed partial class HealthDataReader(
             async client =>
                 [
                     .. (await client.GetNodeReplicationAsync(node, CancellationToken.None))
-                        // A disabled job keeps the result of its last run.
-                        .Where(j => j.Disable is not true && (j.FailCount > 0 || !string.IsNullOrWhiteSpace(j.Error)))
+                        .Where(j => j.IsFailing())
                         .Select(j => new FailingReplication(
                             j.Id,
                             j.Guest,

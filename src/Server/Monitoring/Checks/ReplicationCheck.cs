@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json.Nodes;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
@@ -20,6 +21,15 @@ internal sealed class ReplicationCheck(
     public const string Kind = "replication";
 
     private const int MaxLogLines = 1_000;
+
+    private static readonly string[] TransientErrors =
+    [
+        "host-unreachable",
+        "replication-lock-timeout",
+        "replication-stream-incomplete",
+        "ssh-connection-lost",
+        "ssh-target-unreachable",
+    ];
 
     /// <summary>By job. The log is read again only when the job's error changes.</summary>
     private readonly Dictionary<string, (string? Error, ErrorExplanation? Explanation)> _explained = [];
@@ -84,6 +94,12 @@ internal sealed class ReplicationCheck(
         return explanation;
     }
 
+    /// <summary>Proxmox waits up to 30 minutes before it retries a failed job.</summary>
+    private static bool MayPassOnRetry(ErrorExplanation? explanation) =>
+        explanation?.Id is null
+        || explanation.Category is ErrorCategory.Storage or ErrorCategory.Cancelled
+        || TransientErrors.Contains(explanation.Id);
+
     private static string? FindOfflineTarget(LiveCluster cluster, FailingReplication job) =>
         job.To is { } to && cluster.Current.Node(to) is not { Status: NodeStatus.Online, Missing: false } ? to : null;
 
@@ -98,18 +114,21 @@ internal sealed class ReplicationCheck(
     )
     {
         var offlineNode = FindOfflineTarget(cluster, job);
-        var offer = explainer.CreateOffer(
-            explanation?.Fix,
-            job.Vmid is { } id ? cluster.Current.Guest(id) : null,
-            node
-        );
+        var guest = job.Vmid is { } id ? cluster.Current.Guest(id) : null;
+        var offer = explainer.CreateOffer(explanation?.Fix, guest, node);
+        if (offer is null && guest is not null && offlineNode is null && MayPassOnRetry(explanation))
+        {
+            var arguments = new JsonObject { ["guest"] = guest.Vmid, ["target_node"] = job.To };
+            offer = new("run_replication", arguments.ToJsonString(), $"Replicate {guest.DisplayName} now");
+        }
+
         return new(
             Kind,
             job.Vmid is { } vmid ? ResourceRef.Guest(vmid) : ResourceRef.Node(node),
             node,
             $"replication {job.Job}",
             offlineNode is null && job.Failures >= 3 ? AlertSeverity.Critical : AlertSeverity.Warning,
-            $"Replication job {job.Job} is failing{(explanation?.Title is { } title ? $": {title}" : "")}.",
+            $"Replication of {guest?.DisplayName ?? "a guest"} to {job.To} is failing{(explanation?.Title is { } title ? $": {title}" : "")}.",
             [
                 new("failures", job.Failures.ToString(CultureInfo.InvariantCulture), "0"),
                 new("error", job.Error ?? "not reported"),

@@ -47,6 +47,10 @@ internal sealed record HaPlacement(string Source, string Nodes, bool IsStrict, b
         return together;
     }
 
+    /// <summary>The rules that name the resource, including those without effect.</summary>
+    public static IEnumerable<HaRule> GetRules(string sid, IEnumerable<HaRule> rules) =>
+        rules.Where(rule => Split(rule.Resources).Contains(sid));
+
     /// <summary>The allowed nodes with the highest priority.</summary>
     public List<string> GetPreferredNodes(IReadOnlyList<string> availableNodes) =>
         availableNodes.Max(GetPriority) is { } highest ? [.. availableNodes.Where(n => GetPriority(n) == highest)] : [];

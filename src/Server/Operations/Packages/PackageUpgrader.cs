@@ -43,7 +43,7 @@ public sealed record UpgradeReport(
 }
 
 /// <summary>Plans and runs the upgrades of nodes and their containers over SSH.</summary>
-internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner apt)
+internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner apt, UpgradeHistory history)
 {
     private const int MaxListedPackages = 200;
 
@@ -238,20 +238,7 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
         var restarts = new ServiceRestarts([], [], null);
         if (pending.Steps.Count > 0)
         {
-            result = await apt.InstallAsync(host, pending.Arguments, run, cancellationToken);
-            await shellService.RefreshAsync(host.Shell);
-            if (result.Error is not null)
-            {
-                throw new ShellFailedException(result.Error);
-            }
-
-            await run.RequireAsync(async token =>
-                PackageReadBacks.CheckUpgraded(
-                    host.DisplayName,
-                    pending,
-                    await UpgradeSelector.SimulateAsync(host, pending.Arguments, token)
-                )
-            );
+            result = await InstallAndVerifyAsync(host, pending, run, cancellationToken);
             restarts = host.IsContainer
                 ? await OutdatedServices.RestartAsync(host, cancellationToken)
                 : new([], await OutdatedServices.FindAsync(host, cancellationToken), null);
@@ -287,6 +274,39 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
             Notes = [.. pending.Remarks],
             RestartNotes = [.. restarts.Describe()],
         };
+    }
+
+    private async Task<AptResult> InstallAndVerifyAsync(
+        SshAptHost host,
+        PendingUpgrade pending,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var succeeded = false;
+        try
+        {
+            var result = await apt.InstallAsync(host, pending.Arguments, run, cancellationToken);
+            await shellService.RefreshAsync(host.Shell);
+            if (result.Error is not null)
+            {
+                throw new ShellFailedException(result.Error);
+            }
+
+            await run.RequireAsync(async token =>
+                PackageReadBacks.CheckUpgraded(
+                    host.DisplayName,
+                    pending,
+                    await UpgradeSelector.SimulateAsync(host, pending.Arguments, token)
+                )
+            );
+            succeeded = true;
+            return result;
+        }
+        finally
+        {
+            history.Record(host, pending, succeeded, run);
+        }
     }
 
     private static void RequireEssentialPackages(AptHost host, PendingUpgrade pending)

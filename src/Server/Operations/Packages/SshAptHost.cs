@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Tools;
 
@@ -13,6 +14,10 @@ internal sealed class SshAptHost(NodeShellService shellService, NodeShell shell,
     public NodeShell Shell => shell;
 
     public bool IsContainer => container is not null;
+
+    public ResourceRef Target => container?.Guest.Ref ?? ResourceRef.Node(shell.Node);
+
+    public string TargetName => container?.Guest.DisplayName ?? shell.Node;
 
     public override string DisplayName => container?.DisplayName ?? shell.Node;
 

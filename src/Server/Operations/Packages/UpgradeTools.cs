@@ -19,7 +19,8 @@ internal sealed class UpgradeTools(
     PackageUpgrader upgrader,
     AptRunner apt,
     RebootTools reboots,
-    ManagedSnapshotService snapshots
+    ManagedSnapshotService snapshots,
+    PendingUpdateCache pendingUpdates
 )
 {
     private const int ThreeHours = 10_800;
@@ -181,6 +182,7 @@ internal sealed class UpgradeTools(
     )
     {
         var (handle, host) = ResolveContainer(guest, cluster);
+        pendingUpdates.Invalidate(handle.Cluster, handle.Vmid);
         using var reservation = snapshots.Reserve(handle.Cluster.Key, handle.Vmid);
         return await upgrader.RunAsync(
             host,
@@ -290,9 +292,7 @@ internal sealed class UpgradeTools(
         var handle = resolver.GetGuest(guest, cluster);
         if (handle.Type is not Jarvis.Proxmox.GuestType.Lxc)
         {
-            throw new WrongStateException(
-                $"{handle.DisplayName} is not a container. Update a VM under Automation → Guest updates."
-            );
+            throw new WrongStateException($"{handle.DisplayName} is not a container. Update a VM on the Updates page.");
         }
 
         return handle.Guest.Status is GuestStatus.Running
@@ -312,6 +312,7 @@ internal sealed class UpgradeTools(
                 upgrader.GetHost(shell, resolver.CreateHandle(shell.Cluster, guest)),
                 cancellationToken
             );
+            pendingUpdates.Save(shell.Cluster, guest.Vmid, pending);
             return new(
                 guest.Vmid,
                 guest.Name,
@@ -323,6 +324,7 @@ internal sealed class UpgradeTools(
         }
         catch (Exception e) when (e is WrongStateException or ShellFailedException or OutcomeUnknownException)
         {
+            pendingUpdates.SaveError(shell.Cluster, guest.Vmid, e.Message);
             return new(guest.Vmid, guest.Name, null, null, [], e.Message);
         }
     }

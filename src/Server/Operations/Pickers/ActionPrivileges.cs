@@ -21,6 +21,7 @@ internal static class ActionPrivileges
     private static readonly PrivilegeRequirement AllocateGuest = Below("/vms", "VM.Allocate");
     private static readonly PrivilegeRequirement AllocateSpace = Below("/storage", "Datastore.AllocateSpace");
     private static readonly PrivilegeRequirement AllocateTemplate = Below("/storage", "Datastore.AllocateTemplate");
+    private static readonly PrivilegeRequirement ConfigureHa = new("/", "Sys.Console");
 
     private static readonly string[] VmPowerTools =
     [
@@ -45,12 +46,17 @@ internal static class ActionPrivileges
         var path = $"/vms/{PlanText.FormatNumber(vmid)}";
         PrivilegeRequirement On(params string[] anyOf) => new(path, anyOf);
 
+        var replicate = majorVersion >= 9 ? On("VM.Replicate") : new("/storage", "Datastore.Allocate");
         var snapshot = On("VM.Snapshot");
         var bridge = GetBridgeRequirements(majorVersion);
         PrivilegeRequirement[] clone = [On("VM.Clone"), AllocateGuest, AllocateSpace, .. bridge];
         return
         [
             .. (isVm ? VmPowerTools : ContainerPowerTools).Select(t => new ActionRequirements(t, On("VM.PowerMgmt"))),
+            new("add_to_ha", ConfigureHa),
+            new("remove_from_ha", ConfigureHa),
+            new("create_replication_job", replicate),
+            new("run_replication", replicate),
             new("migrate_guest", On("VM.Migrate")),
             new("update_guest", On("VM.Config.CPU", "VM.Config.Memory", "VM.Config.Options")),
             new("resize_disk", On("VM.Config.Disk"), AllocateSpace),

@@ -38,9 +38,9 @@ internal static class DashboardLinks
 
     public static string ScheduleRuns(string? cluster) => InCluster(cluster, "/automation/runs");
 
-    public static string GuestUpdates(string? cluster) => InCluster(cluster, "/automation/guest-updates");
+    public static string GuestUpdates(string? cluster) => InCluster(cluster, "/updates/history");
 
-    public static string RollingUpdates(string? cluster) => InCluster(cluster, "/automation/rolling-updates");
+    public static string RollingUpdates(string? cluster) => InCluster(cluster, "/updates/history");
 
     public static string RestoreDrills(string? cluster) => InCluster(cluster, "/backups/drills");
 

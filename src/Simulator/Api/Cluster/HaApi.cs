@@ -126,7 +126,8 @@ internal static class HaApi
             call.Arguments.ContainsKey("failback") ? call.GetFlag("failback") : null
         );
 
-    public static void Remove(ApiCall call, Utf8JsonWriter json) => call.Cluster.Ha.Remove(call.Path["sid"]);
+    public static void Remove(ApiCall call, Utf8JsonWriter json) =>
+        call.Cluster.Ha.Remove(call.Path["sid"], call.GetFlag("purge", true));
 
     public static void Migrate(ApiCall call, Utf8JsonWriter json)
     {

@@ -80,6 +80,13 @@ internal static partial class EndpointTable
             Delete("/cluster/backup/{id}", "/ Sys.Modify", "", BackupJobsApi.Remove),
             Get("/cluster/backup-info/not-backed-up", Audit, "", BackupJobsApi.NotBackedUp),
             Get("/cluster/replication", "all", "", ReplicationApi.Jobs),
+            Post(
+                "/cluster/replication",
+                "all",
+                "id target:node type:enum(local) comment? disable?:boolean rate?:number(1..) schedule?",
+                ReplicationApi.Add
+            ),
+            Delete("/cluster/replication/{id}", "all", "force?:boolean keep?:boolean", ReplicationApi.Remove),
             Get("/cluster/ceph/status", CephAudit, "", CephApi.Status),
             Get("/cluster/ceph/flags/{flag}", Audit, "", CephMaintenanceApi.ReadFlag),
             Put("/cluster/ceph/flags/{flag}", "/ Sys.Modify", "value:boolean", CephMaintenanceApi.UpdateFlag),

@@ -83,6 +83,7 @@ internal static partial class EndpointTable
                 NodesApi.MigrateAll
             ),
             Get("/nodes/{node}/replication", "all", "guest?:integer(100..999999999)", ReplicationApi.OnNode),
+            Post("/nodes/{node}/replication/{id}/schedule_now", "all", "", ReplicationApi.ScheduleNow),
             Get(
                 "/nodes/{node}/replication/{id}/log",
                 "all",

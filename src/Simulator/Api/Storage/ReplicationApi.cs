@@ -1,11 +1,13 @@
+using System.Globalization;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Engine.Storage;
 
 namespace Jarvis.Simulator.Api.Storage;
 
 /// <summary>Replication jobs and their status.</summary>
-internal static class ReplicationApi
+internal static partial class ReplicationApi
 {
     private static readonly Privileges Audit = Privileges.From("VM.Audit");
 
@@ -37,8 +39,7 @@ internal static class ReplicationApi
     public static void Log(ApiCall call, Utf8JsonWriter json)
     {
         var id = call.Path["id"];
-        var job = call.Cluster.Replication.All.Values.FirstOrDefault(j => j.Id == id)
-            ?? throw PveException.Failed($"no such replication job '{id}'");
+        var job = call.Cluster.Replication.Get(id);
         if (!call.Permissions.HasAnyOnGuest(job.VmId, Audit))
         {
             throw EffectivePermissions.Denied($"/vms/{job.VmId}", "VM.Audit");
@@ -55,6 +56,56 @@ internal static class ReplicationApi
             json.WriteNumber("n"u8, row.Index + 1);
             json.WriteString("t"u8, row.Item);
         });
+    }
+
+    public static void Add(ApiCall call, Utf8JsonWriter json)
+    {
+        var id = call.GetRequired("id");
+        RequireWriteAccess(call, id);
+        call.Cluster.Quorum.Require(call.LocalNode);
+        call.Cluster.Replication.Add(
+            new()
+            {
+                Id = id,
+                Target = call.GetRequired("target"),
+                Schedule = call.GetOptional("schedule") ?? "*/15",
+                Rate = call.GetOptional("rate") is { } rate ? double.Parse(rate, CultureInfo.InvariantCulture) : null,
+                Comment = call.GetOptional("comment"),
+                Disabled = call.GetFlag("disable"),
+            }
+        );
+    }
+
+    /// <summary>Proxmox only marks the job, and removes it in its next run.</summary>
+    public static void Remove(ApiCall call, Utf8JsonWriter json)
+    {
+        RequireWriteAccess(call, call.Path["id"]);
+        call.Cluster.Replication.Remove(call.Path["id"]);
+    }
+
+    public static void ScheduleNow(ApiCall call, Utf8JsonWriter json)
+    {
+        RequireWriteAccess(call, call.Path["id"]);
+        call.Cluster.Replication.RunSoon(call.Cluster.Replication.Get(call.Path["id"]));
+        json.WriteStringValue("");
+    }
+
+    private static void RequireWriteAccess(ApiCall call, string id)
+    {
+        if (!JobId().IsMatch(id))
+        {
+            throw PveException.InvalidParameter("id", "value does not match the regex pattern");
+        }
+
+        var vmid = int.Parse(id.Split('-')[0], CultureInfo.InvariantCulture);
+        if (call.MajorVersion < 9)
+        {
+            call.Permissions.Require("/storage", "Datastore.Allocate");
+        }
+        else if (!call.Permissions.HasAnyOnGuest(vmid, Privileges.From("VM.Replicate")))
+        {
+            throw EffectivePermissions.Denied($"/vms/{vmid}", "VM.Replicate");
+        }
     }
 
     /// <summary>Before <paramref name="filteredSince"/>, one job of a guest that the caller cannot see fails the whole list.</summary>
@@ -86,9 +137,17 @@ internal static class ReplicationApi
         json.WriteString("schedule"u8, job.Schedule);
         json.WriteOptionalString("source"u8, call.Cluster.FindGuest(job.VmId)?.Node);
         json.WriteOptionalString("comment"u8, job.Comment);
+        if (job.Rate is { } rate)
+        {
+            json.WriteNumber("rate"u8, rate);
+        }
+
         if (job.Disabled)
         {
             json.WriteNumber("disable"u8, 1);
         }
     }
+
+    [GeneratedRegex(@"\A[1-9][0-9]{2,8}-[0-9]{1,9}\z")]
+    private static partial Regex JobId();
 }

@@ -70,10 +70,15 @@ internal sealed class HaResourceService(VirtualCluster cluster)
         cluster.HaController.ScheduleStep();
     }
 
-    public void Remove(string sid)
+    public void Remove(string sid, bool purge = true)
     {
         cluster.Quorum.Require(Master);
-        resources.Remove(Get(sid).Sid);
+        var resource = Get(sid);
+        resources.Remove(resource.Sid);
+        if (purge)
+        {
+            cluster.HaPlacement.RemoveFromRules(resource.Sid);
+        }
     }
 
     public HaResource Get(string sid) =>

@@ -8,6 +8,7 @@ internal sealed class ReplicationJob
     public required string Id { get; init; }
     public required string Target { get; set; }
     public string Schedule { get; set; } = "*/15";
+    public double? Rate { get; init; }
     public string? Comment { get; set; }
     public bool Disabled { get; set; }
     public DateTimeOffset? LastSync { get; set; }

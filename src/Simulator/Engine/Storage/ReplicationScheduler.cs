@@ -1,3 +1,4 @@
+using System.Globalization;
 using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Simulator.Engine.Storage;
@@ -5,7 +6,10 @@ namespace Jarvis.Simulator.Engine.Storage;
 /// <summary>Stores the replication jobs and runs them on schedule.</summary>
 internal sealed class ReplicationScheduler(VirtualCluster cluster)
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan DefaultInterval = TimeSpan.FromMinutes(15);
+
+    /// <summary>Proxmox looks for due jobs once a minute.</summary>
+    private static readonly TimeSpan StartDelay = TimeSpan.FromSeconds(8);
     private readonly SortedDictionary<string, ReplicationJob> jobs = new(StringComparer.Ordinal);
 
     public IReadOnlyDictionary<string, ReplicationJob> All => jobs;
@@ -21,6 +25,41 @@ internal sealed class ReplicationScheduler(VirtualCluster cluster)
         }
     }
 
+    public ReplicationJob Get(string id) =>
+        jobs.GetValueOrDefault(id) ?? throw PveException.Failed($"no such replication job '{id}'");
+
+    /// <summary>Like Proxmox, this does not check the target's storages. A new job is due at once.</summary>
+    public void Add(ReplicationJob job)
+    {
+        var guest = cluster.FindGuest(job.VmId) ?? throw PveException.Failed($"Guest '{job.VmId}' does not exist.");
+        var error = job switch
+        {
+            _ when !cluster.Nodes.ContainsKey(job.Target) => $"Target '{job.Target}' does not exist.",
+            _ when job.Target == guest.Node => "Source and target must not be identical",
+            _ when FindVolumeError(guest) is { } volumeError => volumeError,
+            _ when jobs.ContainsKey(job.Id) => $"replication job '{job.Id}' already exists",
+            _ when jobs.Values.Any(j => j.VmId == job.VmId && j.Target == job.Target) =>
+                $"replication job for guest '{job.VmId}' to target 'local/{job.Target}' already exists",
+            _ => null,
+        };
+        if (error is not null)
+        {
+            throw PveException.Failed(error);
+        }
+
+        jobs.Add(job.Id, job);
+        ScheduleNextRun(job);
+        RunSoon(job);
+    }
+
+    public void Remove(string id) => jobs.Remove(Get(id).Id);
+
+    public void RunSoon(ReplicationJob job)
+    {
+        job.LastTry = null;
+        cluster.ScheduleAfter(StartDelay, () => Replicate(job));
+    }
+
     /// <summary>Removes the jobs of a destroyed guest.</summary>
     public void Purge(VirtualGuest guest)
     {
@@ -30,9 +69,37 @@ internal sealed class ReplicationScheduler(VirtualCluster cluster)
         }
     }
 
+    /// <summary>Follows schedules of the form <c>*/MINUTES</c>. Any other schedule runs every 15 minutes.</summary>
+    private static TimeSpan GetInterval(string schedule) =>
+        schedule.Split('/') is ["*", var step]
+        && int.TryParse(step, NumberStyles.None, CultureInfo.InvariantCulture, out var minutes)
+        && minutes > 0
+            ? TimeSpan.FromMinutes(minutes)
+            : DefaultInterval;
+
+    private List<GuestDisk> GetLocalDisks(VirtualGuest guest) =>
+        [
+            .. guest
+                .Config.Disks()
+                .Where(disk => !disk.IsCdrom && !disk.HasOption("replicate=0"))
+                .Where(disk => cluster.Storages.GetValueOrDefault(disk.Storage)?.Shared is not true),
+        ];
+
+    private string? FindVolumeError(VirtualGuest guest)
+    {
+        var disks = GetLocalDisks(guest);
+        return disks.Find(disk => cluster.Storages.GetValueOrDefault(disk.Storage)?.Type != "zfspool") switch
+        {
+            null => disks.Count == 0 ? "No replicatable volumes found" : null,
+            { IsHostPath: true } when guest.Kind == GuestKind.Lxc => "unable to replicate mountpoint type 'bind'",
+            { IsHostPath: true } disk => $"unable to replicate local file/device '{disk.Volume}'",
+            var disk => $"missing replicate feature on volume '{disk.Volume}'",
+        };
+    }
+
     private void ScheduleNextRun(ReplicationJob job)
     {
-        var ticks = Interval.Ticks;
+        var ticks = GetInterval(job.Schedule).Ticks;
         var next = new DateTimeOffset(((cluster.Now.UtcTicks / ticks) + 1) * ticks, TimeSpan.Zero);
         job.NextSync = next;
         cluster.ScheduleAtWithoutRefresh(next, () =>
@@ -84,6 +151,13 @@ internal sealed class ReplicationScheduler(VirtualCluster cluster)
         {
             return "command 'set -o pipefail && pvesm export ...' failed: exit code 255: ssh: "
                 + $"connect to host {target.Ip} port 22: No route to host";
+        }
+
+        var missing = GetLocalDisks(cluster.Guests[job.VmId])
+            .Find(disk => cluster.Storages.GetValueOrDefault(disk.Storage)?.IsConfiguredOn(job.Target) is false);
+        if (missing is not null)
+        {
+            return $"storage '{missing.Storage}' is not available on node '{job.Target}'";
         }
 
         return cluster

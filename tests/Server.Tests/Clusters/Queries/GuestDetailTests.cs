@@ -113,6 +113,27 @@ public sealed class GuestDetailTests
             link.GetProperty("url").GetString() == $"https://{endpoint.Authority}/#v1:=server:=lxc%2F101"
         );
 
+        foreach (
+            var (query, fragment) in new[]
+            {
+                ("target=guest/100&tab=firewall", "=qemu%2F100:=tasks:::::=firewall"),
+                ("target=guest/101&tab=firewall", "=lxc%2F101:=tasks::::::=firewall"),
+                ("target=node/pve1&tab=network", "=node%2Fpve1:=tasks:=network"),
+                ("tab=storage", "=root:=tasks:::::::=storage"),
+            }
+        )
+        {
+            var tabLink = await rig.Cluster.RequestAsync($"{Api}/proxmox-link?{query}");
+            Assert.EndsWith(
+                $"/#v1:=server:{fragment}",
+                tabLink.GetProperty("url").GetString(),
+                StringComparison.Ordinal
+            );
+        }
+
+        using var unknownTab = await rig.Cluster.RequestAsync(HttpMethod.Get, $"{Api}/proxmox-link?tab=other");
+        Assert.Equal(HttpStatusCode.BadRequest, unknownTab.StatusCode);
+
         var storages = await rig.Cluster.RequestAsync($"{Api}/storages");
         var nfs = storages.GetProperty("items").EnumerateArray().Single(s => s.GetProperty("id").GetString() == "nfs");
         Assert.Equal(("unknown", 3), (nfs.GetProperty("trend").GetString(), nfs.GetProperty("nodes").GetArrayLength()));

@@ -12,7 +12,7 @@ public sealed class ReplicationCheckTests
         await using var lab = await CheckHarness.StartAsync();
 
         var noBase = await FailAsync(lab, "No common base snapshot on volume(s) local-zfs:vm-102-disk-0");
-        Assert.Equal("Replication job 102-0 is failing: No common replication snapshot.", noBase.Summary);
+        Assert.Equal("Replication of db (102) to pve3 is failing: No common replication snapshot.", noBase.Summary);
         Assert.Contains("snapshot in common", Evidence.FindCause(noBase.Evidence), StringComparison.Ordinal);
         Assert.Null(noBase.GetFacts<KnownErrorFacts>());
 
@@ -21,9 +21,16 @@ public sealed class ReplicationCheckTests
         Assert.Equal(("unlock_guest", """{"guest":102}"""), (offer?.Tool, offer?.Arguments));
 
         var unknown = await FailAsync(lab, "cannot calibrate gyro");
-        Assert.Equal("Replication job 102-0 is failing.", unknown.Summary);
+        Assert.Equal("Replication of db (102) to pve3 is failing.", unknown.Summary);
         Assert.Null(Evidence.FindCause(unknown.Evidence));
         Assert.Contains(new Evidence("error", "cannot calibrate gyro"), unknown.Evidence);
+        var retry = unknown.GetFacts<KnownErrorFacts>()?.Offer;
+        Assert.Equal(("run_replication", """{"guest":102,"target_node":"pve3"}"""), (retry?.Tool, retry?.Arguments));
+
+        var unreachable = await FailAsync(lab, "ssh: connect to host 10.0.0.13 port 22: No route to host");
+        Assert.Equal("run_replication", unreachable.GetFacts<KnownErrorFacts>()?.Offer?.Tool);
+        var full = await FailAsync(lab, "cannot receive new filesystem stream: out of space");
+        Assert.Null(full.GetFacts<KnownErrorFacts>());
     }
 
     private static async Task<AlertCondition> FailAsync(CheckHarness lab, string error)

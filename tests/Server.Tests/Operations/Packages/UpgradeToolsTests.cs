@@ -96,6 +96,10 @@ public sealed class UpgradeToolsTests
         Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
         Assert.Equal("1.1", await apt.GetVersionAsync("alpha"));
         Assert.Equal((0, null), await GetPendingAsync());
+        var checks = await rig.Tools.Cluster.RequestAsync(
+            $"/api/clusters/{rig.Tools.Cluster.Clusters.Only!.Key}/pending-guest-updates"
+        );
+        Assert.Equal(0, Assert.Single(checks.GetProperty("items").EnumerateArray()).GetProperty("total").GetInt32());
         rig.Host.AddStub("pct", "echo 'lxc-attach: 101: Failed to exec \"apt-get\"' >&2; exit 255");
         var (total, reason) = await GetPendingAsync();
         Assert.Null(total);

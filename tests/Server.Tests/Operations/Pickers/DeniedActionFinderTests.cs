@@ -16,6 +16,11 @@ public sealed class DeniedActionFinderTests
             ("/", [.. PrivilegeCatalog.GetManagePrivileges(version)])
         );
 
+        string[] replication = version < 9 ? ["create_replication_job", "run_replication"] : [];
+        string[] ha = ["add_to_ha", "remove_from_ha", .. replication];
+        Assert.Equal(ha, denied.Take(ha.Length).Select(d => d.Tool));
+        Assert.StartsWith("pveum role add JarvisHa ", denied[0].Commands[0], StringComparison.Ordinal);
+        denied = [.. denied.Skip(ha.Length)];
         Assert.Equal(
             ["download_template", "download_image", "upload_iso", "delete_install_media"],
             denied.Select(d => d.Tool)

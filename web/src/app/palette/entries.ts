@@ -1,6 +1,7 @@
 import type { GuestView } from '../../contract/hubs.gen.ts'
 import { canOpen, hasRole, type Role, useSessionStore } from '../../features/auth/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
+import { supportsHa } from '../../features/clusters/supportsHa.ts'
 import { fuzzySearch, tokenizeQuery } from '../../lib/fuzzy.ts'
 import { usePathname } from '../../lib/navigation.ts'
 import { guestPath, nodePath, scopedPath, storagePath } from '../../lib/paths.ts'
@@ -70,6 +71,7 @@ function getPageEntries(clusters: readonly Cluster[], role: Role | null): Palett
   return [
     ...allDestinations
       .filter((destination) => canOpen(user, destination))
+      .filter(({ requires }) => requires !== 'ha' || clusters.some(supportsHa))
       .flatMap(({ title, target, keywords }) =>
         isScoped(target)
           ? scopesWithAll.map(({ key, name }) =>

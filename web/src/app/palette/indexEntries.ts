@@ -8,8 +8,10 @@ import { createLogsEntry } from './logsEntry.ts'
 import { createEntry, type PaletteEntry } from './paletteEntry.ts'
 
 const GUEST_DIALOGS: Readonly<Record<string, GuestDialog['kind']>> = {
+  add_to_ha: 'addToHa',
   backup_guest: 'backup',
   clone_guest: 'clone',
+  create_replication_job: 'replicate',
   create_snapshot: 'snapshot',
   migrate_guest: 'migrate',
   resize_disk: 'resize',

@@ -14,7 +14,7 @@ export interface Destination extends Searchable {
   /** Which users with a scope the search suggests the page to. Default: all. */
   readonly scope?: 'none' | 'wholeClusters'
   /** The integration without which the search does not suggest the page. */
-  readonly requires?: 'home' | 'cameras'
+  readonly requires?: 'home' | 'cameras' | 'ha'
 }
 
 export const destinations = {
@@ -53,6 +53,14 @@ export const destinations = {
     scope: 'wholeClusters',
     examples: ['open capacity planning', 'go to the forecast page'],
   },
+  ha: {
+    title: 'HA and replication',
+    target: 'ha',
+    keywords: 'high availability failover quorum replica pvesr',
+    scope: 'wholeClusters',
+    requires: 'ha',
+    examples: ['open the HA page', 'go to the replication page'],
+  },
   backups: {
     title: 'Backups',
     target: 'backups',
@@ -64,9 +72,8 @@ export const destinations = {
     title: 'Updates',
     target: 'updates',
     key: 'u',
-    keywords: 'packages upgrade apt security patches maintenance',
-    scope: 'wholeClusters',
-    examples: ['open the updates page', 'go to package updates'],
+    keywords: 'packages upgrade apt security patches maintenance rolling',
+    examples: ['open the updates page', 'go to package updates', 'open the rolling updates page'],
   },
   problems: {
     title: 'Problems',

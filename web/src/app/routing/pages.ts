@@ -67,6 +67,7 @@ export const pages: readonly PageDefinition[] = [
     ['/c/$cluster/capacity', '/capacity'],
     () => import('../../features/capacity/CapacityPage.tsx'),
   ),
+  clusterPage('ha', ['/c/$cluster/ha', '/ha'], () => import('../../features/ha/HaPage.tsx')),
   clusterPage(
     'problems',
     ['/c/$cluster/problems/{-$id}', '/problems/{-$id}'],
@@ -79,7 +80,7 @@ export const pages: readonly PageDefinition[] = [
   ),
   clusterPage(
     'updates',
-    ['/c/$cluster/updates/{-$node}', '/updates'],
+    ['/c/$cluster/updates/{-$tab}', '/updates/{-$tab}'],
     () => import('../../features/updates/UpdatesPage.tsx'),
   ),
   clusterPage(

@@ -14,6 +14,7 @@ const SCOPED_PAGES = new Map<string, ScopedPage>([
   ['node', 'nodes'],
   ['storage', 'storage'],
   ['capacity', 'capacity'],
+  ['ha', 'ha'],
   ['backups', 'backups'],
   ['updates', 'updates'],
   ['problems', 'problems'],

@@ -10,6 +10,7 @@ import {
   PackageCheck,
   Server,
   Settings,
+  ShieldCheck,
   TriangleAlert,
   Workflow,
 } from 'lucide-react'
@@ -17,6 +18,7 @@ import { useShallow } from 'zustand/react/shallow'
 import { useHasWholeClusters } from '../../features/auth/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { useClusterStore } from '../../features/clusters/store.ts'
+import { useSupportsHa } from '../../features/clusters/supportsHa.ts'
 import { useProblems } from '../../features/problems/useProblems.ts'
 import { usePathname } from '../../lib/navigation.ts'
 import { destinations, getDestinationPath } from '../routing/destinations.ts'
@@ -48,6 +50,7 @@ const SECTIONS: readonly (readonly [SectionId, LucideIcon])[] = [
   ['nodes', Server],
   ['storage', HardDrive],
   ['backups', Archive],
+  ['ha', ShieldCheck],
   ['updates', PackageCheck],
   ['problems', TriangleAlert],
   ['activity', Activity],
@@ -108,9 +111,11 @@ function useBadges(scope: string): Partial<Record<SectionId, NavigationBadge>> {
 export function useNavigationItems(): readonly NavigationItem[] {
   const scope = useScope()
   const section = usePathname(({ path }) => getSection(path))
+  const supportsHa = useSupportsHa(scope)
+  const hasWholeClusters = useHasWholeClusters()
   const configured: Partial<Record<SectionId, boolean>> = {
     ...useIntegrations(),
-    updates: useHasWholeClusters(),
+    ha: supportsHa && hasWholeClusters,
   }
   const badges = useBadges(scope)
   return SECTIONS.filter(([id]) => configured[id] !== false || id === section).map(([id, icon]) => ({

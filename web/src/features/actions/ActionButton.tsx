@@ -19,6 +19,8 @@ interface Props {
 }
 
 const dialogTools: Readonly<Record<ActionDialog['kind'], string>> = {
+  addToHa: 'add_to_ha',
+  replicate: 'create_replication_job',
   migrate: 'migrate_guest',
   edit: 'update_guest',
   resize: 'resize_disk',

@@ -18,6 +18,7 @@ const verbs: readonly (readonly [string, string, string])[] = [
   ['Reboot', 'Rebooting', 'Rebooted'],
   ['Refresh', 'Refreshing', 'Refreshed'],
   ['Remove', 'Removing', 'Removed'],
+  ['Replicate', 'Replicating', 'Replicated'],
   ['Resize', 'Resizing', 'Resized'],
   ['Restore', 'Restoring', 'Restored'],
   ['Resume', 'Resuming', 'Resumed'],

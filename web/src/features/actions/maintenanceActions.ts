@@ -1,3 +1,4 @@
+import type { GuestView } from '../../contract/hubs.gen.ts'
 import type { ResourceAction, UpgradeDialog } from './store.ts'
 
 const withOptions = (upgrade: ResourceAction, dialog: UpgradeDialog): readonly ResourceAction[] => [
@@ -21,7 +22,7 @@ export function getNodeUpdateActions(
 ): readonly ResourceAction[] {
   const common = { args: { node, cluster }, danger: false }
   return [
-    { ...common, label: 'Refresh', title: `Check ${node} for updates`, tool: 'refresh_updates' },
+    { ...common, label: 'Check', title: `Check ${node} for updates`, tool: 'refresh_updates' },
     ...(hasUpdates
       ? withOptions(
           { ...common, label: 'Upgrade', title: `Upgrade ${node}`, tool: 'upgrade_node' },
@@ -32,19 +33,25 @@ export function getNodeUpdateActions(
   ]
 }
 
-export function getContainerUpdateActions(
+/** A VM is upgraded in the guest update dialog instead. */
+export function getGuestUpdateActions(
   cluster: string,
-  guest: number,
-  name: string,
+  { vmid, name, type }: GuestView,
   hasUpdates: boolean,
 ): readonly ResourceAction[] {
-  const common = { args: { guest, cluster }, danger: false }
+  const common = { args: { guest: vmid, cluster }, danger: false }
+  const isVm = type === 'vm'
   return [
-    { ...common, label: 'Refresh', title: `Check ${name} for updates`, tool: 'refresh_container_updates' },
-    ...(hasUpdates
+    {
+      ...common,
+      label: 'Check',
+      title: `Check ${name} (${vmid}) for updates`,
+      tool: isVm ? 'refresh_vm_updates' : 'refresh_container_updates',
+    },
+    ...(hasUpdates && !isVm
       ? withOptions(
-          { ...common, label: 'Upgrade', title: `Upgrade ${name}`, tool: 'upgrade_container' },
-          { kind: 'upgradeContainer', cluster, vmid: guest, name },
+          { ...common, label: 'Upgrade', title: `Upgrade ${name} (${vmid})`, tool: 'upgrade_container' },
+          { kind: 'upgradeContainer', cluster, vmid, name },
         )
       : []),
   ]

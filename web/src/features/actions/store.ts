@@ -52,11 +52,23 @@ export interface ToolRun {
 }
 
 export interface GuestDialog {
-  readonly kind: 'migrate' | 'edit' | 'resize' | 'clone' | 'snapshot' | 'backup' | 'rollback' | 'delete'
+  readonly kind:
+    | 'addToHa'
+    | 'replicate'
+    | 'migrate'
+    | 'edit'
+    | 'resize'
+    | 'clone'
+    | 'snapshot'
+    | 'backup'
+    | 'rollback'
+    | 'delete'
   readonly cluster: string
   readonly vmid: number
   /** The snapshot to preselect for a rollback. */
   readonly snapshot?: string | undefined
+  /** The node to preselect for a replication job. */
+  readonly targetNode?: string | undefined
 }
 
 export interface RestoreDialog {

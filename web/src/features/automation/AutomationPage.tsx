@@ -1,3 +1,4 @@
+import { Navigate } from '@tanstack/react-router'
 import { Suspense } from 'react'
 import { EmptyState } from '../../components/EmptyState.tsx'
 import { Loading } from '../../components/Notice.tsx'
@@ -7,12 +8,16 @@ import { usePathname } from '../../lib/navigation.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { scopedPath } from '../../lib/paths.ts'
 import { useIsScopedUser } from '../auth/store.ts'
-import { automationTabs } from './tabs.ts'
+import { automationTabs, movedToUpdates } from './tabs.ts'
 
 export default function AutomationPage({ cluster, params }: PageProps) {
   const isScoped = useIsScopedUser()
   // The released URL /c/KEY/runbooks has no tab parameter.
   const isRunbooksPath = usePathname(({ path }) => path.endsWith('/runbooks'))
+  const updatesTab = movedToUpdates.get(params.tab ?? '')
+  if (updatesTab) {
+    return <Navigate to={`${scopedPath(cluster, 'updates')}/${updatesTab}`} replace />
+  }
   const tabs = automationTabs.filter((tab) => !isScoped || tab.allowScoped)
   const requested = params.tab ?? (isRunbooksPath ? 'runbooks' : undefined)
   const current = tabs.find((tab) => tab.id === requested) ?? tabs[0]

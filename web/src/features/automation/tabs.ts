@@ -39,17 +39,10 @@ export const automationTabs: readonly AutomationTab[] = [
     component: lazy(() => import('../service-checks/ServiceChecksTab.tsx')),
     allowScoped: true,
   },
-  {
-    id: 'guest-updates',
-    title: 'Guest updates',
-    examples: ['open the guest update runs'],
-    component: lazy(() => import('./guest-updates/GuestUpdatesTab.tsx')),
-    allowScoped: true,
-  },
-  {
-    id: 'rolling-updates',
-    title: 'Rolling updates',
-    examples: ['open the rolling updates page'],
-    component: lazy(() => import('./rolling/RollingUpdatesTab.tsx')),
-  },
 ]
+
+/** Released tabs that are now part of the Updates page, with their tab there. */
+export const movedToUpdates: ReadonlyMap<string, string> = new Map([
+  ['guest-updates', 'history'],
+  ['rolling-updates', 'history'],
+])

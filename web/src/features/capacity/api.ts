@@ -66,35 +66,15 @@ interface RightsizingReport {
   readonly withoutHistory: number
 }
 
-export interface GuestRecovery {
-  readonly vmid: number
-  readonly name: string
-  readonly outcome: 'down' | 'unknown' | 'restarts' | 'stopped'
-  readonly target?: string | null
-  readonly reason?: string | null
-}
-
-export interface NodeLossPrediction {
-  readonly quorate: boolean
-  readonly remainingVotes: number
-  readonly requiredVotes: number
-  readonly resetNodes: readonly string[]
-  readonly guests: readonly GuestRecovery[]
-  readonly warnings: readonly string[]
-}
-
-const toolQuery = <T>(tool: string, cluster: string, args: object = {}) =>
+const toolQuery = <T>(tool: string, cluster: string) =>
   queryOptions({
-    queryKey: ['capacity', cluster, tool, args],
-    queryFn: () => callReadOnlyTool<T>(tool, { cluster, ...args }),
+    queryKey: ['capacity', cluster, tool],
+    queryFn: () => callReadOnlyTool<T>(tool, { cluster }),
   })
 
 export const capacityQuery = (cluster: string) => toolQuery<CapacityReport>('get_capacity', cluster)
 
 export const rightsizingQuery = (cluster: string) => toolQuery<RightsizingReport>('get_rightsizing', cluster)
-
-export const nodeLossQuery = (cluster: string, node: string) =>
-  toolQuery<NodeLossPrediction>('predict_node_loss', cluster, { node })
 
 export const findPlacement = (cluster: string, size: GuestSize) =>
   callReadOnlyTool<{ readonly items: readonly NodeFit[] }>('find_guest_placement', { cluster, ...size })

@@ -75,6 +75,7 @@ export default function StoragePage({ cluster, params }: PageProps) {
         <>
           {status === 'available' && <StorageActions cluster={cluster} storage={storage} />}
           <ProxmoxLink cluster={cluster} target={`storage/${id}`} />
+          <ProxmoxLink cluster={cluster} tab="storage" label="Edit in Proxmox" />
         </>
       }
     >

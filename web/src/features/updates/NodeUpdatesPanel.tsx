@@ -8,10 +8,11 @@ import type { NodeView } from '../../contract/hubs.gen.ts'
 import { formatCount } from '../../lib/format.ts'
 import { ActionButtons } from '../actions/ActionButtons.tsx'
 import { getNodeUpdateActions } from '../actions/maintenanceActions.ts'
+import { useHasWholeClusters } from '../auth/store.ts'
 import { getResourceStatus } from '../clusters/resources/resourceStatus.ts'
 import { StatusBadge } from '../clusters/resources/StatusBadge.tsx'
 import { getNodeUpdates, type NodeUpdates } from './api.ts'
-import { ContainerUpdates } from './ContainerUpdates.tsx'
+import { GuestUpdateList } from './guests/GuestUpdateList.tsx'
 import { UpdateCount } from './UpdateCount.tsx'
 import './updates.css'
 
@@ -44,9 +45,17 @@ const columns: readonly Column<NodeUpdates['packages'][number]>[] = [
   },
 ]
 
-/** The available updates of a node and its running containers. */
+/** The available updates of a node and its guests. */
 export function NodeUpdatesPanel(props: Props) {
   const status = getResourceStatus(props.node)
+  const hasWholeClusters = useHasWholeClusters()
+  if (status === 'online' && !hasWholeClusters) {
+    return (
+      <Panel title={props.title}>
+        <GuestUpdateList cluster={props.cluster} node={props.node.name} />
+      </Panel>
+    )
+  }
   if (status === 'online') {
     return <OnlineNodePanel {...props} />
   }
@@ -105,7 +114,7 @@ function OnlineNodePanel({ cluster, node: { name }, title, expanded = false }: P
             )}
           </>
         )}
-        <ContainerUpdates cluster={cluster} node={name} />
+        <GuestUpdateList cluster={cluster} node={name} />
       </div>
     </Panel>
   )

@@ -1,55 +1,35 @@
+import { Navigate } from '@tanstack/react-router'
 import { Page } from '../../components/Page.tsx'
+import { PageTabs } from '../../components/PageTabs.tsx'
 import type { PageProps } from '../../lib/pageProps.ts'
-import { SshSetupBanner } from '../actions/ssh/SshRequired.tsx'
-import { AvailabilityNotices } from '../clusters/resources/AvailabilityNotices.tsx'
-import { compareByName, getResourceStatus } from '../clusters/resources/resourceStatus.ts'
-import { useScopedClusters } from '../clusters/useScopedClusters.ts'
-import { NodeLayout } from '../nodes/NodeLayout.tsx'
-import { DeferredUpdatesPanel } from './DeferredUpdatesPanel.tsx'
-import { NodeUpdatesPanel } from './NodeUpdatesPanel.tsx'
+import { scopedPath } from '../../lib/paths.ts'
+import { nodeTabPath } from '../nodes/nodeTabs.ts'
+import { HistoryTab } from './HistoryTab.tsx'
+import { PendingTab } from './PendingTab.tsx'
+import { updateTabs } from './tabs.ts'
+import { UpdateSchedulesTab } from './UpdateSchedulesTab.tsx'
 
-/** About one window of panels. */
-const EAGER_PANELS = 6
-const SSH_REASON = 'Jarvis needs it to install updates and to check containers.'
+const tabComponents = { '': PendingTab, schedules: UpdateSchedulesTab, history: HistoryTab }
 
-export default function UpdatesPage({ cluster, params }: PageProps) {
-  if (params.node === undefined) {
-    return <AllUpdates cluster={cluster} />
+export default function UpdatesPage({ cluster, params: { tab = '' } }: PageProps) {
+  const path = scopedPath(cluster, 'updates')
+  const current = updateTabs.find(({ id }) => id === tab)
+  if (!current) {
+    // The released URL /c/KEY/updates/NODE names a node.
+    return <Navigate to={cluster === '' ? path : nodeTabPath(cluster, tab, 'updates')} replace />
   }
-  return (
-    <NodeLayout cluster={cluster} name={params.node} tab="updates">
-      {(node) => (
-        <div className="stack">
-          <SshSetupBanner cluster={cluster} node={node.name} reason={SSH_REASON} />
-          <NodeUpdatesPanel cluster={cluster} node={node} title="Updates" expanded />
-        </div>
-      )}
-    </NodeLayout>
-  )
-}
-
-function AllUpdates({ cluster }: { readonly cluster: string }) {
-  const clusters = useScopedClusters(cluster)
-  const panels = clusters.flatMap(({ key, header, nodes }) =>
-    [...nodes.values()].sort(compareByName).map((node) => ({
-      cluster: key,
-      node,
-      title: clusters.length > 1 ? `${node.name} (${header.name})` : node.name,
-    })),
-  )
+  const Tab = tabComponents[current.id]
   return (
     <Page title="Updates">
-      <AvailabilityNotices clusters={clusters} subject="nodes" />
-      <SshSetupBanner cluster={cluster} reason={SSH_REASON} />
-      {panels.map((panel, index) => (
-        <DeferredUpdatesPanel
-          key={`${panel.cluster}/${panel.node.name}`}
-          title={panel.title}
-          eager={index < EAGER_PANELS || getResourceStatus(panel.node) !== 'online'}
-        >
-          <NodeUpdatesPanel {...panel} />
-        </DeferredUpdatesPanel>
-      ))}
+      <PageTabs
+        label="Update sections"
+        tabs={updateTabs.map(({ id, title }) => ({
+          title,
+          href: id ? `${path}/${id}` : path,
+          current: id === current.id,
+        }))}
+      />
+      <Tab cluster={cluster} />
     </Page>
   )
 }

@@ -1,4 +1,8 @@
+import type { EventPageView } from '../../contract/rest.gen.ts'
+import { api } from '../../lib/request.ts'
 import { callReadOnlyTool } from '../actions/readApi.ts'
+
+const MAX_UPGRADE_EVENTS = 100
 
 /** The result of `get_updates`. */
 export interface NodeUpdates {
@@ -13,21 +17,9 @@ export interface NodeUpdates {
   readonly notShown: number
 }
 
-/** One container in the result of `get_container_updates`. If the counts are null, `why` gives the reason. */
-export interface ContainerUpdate {
-  readonly vmid: number
-  readonly name: string
-  readonly total: number | null
-  readonly security: number | null
-  readonly packages: readonly string[]
-  readonly why: string | null
-}
-
 export const getNodeUpdates = (cluster: string, node: string): Promise<NodeUpdates> =>
   callReadOnlyTool('get_updates', { cluster, node })
 
-export const getContainerUpdates = (cluster: string, node: string): Promise<readonly ContainerUpdate[]> =>
-  callReadOnlyTool<{ readonly containers: readonly ContainerUpdate[] }>('get_container_updates', {
-    cluster,
-    node,
-  }).then(({ containers }) => containers)
+/** The upgrades of nodes and containers, newest first. */
+export const getUpgradeEvents = (cluster: string): Promise<EventPageView> =>
+  api.get('/api/events', { query: { cluster, type: 'packages', limit: MAX_UPGRADE_EVENTS } })

@@ -22,6 +22,7 @@ const ROLES = [
   'reads-lxc',
   'windows-qemu',
   'template-lxc',
+  'ha-qemu',
 ] as const
 
 type Role = (typeof ROLES)[number]
@@ -66,9 +67,9 @@ export class Guest {
   }
 
   /** Creates the guest through Jarvis. A VM gets no operating system. */
-  async create(): Promise<void> {
+  async create(storage = this.storage): Promise<void> {
     const { node, bridge, iso, containerTemplate: template } = resources
-    const args = { node, bridge, name: this.name, new_vmid: this.vmid, storage: this.storage }
+    const args = { node, bridge, name: this.name, new_vmid: this.vmid, storage }
     const size = { cores: 1, memory_mib: 256, disk_gib: 2 }
     if (this.type === 'qemu') {
       await jarvis.run('create_vm', { ...args, ...size, iso })

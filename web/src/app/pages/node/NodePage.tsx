@@ -16,6 +16,7 @@ import { SummaryTab } from '../../../features/nodes/tabs/SummaryTab.tsx'
 import type { NodeTabProps } from '../../../features/nodes/tabs/tabProps.ts'
 import { ZfsTab } from '../../../features/nodes/tabs/ZfsTab.tsx'
 import { NodeUpdatesPanel } from '../../../features/updates/NodeUpdatesPanel.tsx'
+import { SshNotice } from '../../../features/updates/SshNotice.tsx'
 import type { PageProps } from '../../../lib/pageProps.ts'
 import { NodeChangesTab } from '../ChangesTabs.tsx'
 
@@ -33,7 +34,12 @@ function GuestsTab({ cluster, node }: NodeTabProps) {
 }
 
 function UpdatesTab({ cluster, node }: NodeTabProps) {
-  return <NodeUpdatesPanel cluster={cluster} node={node} title="Updates" expanded />
+  return (
+    <>
+      <SshNotice cluster={cluster} node={node.name} />
+      <NodeUpdatesPanel cluster={cluster} node={node} title="Updates" expanded />
+    </>
+  )
 }
 
 /** The Files tab has its own route. */

@@ -7,10 +7,13 @@ import { BackupForm } from './BackupForm.tsx'
 import { CloneForm } from './CloneForm.tsx'
 import { DeleteGuestForm } from './DeleteGuestForm.tsx'
 import { EditGuest, ResizeDisk } from './EditGuest.tsx'
+import { AddToHaForm, ReplicationForm } from './HaForms.tsx'
 import { MigrateForm } from './MigrateForm.tsx'
 import { RollbackForm, SnapshotForm } from './SnapshotForms.tsx'
 
 const kinds = {
+  addToHa: { title: 'Add to HA:', Content: AddToHaForm },
+  replicate: { title: 'Replicate', Content: ReplicationForm },
   migrate: { title: 'Migrate', Content: MigrateForm },
   edit: { title: 'Edit', Content: EditGuest },
   resize: { title: 'Resize a disk of', Content: ResizeDisk },
@@ -26,13 +29,19 @@ interface Props {
   readonly onClose: () => void
 }
 
-export function GuestActionDialog({ dialog: { kind, cluster, vmid, snapshot }, onClose }: Props) {
+export function GuestActionDialog({ dialog: { kind, cluster, vmid, snapshot, targetNode }, onClose }: Props) {
   const guest = useClusterStore(({ clusters }) => clusters[cluster]?.guests.get(vmid))
   const { title, Content } = kinds[kind]
   return (
     <TitledDialog title={`${title} ${guest ? formatGuest(guest) : `guest ${vmid}`}`} wide onClose={onClose}>
       {guest ? (
-        <Content cluster={cluster} guest={guest} snapshot={snapshot} onClose={onClose} />
+        <Content
+          cluster={cluster}
+          guest={guest}
+          snapshot={snapshot}
+          targetNode={targetNode}
+          onClose={onClose}
+        />
       ) : (
         <ErrorMessage error={`Guest ${vmid} was not found in ${cluster}.`} />
       )}

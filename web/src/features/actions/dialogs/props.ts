@@ -3,6 +3,7 @@ import type { GuestView } from '../../../contract/hubs.gen.ts'
 export interface GuestFormProps {
   readonly cluster: string
   readonly guest: GuestView
+  readonly targetNode?: string | undefined
   readonly onClose: () => void
 }
 

@@ -108,6 +108,23 @@ function readDraftFromUrl(): ScheduleDraft | null {
 }
 
 export default function SchedulesTab({ cluster }: PageProps) {
+  const presets = [
+    ...(useHasRole('admin') ? [{ label: 'Schedule snapshot cleanup…', draft: EXPIRY_DRAFT }] : []),
+    { label: 'Create schedule…', draft: SNAPSHOT_DRAFT },
+  ]
+  return <SchedulesPanel cluster={cluster} title="Schedules" presets={presets} />
+}
+
+interface PanelProps {
+  readonly cluster: string
+  readonly title: string
+  /** Lists only the schedules of these tools. */
+  readonly tools?: readonly string[]
+  /** The buttons that create a schedule. The last one is the main button. */
+  readonly presets: readonly { readonly label: string; readonly draft: ScheduleDraft }[]
+}
+
+export function SchedulesPanel({ cluster, title, tools, presets }: PanelProps) {
   const client = useQueryClient()
   const schedules = useSchedules(cluster)
   const isOperator = useHasRole('operator')
@@ -153,26 +170,24 @@ export default function SchedulesTab({ cluster }: PageProps) {
       navigate(location.pathname, true)
     }
   }
-  const buttons = (
-    <>
-      {isAdmin && (
-        <button type="button" className="btn btn-small" onClick={() => setDraft(EXPIRY_DRAFT)}>
-          Schedule snapshot cleanup…
-        </button>
-      )}
-      <button type="button" className="btn btn-small btn-strong" onClick={() => setDraft(SNAPSHOT_DRAFT)}>
-        Create schedule…
-      </button>
-    </>
-  )
+  const buttons = presets.map((preset) => (
+    <button
+      key={preset.label}
+      type="button"
+      className={preset === presets.at(-1) ? 'btn btn-small btn-strong' : 'btn btn-small'}
+      onClick={() => setDraft(preset.draft)}
+    >
+      {preset.label}
+    </button>
+  ))
   return (
-    <Panel title="Schedules" actions={isOperator && buttons} flush>
+    <Panel title={title} actions={isOperator && buttons} flush>
       <ErrorMessage error={pauseError} />
       <QueryBoundary subject="schedules" query={schedules}>
         {({ items }) => (
           <DataTable
-            label="Schedules"
-            rows={items}
+            label={title}
+            rows={tools ? items.filter(({ tool }) => tools.includes(tool)) : items}
             columns={columns}
             getRowId={(row) => row.id}
             empty="No schedules"

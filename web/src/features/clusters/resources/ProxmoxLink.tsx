@@ -2,11 +2,23 @@ import { useQuery } from '@tanstack/react-query'
 import { ExternalLink } from 'lucide-react'
 import { api } from '../../../lib/request.ts'
 
-/** Links to `node/NAME` or `storage/ID` in the Proxmox web UI. The demo has none. */
-export function ProxmoxLink({ cluster, target }: { readonly cluster: string; readonly target: string }) {
+interface Props {
+  readonly cluster: string
+  /** `guest/VMID`, `node/NAME` or `storage/ID`. Default: the datacenter. */
+  readonly target?: string
+  readonly tab?: 'firewall' | 'network' | 'storage' | 'replication' | 'ha-groups' | 'ha-rules'
+  readonly label?: string
+}
+
+/** Links to a place in the Proxmox web UI. The demo has none. */
+export function ProxmoxLink({ cluster, target, tab, label = 'Open in Proxmox' }: Props) {
   const { data } = useQuery({
-    queryKey: ['proxmoxLink', cluster, target],
-    queryFn: () => api.get('/api/clusters/{key}/proxmox-link', { path: { key: cluster }, query: { target } }),
+    queryKey: ['proxmoxLink', cluster, target, tab],
+    queryFn: () =>
+      api.get('/api/clusters/{key}/proxmox-link', {
+        path: { key: cluster },
+        query: { ...(target && { target }), ...(tab && { tab }) },
+      }),
     meta: { keepAfterAction: true },
   })
   if (!data?.url) {
@@ -14,7 +26,7 @@ export function ProxmoxLink({ cluster, target }: { readonly cluster: string; rea
   }
   return (
     <a className="btn btn-bare" href={data.url} target="_blank" rel="noreferrer">
-      Open in Proxmox <ExternalLink size={14} />
+      {label} <ExternalLink size={14} />
     </a>
   )
 }

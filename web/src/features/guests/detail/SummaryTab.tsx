@@ -6,7 +6,6 @@ import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import { UsageBar } from '../../../components/UsageBar.tsx'
 import {
-  capitalize,
   formatByteRate,
   formatBytes,
   formatCount,
@@ -18,6 +17,8 @@ import { guestPath, nodePath } from '../../../lib/paths.ts'
 import { LastBackup } from '../../backups/LastBackup.tsx'
 import { useBackupCoverage } from '../../backups/useBackupCoverage.ts'
 import { getDiskUsed, isActive } from '../../clusters/resources/guestFacts.ts'
+import { ProxmoxLink } from '../../clusters/resources/ProxmoxLink.tsx'
+import { GuestHaPanel } from '../../ha/GuestHaPanel.tsx'
 import {
   cpuChart,
   diskChart,
@@ -55,6 +56,7 @@ export function SummaryTab({ cluster, guest }: GuestProps) {
       <div className="guest-summary">
         <UsagePanel cluster={cluster} guest={guest} />
         <DetailsPanel cluster={cluster} guest={guest} />
+        <GuestHaPanel cluster={cluster} guest={guest} />
         <SystemPanel cluster={cluster} guest={guest} />
         {(config.isError || config.data?.notes) && (
           <Panel title="Notes">
@@ -154,11 +156,16 @@ function DetailsPanel({ cluster, guest }: GuestProps) {
           ['Node', nodeLink],
           ['Uptime', renderUptime(guest)],
           ['Last backup', backupLink],
-          ['HA state', guest.haState ? capitalize(guest.haState) : 'Not managed'],
           ...(guest.pool === null ? [] : [['Pool', guest.pool] as const]),
           ...(guest.lock === null ? [] : [['Lock', guest.lock] as const]),
           ...(guest.tags.length === 0 ? [] : [['Tags', tags] as const]),
         ]}
+      />
+      <ProxmoxLink
+        cluster={cluster}
+        target={`guest/${guest.vmid}`}
+        tab="firewall"
+        label="Edit firewall in Proxmox"
       />
     </Panel>
   )

@@ -1,5 +1,6 @@
 import { Badge } from '../../../components/Badge.tsx'
 import { type Column, DataTable } from '../../../components/DataTable.tsx'
+import { ProxmoxLink } from '../../clusters/resources/ProxmoxLink.tsx'
 import type { NetworkInfo } from '../api.ts'
 import { ToolRowsBoundary } from './ToolRowsBoundary.tsx'
 import type { NodeTabProps } from './tabProps.ts'
@@ -70,11 +71,18 @@ const columns: readonly Column<NetworkInfo>[] = [
 ]
 
 export function NetworkTab(props: NodeTabProps) {
+  const link = { cluster: props.cluster, target: `node/${props.node.name}` }
   return (
-    <ToolRowsBoundary<NetworkInfo> {...props} tool="get_network" subject="network interfaces">
-      {(rows) => (
-        <DataTable label="Network interfaces" rows={rows} columns={columns} getRowId={(row) => row.name} />
-      )}
-    </ToolRowsBoundary>
+    <>
+      <ToolRowsBoundary<NetworkInfo> {...props} tool="get_network" subject="network interfaces">
+        {(rows) => (
+          <DataTable label="Network interfaces" rows={rows} columns={columns} getRowId={(row) => row.name} />
+        )}
+      </ToolRowsBoundary>
+      <div className="inline">
+        <ProxmoxLink {...link} tab="network" label="Edit network in Proxmox" />
+        <ProxmoxLink {...link} tab="firewall" label="Edit firewall in Proxmox" />
+      </div>
+    </>
   )
 }

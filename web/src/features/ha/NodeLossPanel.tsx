@@ -1,35 +1,49 @@
-import { useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
-import { Badge } from '../../components/Badge.tsx'
+import { useMemo, useState } from 'react'
 import { type Column, DataTable } from '../../components/DataTable.tsx'
 import { Notice } from '../../components/Notice.tsx'
 import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import { Select } from '../../components/Select.tsx'
 import { capitalize, formatCount } from '../../lib/format.ts'
-import { type GuestRecovery, type NodeLossPrediction, nodeLossQuery } from './api.ts'
+import { type NodeLossPrediction, type Recovery, useNodeLoss } from './api.ts'
+import { OutcomeBadge } from './badges.tsx'
+import { GuestLink } from './GuestLink.tsx'
+import { RecoveryFixButton } from './RecoveryFixButton.tsx'
 
-const OUTCOMES = {
-  down: { text: 'Stays down', tone: 'bad' },
-  unknown: { text: 'May not start', tone: 'warn' },
-  restarts: { text: 'Restarts', tone: 'ok' },
-  stopped: { text: 'Already stopped', tone: 'neutral' },
-} as const
-
-const columns: readonly Column<GuestRecovery>[] = [
-  { id: 'guest', header: 'Guest', rowHeader: true, value: (row) => `${row.name} (${row.vmid})` },
+const getColumns = (cluster: string): readonly Column<Recovery>[] => [
+  {
+    id: 'guest',
+    header: 'Guest',
+    rowHeader: true,
+    wrap: true,
+    value: (row) => row.name,
+    cell: (row) => <GuestLink cluster={cluster} guest={row} />,
+  },
   {
     id: 'outcome',
     header: 'Outcome',
-    width: 140,
+    wrap: true,
     value: (row) => row.outcome,
-    cell: ({ outcome }) => <Badge tone={OUTCOMES[outcome].tone}>{OUTCOMES[outcome].text}</Badge>,
+    cell: (row) => (
+      <div className="inline">
+        <span className="grow">
+          <OutcomeBadge outcome={row.outcome} /> {capitalize(row.reason ?? '')}
+        </span>
+        <RecoveryFixButton cluster={cluster} recovery={row} />
+      </div>
+    ),
   },
-  { id: 'target', header: 'Moves to', width: 120, value: (row) => row.target },
-  { id: 'reason', header: 'Details', width: 420, wrap: true, cell: (row) => capitalize(row.reason ?? '') },
+  { id: 'target', header: 'Moves to', width: 120, hideBelow: 'sm', value: (row) => row.target },
 ]
 
-function Prediction({ prediction }: { readonly prediction: NodeLossPrediction }) {
+function Prediction({
+  cluster,
+  prediction,
+}: {
+  readonly cluster: string
+  readonly prediction: NodeLossPrediction
+}) {
+  const columns = useMemo(() => getColumns(cluster), [cluster])
   const { quorate, remainingVotes, requiredVotes, resetNodes, guests, warnings } = prediction
   return (
     <div className="stack">
@@ -68,12 +82,15 @@ export function NodeLossPanel({
   readonly nodes: readonly string[]
 }) {
   const [node, setNode] = useState('')
-  const query = useQuery({ ...nodeLossQuery(cluster, node), enabled: node !== '' })
+  const query = useNodeLoss(cluster, node)
+  if (nodes.length < 2) {
+    return null
+  }
   return (
     <Panel title="Node failure">
       <div className="stack">
         <Select
-          label="Predict the failure of"
+          label="If this node fails"
           placeholder="Select a node"
           value={node}
           options={nodes.map((name) => ({ value: name, label: name }))}
@@ -81,7 +98,7 @@ export function NodeLossPanel({
         />
         {node !== '' && (
           <QueryBoundary query={query} subject="the prediction">
-            {(prediction) => <Prediction prediction={prediction} />}
+            {(prediction) => <Prediction cluster={cluster} prediction={prediction} />}
           </QueryBoundary>
         )}
       </div>

@@ -22,7 +22,7 @@ export function ResumeUpdateDialog({ update, name, onClose }: Props) {
         submitLabel="Resume update"
         onClose={onClose}
       >
-        <DeleteSnapshotsInput />
+        {update.choices.reboot === false ? <p>The guests stay on their nodes.</p> : <DeleteSnapshotsInput />}
       </ActionForm>
     </TitledDialog>
   )

@@ -1,24 +1,28 @@
 import { Link } from '@tanstack/react-router'
 import { Checkbox } from '../../../components/Checkbox.tsx'
 import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import type { GuestView } from '../../../contract/hubs.gen.ts'
 import { scopedPath } from '../../../lib/paths.ts'
 import { UpgradeOptions } from '../../actions/dialogs/UpgradeOptions.tsx'
 import { getUpgradeArgs } from '../../actions/dialogs/upgradeArgs.ts'
 import { ActionForm } from '../../actions/form/ActionForm.tsx'
 import { useFormModel } from '../../actions/form/FormModel.ts'
 import { CheckboxInput, NumberInput, TextInput } from '../../actions/form/inputs.tsx'
+import { formatGuest } from '../../actions/resourceActions.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 
 interface Props {
   readonly cluster: string
   readonly name: string
+  /** Updates only this guest, instead of offering a choice. */
+  readonly guest?: GuestView
   readonly onClose: () => void
 }
 
 const selectField = (vmid: number) => `select ${vmid}`
 const optInField = (vmid: number) => `opt in ${vmid}`
 
-export function GuestUpdateDialog({ cluster, name, onClose }: Props) {
+export function GuestUpdateDialog({ cluster, name, guest: onlyGuest, onClose }: Props) {
   const form = useFormModel({
     filter: '',
     reboot: true,
@@ -30,7 +34,7 @@ export function GuestUpdateDialog({ cluster, name, onClose }: Props) {
   const guests = [...(allGuests?.values() ?? [])]
     .filter(({ missing, template }) => !missing && !template)
     .sort((a, b) => a.vmid - b.vmid)
-  const selected = guests.filter(({ vmid }) => form.flag(selectField(vmid)))
+  const selected = guests.filter(({ vmid }) => vmid === onlyGuest?.vmid || form.flag(selectField(vmid)))
   const filter = form.raw('filter').trim().toLowerCase()
   const listed = guests.filter(
     (guest) =>
@@ -58,35 +62,39 @@ export function GuestUpdateDialog({ cluster, name, onClose }: Props) {
     new: 'safe_update_guest',
     args: JSON.stringify({ ...args, scheduled_rollback: optedIn }),
   })
-  const scheduleUrl = `${scopedPath(cluster, 'automation')}/schedules?${query}`
-  const title = `Update guests in ${name}`
+  const scheduleUrl = `${scopedPath(cluster, 'updates')}/schedules?${query}`
+  const title = onlyGuest ? `Upgrade ${formatGuest(onlyGuest)}` : `Update guests in ${name}`
   return (
     <TitledDialog title={title} wide onClose={onClose}>
       <ActionForm
         form={form}
         request={{ title, tool: 'safe_update_guest', args }}
-        submitLabel="Update guests"
+        submitLabel={onlyGuest ? 'Install updates' : 'Update guests'}
         onClose={onClose}
       >
         <UpgradeOptions />
         <CheckboxInput name="reboot" label="Reboot if required" />
         <CheckboxInput name="rollback" label="Roll back if a service check fails" />
         <CheckboxInput name="delete_snapshot" label="Delete the snapshot after a verified update" />
-        <CheckboxInput name="stop_at_failure" label="Skip the remaining guests after a failure" />
         <NumberInput name="check_timeout_s" label="Time for the checks to pass (seconds)" />
-        <TextInput name="filter" label="Filter by name, VMID or tag" />
-        <fieldset className="action-checkboxes">
-          <legend>Guests</legend>
-          {listed.map((guest) => (
-            <Checkbox
-              key={guest.vmid}
-              label={`${guest.name} (${guest.vmid})`}
-              checked={selected.includes(guest)}
-              onChange={(checked) => form.set(selectField(guest.vmid), checked)}
-            />
-          ))}
-          {listed.length === 0 && <p className="dim">No running guests match</p>}
-        </fieldset>
+        {!onlyGuest && (
+          <>
+            <CheckboxInput name="stop_at_failure" label="Skip the remaining guests after a failure" />
+            <TextInput name="filter" label="Filter by name, VMID or tag" />
+            <fieldset className="action-checkboxes">
+              <legend>Guests</legend>
+              {listed.map((guest) => (
+                <Checkbox
+                  key={guest.vmid}
+                  label={`${guest.name} (${guest.vmid})`}
+                  checked={selected.includes(guest)}
+                  onChange={(checked) => form.set(selectField(guest.vmid), checked)}
+                />
+              ))}
+              {listed.length === 0 && <p className="dim">No running guests match</p>}
+            </fieldset>
+          </>
+        )}
         {selected.length > 0 && (
           <details>
             <summary>Run on a schedule</summary>

@@ -33,12 +33,12 @@ export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
     reboot,
     ...getUpgradeArgs(form),
     only_if_needed: upgrade && form.flag('only_if_needed'),
-    allow_shutdown: form.flag('allow_shutdown'),
-    delete_snapshots: getDeleteSnapshots(form),
+    allow_shutdown: reboot && form.flag('allow_shutdown'),
+    delete_snapshots: reboot ? getDeleteSnapshots(form) : undefined,
     cluster,
   }
   const query = new URLSearchParams({ new: 'rolling_update', args: JSON.stringify(args) })
-  const scheduleUrl = `${scopedPath(cluster, 'automation')}/schedules?${query}`
+  const scheduleUrl = `${scopedPath(cluster, 'updates')}/schedules?${query}`
   return (
     <TitledDialog title={`Rolling update of ${name}`} wide onClose={onClose}>
       <ActionForm
@@ -56,10 +56,15 @@ export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
         {upgrade && <UpgradeOptions />}
         {upgrade && <CheckboxInput name="reboot" label="Reboot the nodes" />}
         {upgrade && (
-          <CheckboxInput name="only_if_needed" label="Skip up-to-date nodes, and reboot only if required" />
+          <CheckboxInput
+            name="only_if_needed"
+            label={reboot ? 'Skip up-to-date nodes, and reboot only if required' : 'Skip up-to-date nodes'}
+          />
         )}
-        <CheckboxInput name="allow_shutdown" label="Allow shutdowns of guests that cannot migrate" />
-        <DeleteSnapshotsInput />
+        {reboot && (
+          <CheckboxInput name="allow_shutdown" label="Allow shutdowns of guests that cannot migrate" />
+        )}
+        {reboot && <DeleteSnapshotsInput />}
         <fieldset className="action-checkboxes">
           <legend>Nodes</legend>
           {nodes.map((node) => (

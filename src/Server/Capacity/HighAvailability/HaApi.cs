@@ -1,0 +1,113 @@
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Callers;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Capacity.HighAvailability;
+
+/// <summary>The REST endpoints for the HA and replication state. Changes are tools.</summary>
+internal static class HaApi
+{
+    private const int ChoiceCalls = 3;
+    private static readonly TimeSpan ChoicesMaxAge = TimeSpan.FromSeconds(2);
+
+    public static void MapHaApi(this IEndpointRouteBuilder app)
+    {
+        var api = app.MapGroup("/api/clusters/{key}")
+            .WithTags("Cluster")
+            .RequireAuthorization("viewer")
+            .ProducesProblem(404);
+        api.MapGet("/ha", GetOverviewAsync)
+            .AllowScoped(ScopeAccess.WholeClusters)
+            .WithSummary("The HA resources and replication jobs of a cluster, with their states.");
+        api.MapGet("/guests/{vmid:int}/ha", GetGuestAsync)
+            .AllowScoped()
+            .WithSummary("A guest's HA state and replication jobs, and what happens to it if its node fails.");
+        api.MapGet("/guests/{vmid:int}/ha-choices", GetChoicesAsync)
+            .AllowScoped(ScopeAccess.WholeClusters)
+            .ProducesProblem(403)
+            .ProducesProblem(409)
+            .ProducesProblem(502)
+            .WithSummary("The HA groups, and the nodes to which a guest can be replicated.");
+    }
+
+    private static async Task<Results<Ok<HaOverview>, ProblemHttpResult>> GetOverviewAsync(
+        string key,
+        LiveClusters clusters,
+        HaStateReader reader,
+        CancellationToken cancellationToken
+    )
+    {
+        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        return TypedResults.Ok(await reader.ReadClusterAsync(cluster, cancellationToken));
+    }
+
+    private static async Task<Results<Ok<GuestHaState>, ProblemHttpResult>> GetGuestAsync(
+        string key,
+        int vmid,
+        LiveClusters clusters,
+        HaStateReader reader,
+        CancellationToken cancellationToken
+    )
+    {
+        if (LookupApi.FindGuest(clusters, key, vmid, out var cluster, out var problem) is not { } guest)
+        {
+            return problem!;
+        }
+
+        return TypedResults.Ok(await reader.ReadGuestAsync(cluster!, guest, cancellationToken));
+    }
+
+    private static async Task<Results<Ok<GuestHaChoices>, ProblemHttpResult>> GetChoicesAsync(
+        string key,
+        int vmid,
+        LiveClusters clusters,
+        LookupService lookupService,
+        CancellationToken cancellationToken
+    )
+    {
+        if (LookupApi.FindGuest(clusters, key, vmid, out var cluster, out var problem) is not { } guest)
+        {
+            return problem!;
+        }
+
+        return LookupApi.ToHttpResult(
+            await lookupService.QueryAsync(
+                cluster!,
+                $"HA choices {vmid}",
+                ChoicesMaxAge,
+                ChoiceCalls,
+                client => ReadChoicesAsync(client, cluster!.Current.View, guest),
+                cancellationToken
+            )
+        );
+    }
+
+    private static async Task<GuestHaChoices> ReadChoicesAsync(ProxmoxClient client, ClusterView view, GuestView guest)
+    {
+        var type = LookupService.GetApiGuestType(guest);
+        var config = await client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, CancellationToken.None);
+        var volumes = GuestVolume.From(config);
+        var jobs = await client.GetReplicationJobsNowAsync(CancellationToken.None);
+        var groups = await NodeLossReader.ReadGroupsAsync(client, CancellationToken.None);
+        return new(
+            [.. (groups ?? []).Select(group => group.Group).Order(StringComparer.Ordinal)],
+            ReplicationRules.FindObstacle(view, guest, volumes),
+            [
+                .. from node in view.Nodes
+                where !node.Missing && node.Name != guest.Node
+                select new ReplicationTarget(
+                    node.Name,
+                    ReplicationRules.FindTargetObstacle(view, guest, volumes, node, jobs)
+                ),
+            ]
+        );
+    }
+}

@@ -1,0 +1,15 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Search;
+
+namespace Jarvis.Server.Capacity.HighAvailability;
+
+/// <summary>The search does not suggest HA and replication while there are only single nodes without HA.</summary>
+internal sealed class HaIntegrationStatus(LiveClusters clusters) : IIntegrationStatus
+{
+    public Integration Integration => Integration.Ha;
+
+    public bool IsConfigured =>
+        clusters
+            .All.Select(cluster => cluster.Unfiltered.View)
+            .Any(view => view.Nodes.Count > 1 || view.Guests.Any(guest => guest.HaState is not null));
+}

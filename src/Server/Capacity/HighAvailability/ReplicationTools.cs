@@ -1,0 +1,239 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Globalization;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Server.Search;
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
+using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
+
+namespace Jarvis.Server.Capacity.HighAvailability;
+
+/// <summary>The replication jobs of a guest that were created or run.</summary>
+public sealed record ReplicationReport(string Cluster, int Vmid, IReadOnlyList<string> Jobs);
+
+/// <summary>Tools that create and run replication jobs.</summary>
+[RequiresIntegration(Integration.Ha)]
+internal sealed class ReplicationTools(TargetResolver resolver, TargetRefresher refresher, ReplicationRunner runner)
+{
+    private const int Day = 86_400;
+
+    [
+        Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanCreateAsync)),
+        Description(
+            "Creates a storage replication job, which copies a guest's local ZFS disks to another node on a schedule."
+        )
+    ]
+    [Examples(
+        "replicate {guest} to {node}",
+        "create a replication job for {guest}",
+        "set up ZFS replication of {guest} to {node}",
+        "keep a replica of {guest} on {node}"
+    )]
+    [ReadBack("the replication jobs")]
+    public async Task<ReplicationReport> CreateReplicationJobAsync(
+        [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
+        NodeName targetNode,
+        ToolRun run,
+        [Description("a Proxmox calendar event, such as */15 for every 15 minutes"), Length(1, 128)]
+            string schedule = ReplicationRules.DefaultSchedule,
+        [Description("rate limit in MB/s"), Range(1, 100_000)] int? rateMbps = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var jobs = await handle.Client.GetReplicationJobsNowAsync(cancellationToken);
+        var id = Enumerable
+            .Range(0, jobs.Count + 1)
+            .Select(number => string.Create(CultureInfo.InvariantCulture, $"{handle.Vmid}-{number}"))
+            .First(candidate => jobs.All(job => job.Id != candidate));
+        await handle.Client.CreateReplicationJobAsync(
+            id,
+            targetNode.Value,
+            schedule.Trim(),
+            rateMbps,
+            cancellationToken
+        );
+        await refresher.PublishAsync(handle.Cluster, handle.Client);
+        await run.RequireAsync(async token =>
+        {
+            var current = await handle.Client.GetReplicationJobsNowAsync(token);
+            var exists = current.Any(job => job.Id == id && job.Target == targetNode.Value);
+            return Verification.FromRead(
+                exists,
+                $"{handle.Guest.DisplayName} has {(exists ? "a" : "no")} replication job to {targetNode}"
+            );
+        });
+        return new(handle.Cluster.Key, handle.Vmid, [id]);
+    }
+
+    [
+        Tool(
+            Tier.Yellow,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = Day,
+            Plan = nameof(PlanRunAsync)
+        ),
+        Description("Runs a guest's existing replication jobs now, and waits for the result.")
+    ]
+    [Examples(
+        "run the replication of {guest} now",
+        "sync the replica of {guest}",
+        "retry the failed replication job of {guest}",
+        "trigger replication for {guest} immediately"
+    )]
+    [ReadBack("each job's last run")]
+    public async Task<ReplicationReport> RunReplicationAsync(
+        [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
+        ToolRun run,
+        [Description("only the job to this node")] NodeName? targetNode = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var jobs = await SelectJobsAsync(handle, targetNode, cancellationToken);
+        try
+        {
+            foreach (var job in jobs)
+            {
+                await runner.RunAsync(handle, job, run, cancellationToken);
+            }
+        }
+        finally
+        {
+            await refresher.PublishAsync(handle.Cluster, handle.Client);
+        }
+
+        return new(handle.Cluster.Key, handle.Vmid, [.. jobs.Select(job => job.Id)]);
+    }
+
+    private static async Task<List<ReplicationJob>> SelectJobsAsync(
+        GuestHandle handle,
+        NodeName? targetNode,
+        CancellationToken cancellationToken
+    )
+    {
+        var name = handle.Guest.DisplayName;
+        var jobs = (await handle.Client.GetNodeReplicationNowAsync(handle.Guest.Node, cancellationToken))
+            .Where(job => job.Guest == handle.Vmid && job.RemoveJob is null)
+            .Where(job => targetNode is null || job.Target == targetNode.Value.Value)
+            .ToList();
+        if (jobs.Count == 0)
+        {
+            throw new WrongStateException(
+                $"{name} has no replication job{(targetNode is null ? "" : $" to {targetNode}")}."
+            );
+        }
+
+        var enabled = jobs.FindAll(job => job.Disable is not true);
+        if (enabled.Count == 0)
+        {
+            throw new WrongStateException($"The replication of {name} is disabled. Enable the job in Proxmox.");
+        }
+
+        foreach (var job in enabled)
+        {
+            if (job.Pid is not null)
+            {
+                throw new WrongStateException($"The replication of {name} to {job.Target} is already running.");
+            }
+
+            if (handle.Cluster.Unfiltered.Node(job.Target ?? "")?.Status is not NodeStatus.Online)
+            {
+                throw new WrongStateException($"Cannot replicate {name}: {job.Target} is not online.");
+            }
+        }
+
+        return enabled;
+    }
+
+    private async Task<Plan> PlanCreateAsync(
+        GuestRef guest,
+        NodeName targetNode,
+        string schedule,
+        int? rateMbps,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var name = handle.Guest.DisplayName;
+        var view = handle.Cluster.Current.View;
+        if (CalendarEvent.Parse(schedule) is null)
+        {
+            throw new WrongStateException(
+                "The schedule is not a Proxmox calendar event. Examples: */15, hourly, mon..fri 21:00.",
+                "schedule"
+            );
+        }
+
+        if (view.Header.Quorate is false)
+        {
+            throw new WrongStateException("Cannot create a replication job: the cluster has no quorum.");
+        }
+
+        await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
+        var volumes = GuestVolume.From(await handle.ReadConfigAsync(cancellationToken));
+        if (ReplicationRules.FindObstacle(view, handle.Guest, volumes) is { } obstacle)
+        {
+            throw new WrongStateException($"Cannot replicate {name}: {obstacle}.");
+        }
+
+        var jobs = await handle.Client.GetReplicationJobsNowAsync(cancellationToken);
+        var targetObstacle = handle.Cluster.Current.Node(targetNode.Value) is { Missing: false } target
+            ? ReplicationRules.FindTargetObstacle(view, handle.Guest, volumes, target, jobs)
+            : $"the cluster has no node {targetNode}";
+        if (targetObstacle is not null)
+        {
+            throw new WrongStateException($"Cannot replicate {name}: {targetObstacle}.", "target_node");
+        }
+
+        var copied = ReplicationRules.GetReplicatedVolumes(view, handle.Guest, volumes);
+        List<string> warnings = [$"The first run starts within a minute and copies the disks to {targetNode} in full."];
+        if (volumes.Where(v => v.IsDisk && v.SkipsReplication).Select(v => v.Slot).ToList() is [_, ..] skipped)
+        {
+            warnings.Add($"Set to skip replication, and missing after a failover: {PlanText.FormatList(skipped)}.");
+        }
+
+        if (handle.Guest.Type is GuestType.Vm)
+        {
+            warnings.Add("A replicated VM can be live-migrated only to a node that has a replica.");
+        }
+
+        var limit = rateMbps is { } rate ? $", at up to {PlanText.FormatNumber(rate)} MB/s" : "";
+        return new()
+        {
+            Summary =
+                $"Replicate {name} from {handle.Guest.Node} to {targetNode} "
+                + $"{ReplicationEvaluator.DescribeSchedule(schedule)}{limit}.",
+            Changes = [.. copied.Select(v => new Change(v.Slot, null, $"replicated to {v.Storage} on {targetNode}"))],
+            Warnings = warnings,
+            Undo = "remove the job in Proxmox, which also deletes the replica",
+        };
+    }
+
+    private async Task<Plan> PlanRunAsync(
+        GuestRef guest,
+        NodeName? targetNode,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
+        var jobs = await SelectJobsAsync(handle, targetNode, cancellationToken);
+        return new()
+        {
+            Summary =
+                $"Replicate {handle.Guest.DisplayName} to {PlanText.FormatList(jobs.Select(job => job.Target!))} now.",
+            Duration = "starts within a minute",
+        };
+    }
+}

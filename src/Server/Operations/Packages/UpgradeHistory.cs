@@ -1,0 +1,28 @@
+using Jarvis.Safety;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Operations.Packages;
+
+/// <summary>Logs the upgrades of nodes and containers as events, which the Updates page lists. They never quote apt.</summary>
+internal sealed class UpgradeHistory(EventLog events)
+{
+    public void Record(SshAptHost host, PendingUpgrade upgrade, bool succeeded, ToolRun run)
+    {
+        var packages = Plural.Format(upgrade.Steps.Count, "package");
+        events.TryPost(
+            new()
+            {
+                Type = succeeded ? "packages.upgraded" : "packages.upgrade-failed",
+                Severity = succeeded ? Severity.Info : Severity.Warning,
+                Source = Source.System,
+                Summary = succeeded
+                    ? $"Upgraded {packages} on {host.TargetName}."
+                    : $"The upgrade of {packages} on {host.TargetName} failed or was not confirmed.",
+                Cluster = host.Shell.Cluster.Key,
+                Target = host.Target,
+                Correlation = run.AuditId,
+            }
+        );
+    }
+}
