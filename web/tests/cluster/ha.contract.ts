@@ -50,6 +50,7 @@ afterAll(async () => {
       interval: 1_000,
     })
   }
+  await proxmox.run('DELETE', vm.path, { purge: 1 })
 })
 
 test('add_to_ha leaves a stopped guest stopped', async () => {

@@ -22,10 +22,12 @@ const ROLES = [
   'reads-lxc',
   'windows-qemu',
   'template-lxc',
-  'ha-qemu',
 ] as const
 
-type Role = (typeof ROLES)[number]
+/** Borrows the restore drill's VMID, so its test file must remove the guest. */
+const TEMPORARY_ROLE = 'ha-qemu'
+
+type Role = (typeof ROLES)[number] | typeof TEMPORARY_ROLE
 
 interface CurrentStatus {
   readonly status: string
@@ -48,7 +50,7 @@ export class Guest {
   node = resources.node
 
   constructor(role: Role) {
-    this.vmid = setup.range.first + ROLES.indexOf(role)
+    this.vmid = role === TEMPORARY_ROLE ? setup.range.last : setup.range.first + ROLES.indexOf(role)
     this.name = `${MARKER}-${role}`
     this.type = role.endsWith('qemu') ? 'qemu' : 'lxc'
   }
