@@ -199,7 +199,8 @@ public sealed partial class ProxmoxClient
         WriteAsync(
             HttpMethod.Put,
             GuestPath("/config", node, type, vmid),
-            new Form()
+            change
+                .Other.Aggregate(new Form(), (form, setting) => form.Add(setting.Key, setting.Value))
                 .Add("cores", change.Cores)
                 .Add("sockets", type == GuestType.Qemu ? change.Sockets : null)
                 .Add("memory", change.MemoryMib)

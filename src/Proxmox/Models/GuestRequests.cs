@@ -89,6 +89,9 @@ public sealed record GuestChange
 
     public bool? OnBoot { get; init; }
 
+    /// <summary>Further settings, by their Proxmox key.</summary>
+    public IReadOnlyDictionary<string, string> Other { get; init; } = new Dictionary<string, string>();
+
     /// <summary>The configuration keys to remove, so that their defaults apply.</summary>
     public IReadOnlyList<string> Delete { get; init; } = [];
 

@@ -42,6 +42,8 @@ internal sealed record AgentResponse<T>
 [JsonSerializable(typeof(Envelope<IReadOnlyList<ClusterResource>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<ClusterStatusRow>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<ClusterTask>>))]
+[JsonSerializable(typeof(Envelope<IReadOnlyList<CpuModel>>))]
+[JsonSerializable(typeof(Envelope<IReadOnlyList<DeviceMapping>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<DiskRow>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<GuestInterface>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyList<GuestStatus>>))]

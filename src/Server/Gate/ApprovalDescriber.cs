@@ -18,6 +18,7 @@ internal static class ApprovalDescriber
     /// <summary>The tools whose plan summary contains only names and numbers. Other tools are described by title.</summary>
     public static FrozenSet<string> ToolsWithPublicSummary { get; } =
         """
+            attach_disk detach_disk eject_iso insert_iso move_disk remove_device set_firmware update_disk
             acknowledge_incident add_disk add_to_backup_job backup_guest bulk_guests clone_guest create_backup_job
             create_container create_scheduled_snapshot create_snapshot create_vm create_vm_from_template delete_backup
             delete_install_media delete_snapshot download_template evacuate_node expire_safety_snapshots

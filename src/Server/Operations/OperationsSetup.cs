@@ -1,3 +1,4 @@
+using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
@@ -14,6 +15,7 @@ internal static class OperationsSetup
 {
     public static IHostApplicationBuilder AddOperations(this IHostApplicationBuilder builder)
     {
+        builder.Services.AddSingleton<DeviceChangeRunner>();
         builder.Services.AddSingleton<GuestMigrator>();
         builder.Services.AddSingleton<NewGuestFinisher>().AddSingleton<DownloadUrlChecker>();
         builder.Services.AddSingleton<ProvisioningChoicesReader>();

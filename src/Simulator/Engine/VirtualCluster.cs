@@ -32,6 +32,7 @@ internal sealed class VirtualCluster
         Version = scenario.Version;
         Release = PveRelease.Parse(scenario.Version);
         Vnets = scenario.Vnets;
+        Mappings = scenario.Mappings;
         Random = new SeededRandom(Noise.Key(seed, scenario.Name));
         Origin = Now = TruncateToSeconds(clock.GetUtcNow());
         Faults = new FaultInjector(this);
@@ -79,6 +80,7 @@ internal sealed class VirtualCluster
     /// <summary>The major and minor number of <see cref="Version"/>.</summary>
     public Version Release { get; }
     public IReadOnlyList<string> Vnets { get; }
+    public IReadOnlyList<MappingSpec> Mappings { get; }
 
     /// <summary>When the simulation started. Earlier history is generated.</summary>
     public DateTimeOffset Origin { get; }

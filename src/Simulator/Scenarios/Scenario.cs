@@ -21,7 +21,23 @@ internal sealed record Scenario
     /// <summary>Names of SDN virtual networks, which exist on every node.</summary>
     public IReadOnlyList<string> Vnets { get; set; } = [];
 
+    public IReadOnlyList<MappingSpec> Mappings { get; set; } = [];
+
     public Scenario WithVersion(string? version) => version is null ? this : PveRelease.Apply(this, version);
+}
+
+/// <summary>A resource mapping with one device on each of its nodes.</summary>
+internal sealed record MappingSpec
+{
+    public required string Id { get; init; }
+
+    /// <summary>usb or pci.</summary>
+    public required string Type { get; init; }
+
+    /// <summary>The vendor and device ID, such as 1a86:7523.</summary>
+    public required string Device { get; init; }
+    public required IReadOnlyList<string> Nodes { get; init; }
+    public string? Description { get; set; }
 }
 
 internal sealed record NodeSpec

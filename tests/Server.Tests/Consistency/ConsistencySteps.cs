@@ -48,6 +48,8 @@ internal static class ConsistencySteps
         PatrolSteps.HangNetworkAdapterAsync,
         HaSteps.ToggleHaAsync,
         HaSteps.RunReplicationAsync,
+        HardwareSteps.MoveDiskAsync,
+        HardwareSteps.ApplyRecommendationAsync,
     ];
 
     private static async Task<string?> TogglePowerAsync(ConsistencyWorld world)

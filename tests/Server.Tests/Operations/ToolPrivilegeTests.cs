@@ -45,6 +45,58 @@ public sealed class ToolPrivilegeTests
             ("rollback_snapshot", new { guest = 104, name = "one" }),
             ("delete_snapshot", new { guest = 104, name = "one" }),
             ("add_disk", new { guest = 105, size_gib = 1 }),
+            (
+                "move_disk",
+                new
+                {
+                    guest = 105,
+                    disk = "scsi1",
+                    storage = "nfs",
+                }
+            ),
+            (
+                "update_disk",
+                new
+                {
+                    guest = 105,
+                    disk = "scsi1",
+                    discard = false,
+                }
+            ),
+            ("detach_disk", new { guest = 105, disk = "scsi1" }),
+            ("attach_disk", new { guest = 105, disk = "unused1" }),
+            ("insert_iso", new { guest = 105, iso = "local:iso/debian-13.2.0-amd64-netinst.iso" }),
+            ("eject_iso", new { guest = 105 }),
+            (
+                "set_firmware",
+                new
+                {
+                    guest = 105,
+                    firmware = "uefi",
+                    tpm = true,
+                }
+            ),
+            (
+                "add_device",
+                new
+                {
+                    guest = 105,
+                    type = "usb",
+                    mapping = "dongle",
+                }
+            ),
+            ("remove_device", new { guest = 105, device = "usb0" }),
+            ("set_container_features", new { guest = 103, nesting = false }),
+            ("revert_pending_changes", new { guest = 103 }),
+            (
+                "update_guest",
+                new
+                {
+                    guest = 105,
+                    start_order = 1,
+                    cpu_type = "host",
+                }
+            ),
             ("set_network_interface", new { guest = 105, bridge = "guestnet" }),
             ("remove_network_interface", new { guest = 105, device = "net1" }),
             (

@@ -5268,6 +5268,45 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/clusters/{key}/nodes/{node}/hardware-options": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** The CPU types and the USB and PCI resource mappings for a VM on a node. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                    readonly node: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["HardwareChoices"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/clusters/{key}/nodes/{node}/downloadable-templates": {
         readonly parameters: {
             readonly query?: never;
@@ -11284,6 +11323,8 @@ export interface components {
              */
             readonly rank: number;
             readonly proposal: null | components["schemas"]["ProposedCall"];
+            /** @description The fixes of a finding that needs several, one for each guest or disk. ProposedCall? Finding.Proposal is then null. */
+            readonly proposals: readonly components["schemas"]["ProposedCall"][];
             readonly state: components["schemas"]["FindingState"];
             /** Format: date-time */
             readonly foundAt: string;
@@ -11567,6 +11608,11 @@ export interface components {
             readonly haError: null | string;
             readonly replication: null | readonly components["schemas"]["ReplicationJobView"][];
             readonly replicationError: null | string;
+        };
+        /** @description The CPU types and resource mappings for a VM on a node. */
+        readonly HardwareChoices: {
+            readonly cpuTypes: readonly string[];
+            readonly mappings: readonly components["schemas"]["MappingOption"][];
         };
         readonly HealthCheckView: {
             readonly name: string;
@@ -12125,6 +12171,13 @@ export interface components {
             readonly title: string;
             readonly markdown: string;
         };
+        /** @description A resource mapping of the type `usb` or `pci`. It is available if it has a device on the node. */
+        readonly MappingOption: {
+            readonly name: string;
+            readonly type: string;
+            readonly description: null | string;
+            readonly available: boolean;
+        };
         /**
          * @description A measure with its default thresholds (`Usual`) and the thresholds that apply to targets without an override
          *     (`Now`).
@@ -12225,6 +12278,10 @@ export interface components {
             readonly warnings: readonly string[];
             /** @description The snapshots of Jarvis whose deletion would make this node available. */
             readonly blockingSnapshots: readonly string[];
+            /** @description The node's storages that can be chosen for the guest's local disks. Empty if there is no such choice. */
+            readonly storages: readonly components["schemas"]["StorageOption"][];
+            /** @description A target storage that would make this node available, although it lacks a storage of the guest. */
+            readonly suggestedStorage: null | string;
         };
         /** @description The other nodes of a guest's cluster: available ones first, then by free memory. */
         readonly MigrationTargets: {
@@ -15102,6 +15159,7 @@ export type HaClusterState = components['schemas']['HaClusterState'];
 export type HaGuestView = components['schemas']['HaGuestView'];
 export type HaHealth = components['schemas']['HaHealth'];
 export type HaOverview = components['schemas']['HaOverview'];
+export type HardwareChoices = components['schemas']['HardwareChoices'];
 export type HealthCheckView = components['schemas']['HealthCheckView'];
 export type HealthDetails = components['schemas']['HealthDetails'];
 export type HealthLevel = components['schemas']['HealthLevel'];
@@ -15157,6 +15215,7 @@ export type MaintenanceRepeat = components['schemas']['MaintenanceRepeat'];
 export type MaintenanceWindow = components['schemas']['MaintenanceWindow'];
 export type ManualEntryView = components['schemas']['ManualEntryView'];
 export type ManualPageView = components['schemas']['ManualPageView'];
+export type MappingOption = components['schemas']['MappingOption'];
 export type MeasureSettings = components['schemas']['MeasureSettings'];
 export type MediaOption = components['schemas']['MediaOption'];
 export type MemoryEntry = components['schemas']['MemoryEntry'];

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { splitCommands } from './commands.ts'
+import { splitCommands, splitRootCommand } from './commands.ts'
 
 const commands = [
   "pveum role add JarvisBackups --privs 'Datastore.AllocateSpace VM.Backup'",
@@ -23,3 +23,19 @@ it.each([
 ])('offers nothing from %s', (message) => {
   expect(splitCommands(message)).toEqual({ text: message, commands: [] })
 })
+
+const ROOT_ONLY = 'Cannot change files (106): only root@pam may do it. Run this as root on pve3:'
+
+it.each(['pct set 106 --features nesting=1,keyctl=1', "pct set 106 --mp0 '/srv/Bob'\\''s $films,mp=/films'"])(
+  'offers %s from a refusal',
+  (command) => {
+    expect(splitRootCommand(`${ROOT_ONLY} \`${command}\`.`)).toEqual({ text: ROOT_ONLY, commands: [command] })
+  },
+)
+
+it.each(['pct set 106 ; date', 'pct set $(date)', "pct set 'open", 'date 1'])(
+  'does not offer %s',
+  (command) => {
+    expect(splitRootCommand(`${ROOT_ONLY} \`${command}\`.`).commands).toEqual([])
+  },
+)

@@ -20,6 +20,20 @@ internal sealed class LastActionFinder(
     ActionHistoryRecorder actionHistory
 )
 {
+    /// <summary>The tools whose result has the call that undoes them.</summary>
+    private static readonly string[] ToolsWithUndo =
+    [
+        "add_device",
+        "attach_disk",
+        "eject_iso",
+        "insert_iso",
+        "remove_network_interface",
+        "set_container_features",
+        "set_network_interface",
+        "update_disk",
+        "update_guest",
+    ];
+
     /// <summary>
     /// Returns the write calls of the answer whose call was reported last, in the answer itself or in an outcome line.
     /// Each has its latest status.
@@ -80,7 +94,7 @@ internal sealed class LastActionFinder(
 
     private ToolCallRequest? GetUndoCall(ChatToolLine call)
     {
-        if (call.Name is not ("update_guest" or "set_network_interface" or "remove_network_interface"))
+        if (!ToolsWithUndo.Contains(call.Name, StringComparer.Ordinal))
         {
             return null;
         }

@@ -38,6 +38,32 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
         "reboot",
         "security_only",
         "skip_failed_repositories",
+        "target_storage",
+        "agent",
+        "boot_order",
+        "cpu_type",
+        "kvm",
+        "os_type",
+        "scsi_controller",
+        "shutdown_timeout_s",
+        "start_order",
+        "startup_delay_s",
+    ];
+
+    /// <summary>The tools that edit a guest's hardware, which that list has no room for either.</summary>
+    private static readonly string[] HardwareTools =
+    [
+        "add_device",
+        "attach_disk",
+        "detach_disk",
+        "eject_iso",
+        "insert_iso",
+        "move_disk",
+        "remove_device",
+        "revert_pending_changes",
+        "set_container_features",
+        "set_firmware",
+        "update_disk",
     ];
 
     private readonly Lazy<IReadOnlyList<AITool>> _all = new(() =>
@@ -162,6 +188,7 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
         string.Join(
             "; ",
             from tool in catalog.Tools
+            where !HardwareTools.Contains(tool.Name)
             where tool.Tier is > Tier.Green and < Tier.Black
             where !tool.UserOnly && tool.Name is not "restore_deleted_guest"
             orderby tool.Name

@@ -108,8 +108,11 @@ internal sealed class ScheduleAdvisor(
             or "delete_file"
             or "delete_install_media"
             or "delete_snapshot"
+            or "remove_device"
             or "remove_network_interface" => "it deletes its target",
             "migrate_guest" => "the guest stays on the target node",
+            "move_disk" => "the disk stays on the target storage",
+            "attach_disk" or "detach_disk" => "the disk leaves its slot",
             _ when action.GetArgument("new_vmid") is not null => "the VMID is in use afterwards",
             _ => null,
         };

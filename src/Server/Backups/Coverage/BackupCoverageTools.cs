@@ -156,11 +156,7 @@ internal sealed class BackupCoverageTools(
         return config;
     }
 
-    private static string WithBackup(string drive) =>
-        string.Join(
-            ',',
-            drive.Split(',').Where(part => !part.StartsWith("backup=", StringComparison.Ordinal)).Append("backup=1")
-        );
+    private static string WithBackup(string drive) => PropertyText.With(drive, "backup", "1");
 
     private async Task<Plan> PlanIncludeDiskInBackupAsync(
         GuestRef guest,

@@ -16,10 +16,12 @@ internal static class ActionTemplates
         new Dictionary<string, string>
         {
             ["acknowledge_incident"] = "acknowledge a problem",
+            ["add_device"] = "add the device {mapping} to {guest} | add a device to {guest}",
             ["add_disk"] = "add a disk of {size_gib} GiB to {guest}",
             ["add_to_backup_job"] = "add {guests} to the backup job[ {quoted}] | add guests to a backup job",
             ["add_to_ha"] = "add {guest} to HA",
             ["analyze_camera_snapshot"] = "ask a model about a camera's image",
+            ["attach_disk"] = "attach {disk} to {guest}",
             ["backup_guest"] = "back up {guest}[ to {storage}]",
             ["bulk_guests"] =
                 "{action=start}start {guests} | {action=shutdown}shut down {guests} | {action=stop}stop {guests} | "
@@ -45,9 +47,11 @@ internal static class ActionTemplates
             ["delete_install_media"] = "delete {file:file} from {storage}",
             ["delete_schedule"] = "delete a schedule",
             ["delete_snapshot"] = "delete the snapshot {name} of {guest}",
+            ["detach_disk"] = "detach {disk} from {guest}",
             ["download_file"] = "download a file to {node}",
             ["download_image"] = "download {file_name} to {storage} | download an image to {storage}",
             ["download_template"] = "download {template} to {storage}",
+            ["eject_iso"] = "eject the ISO image from {guest}",
             ["evacuate_node"] = "migrate all guests from {node}",
             ["execute_command"] = "run a shell command on {node}",
             ["execute_in_guest"] = "run a shell command in {guest}",
@@ -56,6 +60,7 @@ internal static class ActionTemplates
             ["forget"] = "{undo=true}restore a memory | delete a memory",
             ["get_container_updates"] = "check the containers on {node} for updates",
             ["include_disk_in_backup"] = "include {disk} of {guest} in backups",
+            ["insert_iso"] = "insert {iso:file} into {guest}",
             ["inspect_guest"] = "run a read-only command in {guest}",
             ["install_package"] = "install {packages} on {node}",
             ["lock_door"] = "lock {entity}",
@@ -65,7 +70,8 @@ internal static class ActionTemplates
                 + "{action=restart}restart {service} on {node} | {action=reload}reload {service} on {node} | "
                 + "{action=enable}enable {service} on {node} | {action=disable}disable {service} on {node} | "
                 + "change {service} on {node}",
-            ["migrate_guest"] = "migrate {guest} to {target_node}",
+            ["migrate_guest"] = "migrate {guest} to {target_node}[, with its disks on {target_storage}]",
+            ["move_disk"] = "move {disk} of {guest} to {storage}",
             ["notify"] = "send a notification",
             ["pause_rolling_update"] = "pause the rolling update",
             ["pause_schedule"] = "pause a schedule",
@@ -74,6 +80,7 @@ internal static class ActionTemplates
             ["refresh_updates"] = "check {node} for updates",
             ["refresh_vm_updates"] = "check {guest} for updates",
             ["remember"] = "save a memory",
+            ["remove_device"] = "remove {device} from {guest}",
             ["remove_from_ha"] = "remove {guest} from HA",
             ["remove_network_interface"] = "remove the network interface {device} from {guest}",
             ["resize_disk"] = "grow {disk} of {guest} by {add_gib} GiB",
@@ -86,12 +93,15 @@ internal static class ActionTemplates
             ["resume_schedule"] = "resume a schedule",
             ["resume_vm"] = "resume {guest}",
             ["return_guests"] = "migrate {guests} back to {node}",
+            ["revert_pending_changes"] = "revert pending changes of {guest}",
             ["rollback_snapshot"] = "roll back {guest} to the snapshot {name}",
             ["rolling_update"] = "run a rolling update[ of {nodes}]",
             ["run_backup_job"] = "run the backup job {quoted} | run a backup job",
             ["run_pbs_job"] = "start the {type} job {job} on the backup server[ {server}]",
             ["run_replication"] = "run the replication of {guest}[ to {target_node}]",
             ["safe_update_guest"] = "install updates in {guests}",
+            ["set_container_features"] = "change the features of {guest}",
+            ["set_firmware"] = "change the firmware settings of {guest}",
             ["set_network_interface"] =
                 "change the network interface {device} of {guest} | add a network interface to {guest}",
             ["set_reminder"] = "set a reminder",
@@ -109,6 +119,7 @@ internal static class ActionTemplates
             ["unlock_door"] = "unlock {entity}",
             ["unlock_guest"] = "unlock {guest}",
             ["update_backup_job"] = "change the backup job {quoted} | change a backup job",
+            ["update_disk"] = "change the options of {disk} of {guest}",
             ["update_guest"] =
                 "{one_setting}change the memory of {guest} to {memory_mib:mib} | "
                 + "{one_setting}change the swap space of {guest} to {swap_mib:mib} | "
@@ -127,9 +138,16 @@ internal static class ActionTemplates
         new Dictionary<string, string>
         {
             ["balloon_mib"] = "minimum memory",
+            ["agent"] = "guest agent option",
+            ["cpu_type"] = "CPU type",
             ["description"] = "notes",
+            ["kvm"] = "KVM option",
             ["memory_mib"] = "memory",
             ["onboot"] = "start at boot option",
+            ["os_type"] = "OS type",
+            ["scsi_controller"] = "SCSI controller",
+            ["shutdown_timeout_s"] = "shutdown timeout",
+            ["startup_delay_s"] = "startup delay",
             ["swap_mib"] = "swap space",
         }.ToFrozenDictionary(StringComparer.Ordinal);
 }

@@ -1,3 +1,4 @@
+using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Platform.Formatting;
 
@@ -52,6 +53,38 @@ internal static class RootOnly
     /// <summary>Changing any option of a drive sends its source again, and only root may send a host path.</summary>
     public static bool PreventsDriveChange(string source) => source.StartsWith('/');
 
+    /// <summary>Returns what only root@pam may do in a change of one setting, to complete <see cref="Explain"/>; otherwise null.</summary>
+    /// <param name="isVm">Whether the guest is a VM.</param>
+    /// <param name="current">The guest's settings.</param>
+    /// <param name="key">The setting.</param>
+    /// <param name="value">The new value, or null to remove the setting.</param>
+    public static string? FindRestrictedChange(
+        bool isVm,
+        IReadOnlyDictionary<string, string> current,
+        string key,
+        string? value
+    )
+    {
+        var before = current.GetValueOrDefault(key);
+        if (value is not null && GuestVolume.From([new(key, value)]) is [var volume])
+        {
+            var action = isVm ? "change a disk that is a device or file of the node" : "add or change a bind mount";
+            return PreventsDriveChange(volume.Source) ? action : null;
+        }
+
+        return GuestDevice.GetKind(key) switch
+        {
+            "usb" or "hostpci" when HasAddress(key, value) || HasAddress(key, before) =>
+                "add or remove a device without a resource mapping",
+            "dev" => "add or remove a container's device",
+            "features" when current.GetValueOrDefault("unprivileged") != "1" =>
+                "change the features of a privileged container",
+            "features" when !GetOtherFeatures(before).SetEquals(GetOtherFeatures(value)) =>
+                "change a feature other than nesting",
+            _ => null,
+        };
+    }
+
     /// <summary>Returns an option that prevents starting a backup with a job's options.</summary>
     public static string? FindOptionThatPreventsRun(IEnumerable<string> options) =>
         options.FirstOrDefault(BackupOptions.Contains);
@@ -60,4 +93,10 @@ internal static class RootOnly
 
     /// <summary>A job with a folder as its target cannot be edited at all. Other root-only options only have to stay.</summary>
     public static bool PreventsJobChange(string? dumpDir) => !string.IsNullOrEmpty(dumpDir);
+
+    private static bool HasAddress(string key, string? value) =>
+        value is not null && GuestDevice.From([new(key, value)]).Any(device => device.Address is not null);
+
+    private static HashSet<KeyValuePair<string, string>> GetOtherFeatures(string? features) =>
+        [.. PropertyString.Parse(features ?? "", "").Parts.Where(feature => feature.Key != "nesting")];
 }

@@ -40,6 +40,14 @@ public sealed record Finding : IProjectedEntry<Finding>
 
     /// <summary>The tool call that would fix it, if there is one.</summary>
     public ProposedCall? Proposal { get; init; }
+
+    /// <summary>The fixes of a finding that needs several, one for each guest or disk. <see cref="Proposal"/> is then null.</summary>
+    public IReadOnlyList<ProposedCall> Proposals
+    {
+        // Findings of earlier releases were stored without this member.
+        get => field ?? [];
+        init;
+    }
     public required FindingState State { get; init; }
     public required DateTimeOffset FoundAt { get; init; }
     public string? By { get; init; }
@@ -52,7 +60,13 @@ public sealed record Finding : IProjectedEntry<Finding>
     public bool IsOpen => State is not FindingState.Fixed;
 
     public Finding? Shrink() =>
-        Evidence.Count == 0 ? null : this with { Evidence = [.. Evidence.Take(Evidence.Count / 2)] };
+        Evidence.Count == 0
+            ? null
+            : this with
+            {
+                Evidence = [.. Evidence.Take(Evidence.Count / 2)],
+                Proposals = [.. Proposals.Take(Proposals.Count / 2)],
+            };
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<FindingState>))]

@@ -180,6 +180,7 @@ internal sealed class HealthScanWorker(
                                 Summary = finding.Summary,
                                 Evidence = finding.Evidence,
                                 Proposal = finding.Proposal,
+                                Proposals = finding.Proposals,
                             }
                         ),
                     cancellationToken
@@ -211,7 +212,11 @@ internal sealed class HealthScanWorker(
             previous.Summary != finding.Summary
             || (
                 audit.Checked.Contains((finding.Kind, finding.Target))
-                && !previous.Evidence.SequenceEqual(finding.Evidence)
+                && (
+                    !previous.Evidence.SequenceEqual(finding.Evidence)
+                    || previous.Proposal != finding.Proposal
+                    || !previous.Proposals.SequenceEqual(finding.Proposals)
+                )
             );
 
         bool IsResolved(Finding previous)

@@ -638,7 +638,7 @@ internal sealed class EvacuationTools(
         CancellationToken cancellationToken
     )
     {
-        var migration = await GuestMigrator.PrepareAsync(handle, target, policy, cancellationToken);
+        var migration = await GuestMigrator.PrepareAsync(handle, target, null, policy, cancellationToken);
         if (migration.Dependents.Count > 0)
         {
             throw new WrongStateException(

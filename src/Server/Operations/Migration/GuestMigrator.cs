@@ -16,7 +16,6 @@ internal sealed record PreparedMigration(
     GuestHandle Handle,
     string Target,
     bool IsRunning,
-    bool HasLocalDisks,
     IReadOnlyList<string> Warnings
 )
 {
@@ -30,6 +29,12 @@ internal sealed record PreparedMigration(
 
     /// <summary>The snapshots that block the migration, and are deleted first.</summary>
     public IReadOnlyList<SnapshotDeletion> Deletions { get; init; } = [];
+
+    /// <summary>The storage for the local disks. Null keeps each on the storage of the same name.</summary>
+    public string? TargetStorage { get; init; }
+
+    /// <summary>The disks that are copied, with their storage on the source node.</summary>
+    public IReadOnlyList<LocalVolume> LocalDisks { get; init; } = [];
 }
 
 /// <summary>Checks and runs guest migrations.</summary>
@@ -43,6 +48,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
     public static async Task<PreparedMigration> PrepareAsync(
         GuestHandle handle,
         string target,
+        StorageId? storage,
         SnapshotDeletionPolicy policy,
         CancellationToken cancellationToken
     )
@@ -66,9 +72,11 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
         }
 
         var isRunning = status.Status == "running";
+        var chosenStorage = storage is { } storageId ? TargetStorageRules.Resolve(handle, target, storageId) : null;
         var (local, dependents, ownDeletions, ruleWarnings) = await MigrationRules.CheckAsync(
             handle,
             target,
+            chosenStorage,
             status,
             policy,
             cancellationToken
@@ -113,7 +121,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
             {
                 warnings.Add(
                     $"{target} reports {Sizes.FormatGib(node.MaxMemory - node.Memory)} of free memory, and "
-                        + $"{handle.Guest.Name} may use {Sizes.FormatGib(handle.Guest.MaxMemory)}. "
+                        + $"{handle.Guest.DisplayName} may use {Sizes.FormatGib(handle.Guest.MaxMemory)}. "
                         + $"It fits only if the ZFS cache (ARC), whose size is unknown, frees enough."
                 );
             }
@@ -126,7 +134,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
             }
         }
 
-        foreach (var disks in local.GroupBy(d => d.Storage.Name, StringComparer.Ordinal))
+        foreach (var disks in local.GroupBy(d => chosenStorage?.Name ?? d.Storage.Name, StringComparer.Ordinal))
         {
             var targetStorage = NodeStorages.Find(handle.Cluster, target, disks.Key);
             var size = disks.Sum(d => Sizes.ParseGib(d.Volume.Options["size"]) ?? 0);
@@ -142,7 +150,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
         if (isRunning && handle.Type is GuestType.Lxc)
         {
             warnings.Add(
-                $"{handle.Guest.Name} will be stopped and then started on the target node, because containers "
+                $"{handle.Guest.DisplayName} will be stopped and then started on the target node, because containers "
                     + $"cannot be migrated live."
             );
         }
@@ -151,21 +159,23 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
         {
             warnings.Add(
                 $"The local {(local.Count == 1 ? "disk" : "disks")} "
-                    + $"{string.Join(", ", local.Select(d => d.Volume.Slot))} of {handle.Guest.Name} will be copied over "
+                    + $"{string.Join(", ", local.Select(d => d.Volume.Slot))} of {handle.Guest.DisplayName} will be copied over "
                     + $"the network, which can take a while."
             );
         }
 
         if (handle.Guest.HaState is { } ha)
         {
-            warnings.Add($"{handle.Guest.Name} is managed by HA ({ha}), so HA will perform the migration.");
+            warnings.Add($"{handle.Guest.DisplayName} is managed by HA ({ha}), so HA will perform the migration.");
         }
 
         warnings.AddRange(dependents.Select(d => d.Warning));
-        return new(handle, target, isRunning, local.Count > 0, warnings)
+        return new(handle, target, isRunning, warnings)
         {
             Dependents = dependents,
             Deletions = deletions,
+            TargetStorage = chosenStorage?.Name,
+            LocalDisks = local,
         };
     }
 
@@ -193,7 +203,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
             );
             var dependentHandle = handle with { Guest = guest };
             return (
-                await MigrationRules.CheckAsync(dependentHandle, target, status, policy, cancellationToken)
+                await MigrationRules.CheckAsync(dependentHandle, target, null, status, policy, cancellationToken)
             ).Deletions;
         }
         catch (WrongStateException e)
@@ -243,7 +253,8 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
         {
             Target = migration.Target,
             Online = migration.IsRunning,
-            WithLocalDisks = migration is { IsRunning: true, HasLocalDisks: true },
+            WithLocalDisks = migration.IsRunning && migration.LocalDisks.Count > 0,
+            TargetStorage = migration.TargetStorage,
         };
         var report = await taskRunner.RunAsync(
             handle,
@@ -258,7 +269,41 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
         }
 
         await run.RequireOnNodeAsync(handle, migration.Target);
+        if (migration.TargetStorage is not null)
+        {
+            await run.RequireAsync(token => ReadStorageAsync(migration, token));
+        }
+
         return report;
+    }
+
+    private static async Task<Verification> ReadStorageAsync(
+        PreparedMigration migration,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = migration.Handle;
+        var config = await handle.Client.GetGuestConfigNowAsync(
+            migration.Target,
+            handle.Type,
+            handle.Vmid,
+            cancellationToken
+        );
+        var elsewhere = GuestVolume
+            .From(config)
+            .Where(v =>
+                v.IsDisk
+                && v.Storage != migration.TargetStorage
+                && migration.LocalDisks.Any(l => l.Volume.Slot == v.Slot)
+            )
+            .Select(v => v.Slot)
+            .ToList();
+        var name = handle.Guest.DisplayName;
+        return elsewhere.Count == 0
+            ? Verification.Verified($"{name} is on {migration.Target}, with its disks on {migration.TargetStorage}")
+            : Verification.Contradicted(
+                $"{name} does not have {PlanText.FormatList(elsewhere)} on {migration.TargetStorage}"
+            );
     }
 
     // For an HA resource, the task only queues the request with the HA manager.
@@ -271,7 +316,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
         var handle = migration.Handle;
         var hasStarted = false;
         var requestedAt = time.GetTimestamp();
-        run.ReportStep($"Waiting for HA to migrate {handle.Guest.Name}.");
+        run.ReportStep($"Waiting for HA to migrate {handle.Guest.DisplayName}.");
         while (true)
         {
             var row = await taskRunner.GetHaStatusAsync(handle, $"Migrating {handle.DisplayName}", cancellationToken);

@@ -52,7 +52,7 @@ internal static class HaMigrationRules
 
             // HA places a resource only while it is started.
             return resource.State is "stopped" or "disabled"
-                ? $"HA will move {handle.Guest.Name} off {target} when it is started: {conflict}."
+                ? $"HA will move {handle.Guest.DisplayName} off {target} when it is started: {conflict}."
                 : throw new WrongStateException(
                     $"Cannot migrate {handle.Guest.DisplayName} to {target}: {conflict}, so HA would move it off that node "
                         + $"again. Choose another node, or change the HA configuration in Proxmox."
@@ -60,7 +60,7 @@ internal static class HaMigrationRules
         }
         catch (ProxmoxException e)
         {
-            return $"Could not check whether HA would keep {handle.Guest.Name} on {target}: {e.Reason ?? e.Kind.ToString()}";
+            return $"Could not check whether HA would keep {handle.Guest.DisplayName} on {target}: {e.Reason ?? e.Kind.ToString()}";
         }
     }
 

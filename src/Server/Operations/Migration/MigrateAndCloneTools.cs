@@ -36,7 +36,8 @@ internal sealed class MigrateAndCloneTools(
         "put {guest} on another host",
         "relocate {guest} from {node} to {node}",
         "{guest} should run on {node} instead",
-        "get {guest} off {node}"
+        "get {guest} off {node}",
+        "migrate {guest} to {node} with the target storage {storage}"
     )]
     [ReadBack("the guest's node")]
     public async Task<TaskReport> MigrateGuestAsync(
@@ -45,6 +46,7 @@ internal sealed class MigrateAndCloneTools(
         ToolRun run,
         [Description("allow migrating a running guest")] bool online = true,
         [Description(SnapshotDeletionPolicy.ArgumentDescription)] bool deleteSnapshots = false,
+        [Description("for its local disks; default: the same storages")] StorageId? targetStorage = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -52,6 +54,7 @@ internal sealed class MigrateAndCloneTools(
         var migration = await GuestMigrator.PrepareAsync(
             resolver.GetGuest(guest, cluster),
             targetNode.Value,
+            targetStorage,
             SnapshotDeletionPolicy.ForRun(snapshots, run, deleteSnapshots),
             cancellationToken
         );
@@ -106,13 +109,20 @@ internal sealed class MigrateAndCloneTools(
         NodeName targetNode,
         bool online,
         bool deleteSnapshots,
+        StorageId? targetStorage,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
         var policy = SnapshotDeletionPolicy.ForPlan(snapshots, deleteSnapshots);
-        var migration = await GuestMigrator.PrepareAsync(handle, targetNode.Value, policy, cancellationToken);
+        var migration = await GuestMigrator.PrepareAsync(
+            handle,
+            targetNode.Value,
+            targetStorage,
+            policy,
+            cancellationToken
+        );
         if (migration.IsRunning && !online)
         {
             throw new WrongStateException(
@@ -139,10 +149,14 @@ internal sealed class MigrateAndCloneTools(
             { IsRunning: true } => ", without downtime",
             _ => "",
         };
+        var storageChanges = migration
+            .LocalDisks.Where(disk => targetStorage is not null && disk.Storage.Name != migration.TargetStorage)
+            .Select(disk => new Change($"Storage of {disk.Volume.Slot}", disk.Storage.Name, migration.TargetStorage));
+        var destination = targetStorage is null ? targetNode.Value : $"{targetStorage} on {targetNode}";
         var plan = new Plan
         {
-            Summary = $"Migrate {handle.Guest.DisplayName} from {handle.Guest.Node} to {targetNode}{downtime}.",
-            Changes = [new("node", handle.Guest.Node, targetNode.Value)],
+            Summary = $"Migrate {handle.Guest.DisplayName} from {handle.Guest.Node} to {destination}{downtime}.",
+            Changes = [new("node", handle.Guest.Node, targetNode.Value), .. storageChanges],
             Touches = touches,
             Warnings = migration.Warnings,
             Undo = $"migrate it back to {handle.Guest.Node}",

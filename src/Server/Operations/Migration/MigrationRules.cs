@@ -27,6 +27,7 @@ internal static class MigrationRules
     )> CheckAsync(
         GuestHandle handle,
         string target,
+        StorageView? targetStorage,
         Jarvis.Proxmox.Wire.GuestStatus status,
         SnapshotDeletionPolicy policy,
         CancellationToken cancellationToken
@@ -38,17 +39,28 @@ internal static class MigrationRules
             handle.Vmid,
             cancellationToken
         );
-        var local = CheckVolumes(handle, target, config);
+        var local = CheckVolumes(handle, target, config, targetStorage is not null);
+        if (targetStorage is not null)
+        {
+            TargetStorageRules.Check(handle, local, targetStorage, status.Status == "running");
+            await CheckReplicaStorageAsync(handle, target, local, targetStorage, cancellationToken);
+        }
+
         var check = await GetPreconditionsAsync(handle, target, cancellationToken);
         var snapshots = await FindSnapshotObstacleAsync(
             handle,
             target,
             status.Status == "running",
             local,
+            targetStorage,
             GetBoundVolumes(check),
             cancellationToken
         );
-        if (check is not null && DescribeObstacles(check, target, snapshots?.BoundVolumes) is { } obstacles)
+        // Proxmox's check knows nothing of a target storage, which replaces every local one.
+        List<string> replaced = targetStorage is null
+            ? []
+            : [.. handle.Cluster.Current.View.Storages.Where(s => !s.Shared).Select(s => s.Name)];
+        if (check is not null && DescribeObstacles(check, target, snapshots?.BoundVolumes, replaced) is { } obstacles)
         {
             throw new WrongStateException($"Cannot migrate {handle.Guest.DisplayName} to {target}: {obstacles}.");
         }
@@ -130,7 +142,8 @@ internal static class MigrationRules
     internal static string? DescribeObstacles(
         MigrationCheck check,
         string target,
-        IReadOnlyList<string>? ignoredVolumes = null
+        IReadOnlyList<string>? ignoredVolumes = null,
+        IReadOnlyList<string>? ignoredStorages = null
     )
     {
         List<string> obstacles = [];
@@ -161,8 +174,8 @@ internal static class MigrationRules
             obstacles.AddRange(
                 reasons
                     .EnumerateObject()
-                    .Where(r => r.Value.ValueKind is not JsonValueKind.Array || r.Value.GetArrayLength() > 0)
-                    .Select(DescribeReason)
+                    .Select(reason => DescribeReason(reason, ignoredStorages ?? []))
+                    .OfType<string>()
             );
         }
 
@@ -177,14 +190,16 @@ internal static class MigrationRules
                 .Select(d => d.VolId),
         ];
 
-    private static string DescribeReason(JsonProperty reason)
+    private static string? DescribeReason(JsonProperty reason, IReadOnlyList<string> ignoredStorages)
     {
+        var ignored = reason.Name == "unavailable_storages" ? ignoredStorages : [];
         var items =
             reason.Value.ValueKind is JsonValueKind.Array
-                ? string.Join(", ", reason.Value.EnumerateArray().Select(DescribeItem))
+                ? string.Join(", ", reason.Value.EnumerateArray().Select(DescribeItem).Except(ignored))
                 : reason.Value.ToString();
         return reason.Name switch
         {
+            _ when items.Length == 0 => null,
             "unavailable_storages" => $"storage {items} is not available there",
             "unavailable-resources" => $"the mapped device {items} is not available there",
             "blocking-ha-resources" => $"an HA rule forbids it ({items})",
@@ -228,7 +243,12 @@ internal static class MigrationRules
         }
     }
 
-    private static List<LocalVolume> CheckVolumes(GuestHandle handle, string target, GuestConfig config)
+    private static List<LocalVolume> CheckVolumes(
+        GuestHandle handle,
+        string target,
+        GuestConfig config,
+        bool hasTargetStorage
+    )
     {
         List<LocalVolume> local = [];
         foreach (var volume in GuestVolume.From(config))
@@ -244,7 +264,7 @@ internal static class MigrationRules
             if (volume.IsBoundToNode)
             {
                 throw new WrongStateException(
-                    $"Cannot migrate {handle.DisplayName}: {volume.Slot} is the node's physical CD drive. Detach it first."
+                    $"Cannot migrate {handle.DisplayName}: {volume.Slot} is the node's physical CD drive. Eject it first."
                 );
             }
 
@@ -261,15 +281,21 @@ internal static class MigrationRules
             {
                 throw new WrongStateException(
                     $"Cannot migrate {handle.DisplayName}: the CD drive {volume.Slot} uses an image on the local storage "
-                        + $"{name}. Detach it first."
+                        + $"{name}. Eject it first."
                 );
             }
 
-            if (NodeStorages.Find(handle.Cluster, target, name) is not { Status: StorageStatus.Available })
+            if (
+                !hasTargetStorage
+                && NodeStorages.Find(handle.Cluster, target, name) is not { Status: StorageStatus.Available }
+            )
             {
+                var advice = TargetStorageRules.CanChoose(handle)
+                    ? "Migrate it with a target storage, or move the disk first."
+                    : "Move the disk to a shared storage first.";
                 throw new WrongStateException(
-                    $"Cannot migrate {handle.Guest.DisplayName} to {target}: {volume.Slot} needs storage {name}, which is not available there.",
-                    "target_node"
+                    $"Cannot migrate {handle.Guest.DisplayName} to {target}: {volume.Slot} needs storage {name}, which is not available there. {advice}",
+                    TargetStorageRules.CanChoose(handle) ? TargetStorageRules.Argument : "target_node"
                 );
             }
 
@@ -312,12 +338,15 @@ internal static class MigrationRules
         string target,
         bool running,
         List<LocalVolume> local,
+        StorageView? targetStorage,
         List<string> bound,
         CancellationToken cancellationToken
     )
     {
         var live = running && handle.Type is GuestType.Qemu;
-        var affected = local.FindAll(l => !l.Volume.IsCloudInit && (live || !CanCopySnapshots(handle, l)));
+        var affected = local.FindAll(l =>
+            !l.Volume.IsCloudInit && (live || !CanCopySnapshots(handle, l) || LosesSnapshots(l))
+        );
         if (affected.Count == 0 && bound.Count == 0)
         {
             return null;
@@ -380,8 +409,13 @@ internal static class MigrationRules
             blocking,
             affected.FindAll(l => sources.Contains(l.Volume.Source)),
             bound.FindAll(sources.Contains),
-            replicaNote
+            replicaNote,
+            live
         );
+
+        // The snapshots of a raw btrfs volume exist only on btrfs.
+        bool LosesSnapshots(LocalVolume l) =>
+            l.Storage.Type == "btrfs" && !l.Volume.IsQcow2 && targetStorage is { Type: not "btrfs" };
     }
 
     private static SnapshotObstacle CreateSnapshotObstacle(
@@ -389,7 +423,8 @@ internal static class MigrationRules
         List<Snapshot> snapshots,
         List<LocalVolume> disks,
         List<string> bound,
-        string replicaNote
+        string replicaNote,
+        bool isLive
     )
     {
         var names = SnapshotObstacle.FormatNames(snapshots);
@@ -397,7 +432,7 @@ internal static class MigrationRules
             snapshots.Count == 1 ? ($"a snapshot ({names})", "the snapshot") : ($"snapshots ({names})", "them");
         var prefix = $"Cannot migrate {handle.DisplayName}";
         var advice = $"Delete {pronoun} first.";
-        if (disks.Find(l => !CanCopySnapshots(handle, l)) is { Storage: var storage })
+        if (disks.Find(l => !CanCopySnapshots(handle, l) || !isLive) is { Storage: var storage })
         {
             var cause =
                 $"{prefix}: it has {subject} on {storage.Name} ({storage.Type}), which Proxmox cannot copy to another node.";
@@ -435,6 +470,28 @@ internal static class MigrationRules
                     + $"it is replicated only to {string.Join(", ", replicas)}. "
                     + $"Choose a replication target, or shut it down first.",
                 "target_node"
+            );
+        }
+    }
+
+    /// <summary>A replicated volume is not copied again, so it stays on its storage.</summary>
+    private static async Task CheckReplicaStorageAsync(
+        GuestHandle handle,
+        string target,
+        List<LocalVolume> local,
+        StorageView targetStorage,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            local.Find(l => l.Volume.CanBeReplicated(l.Storage) && l.Storage.Name != targetStorage.Name)
+                is { } replicated
+            && (await GetReplicationTargetsAsync(handle, cancellationToken))?.Contains(target) is true
+        )
+        {
+            throw new WrongStateException(
+                $"{handle.Guest.DisplayName} is replicated to {target}, so {replicated.Volume.Slot} has to stay on {replicated.Storage.Name}.",
+                TargetStorageRules.Argument
             );
         }
     }

@@ -61,6 +61,24 @@ internal static class ActionPrivileges
             new("update_guest", On("VM.Config.CPU", "VM.Config.Memory", "VM.Config.Options")),
             new("resize_disk", On("VM.Config.Disk"), AllocateSpace),
             new("add_disk", On("VM.Config.Disk"), AllocateSpace),
+            new("update_disk", On("VM.Config.Disk")),
+            new("detach_disk", On("VM.Config.Disk")),
+            new("attach_disk", On("VM.Config.Disk")),
+            new("move_disk", On("VM.Config.Disk"), AllocateSpace),
+            new(
+                "revert_pending_changes",
+                On("VM.Config.CPU", "VM.Config.Memory", "VM.Config.Options", "VM.Config.Disk")
+            ),
+            .. isVm
+                ? (ActionRequirements[])
+                    [
+                        new("insert_iso", On("VM.Config.CDROM")),
+                        new("eject_iso", On("VM.Config.CDROM")),
+                        new("set_firmware", On("VM.Config.Options", "VM.Config.Disk")),
+                        new("add_device", On("VM.Config.HWType")),
+                        new("remove_device", On("VM.Config.HWType", "VM.Config.CDROM")),
+                    ]
+                : [new("set_container_features", On("VM.Allocate"))],
             new("set_network_interface", [On("VM.Config.Network"), .. bridge]),
             new("remove_network_interface", [On("VM.Config.Network"), .. bridge]),
             new("clone_guest", clone),

@@ -33,7 +33,7 @@ internal static class MigrationTargetReader
             async (index, token) =>
                 targets[index] = await CheckAsync(handle, nodes[index], index < MaxCheckedNodes, policy, token)
         );
-        return new([.. targets.OrderByDescending(t => t.Available)]);
+        return new([.. targets.OrderByDescending(t => t.Available).ThenBy(t => t.SuggestedStorage is null)]);
     }
 
     private static async Task<MigrationTarget> CheckAsync(
@@ -57,27 +57,87 @@ internal static class MigrationTargetReader
 
         if (!askProxmox)
         {
-            return target with { Warnings = ["This node is checked when you select it."] };
+            return target with
+            {
+                Warnings = ["This node is checked when you select it."],
+                Storages = GetStorages(handle, node.Name),
+            };
         }
 
         try
         {
-            var migration = await GuestMigrator.PrepareAsync(handle, node.Name, policy, cancellationToken);
-            var blocking = string.Join(", ", migration.Deletions.Select(d => d.DisplayName));
-            return target with
-            {
-                Available = migration.Deletions.Count == 0,
-                Reason =
-                    migration.Deletions.Count == 0
-                        ? null
-                        : $"Snapshots that Jarvis created block the migration: {blocking}.",
-                Warnings = migration.Warnings,
-                BlockingSnapshots = [.. migration.Deletions.Select(d => d.Snapshot.Name)],
-            };
+            return Describe(
+                target,
+                await GuestMigrator.PrepareAsync(handle, node.Name, null, policy, cancellationToken)
+            );
+        }
+        catch (WrongStateException e) when (e.Argument is TargetStorageRules.Argument)
+        {
+            var unavailable = target with { Available = false, Reason = e.Message };
+            return await TryStoragesAsync(handle, unavailable, policy, cancellationToken);
         }
         catch (WrongStateException e)
         {
             return target with { Available = false, Reason = e.Message };
         }
     }
+
+    /// <summary>Looks for a storage that can replace those that the node lacks.</summary>
+    private static async Task<MigrationTarget> TryStoragesAsync(
+        GuestHandle handle,
+        MigrationTarget target,
+        SnapshotDeletionPolicy policy,
+        CancellationToken cancellationToken
+    )
+    {
+        string? firstReason = null;
+        foreach (var storage in TargetStorageRules.GetCandidates(handle, target.Node))
+        {
+            try
+            {
+                var id = StorageId.TryParse(storage.Name, out var parsed) ? parsed : default;
+                var migration = await GuestMigrator.PrepareAsync(handle, target.Node, id, policy, cancellationToken);
+                return Describe(target, migration) with { SuggestedStorage = storage.Name };
+            }
+            catch (WrongStateException e) when (e.Argument is TargetStorageRules.Argument)
+            {
+                firstReason ??= e.Message;
+            }
+            catch (WrongStateException e)
+            {
+                return target with { Reason = e.Message };
+            }
+        }
+
+        return target with
+        {
+            Reason = firstReason ?? target.Reason,
+        };
+    }
+
+    private static MigrationTarget Describe(MigrationTarget target, PreparedMigration migration)
+    {
+        var blocking = string.Join(", ", migration.Deletions.Select(d => d.DisplayName));
+        return target with
+        {
+            Available = target.Available && migration.Deletions.Count == 0,
+            Reason =
+                migration.Deletions.Count == 0
+                    ? target.Reason
+                    : $"Snapshots that Jarvis created block the migration: {blocking}.",
+            Warnings = migration.Warnings,
+            BlockingSnapshots = [.. migration.Deletions.Select(d => d.Snapshot.Name)],
+            Storages = migration.LocalDisks.Count > 0 ? GetStorages(migration.Handle, target.Node) : [],
+        };
+    }
+
+    private static List<StorageOption> GetStorages(GuestHandle handle, string node) =>
+        TargetStorageRules.CanChoose(handle)
+            ?
+            [
+                .. TargetStorageRules
+                    .GetCandidates(handle, node)
+                    .Select(s => ProvisioningChoicesReader.ToOption(s, node)),
+            ]
+            : [];
 }

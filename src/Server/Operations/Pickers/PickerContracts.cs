@@ -16,6 +16,12 @@ public sealed record MigrationTarget(
 {
     /// <summary>The snapshots of Jarvis whose deletion would make this node available.</summary>
     public IReadOnlyList<string> BlockingSnapshots { get; init; } = [];
+
+    /// <summary>The node's storages that can be chosen for the guest's local disks. Empty if there is no such choice.</summary>
+    public IReadOnlyList<StorageOption> Storages { get; init; } = [];
+
+    /// <summary>A target storage that would make this node available, although it lacks a storage of the guest.</summary>
+    public string? SuggestedStorage { get; init; }
 }
 
 /// <summary>The choices for a guest on a node. A list that could not be read is incomplete and named in <c>Unread</c>.</summary>

@@ -34,6 +34,9 @@ internal static class PickersApi
         api.MapGet("/nodes/{node}/provisioning-options", GetProvisioningOptionsAsync)
             .AllowScoped(ScopeAccess.WholeClusters)
             .WithSummary("A node's storages, bridges, templates and images, and the next free VMID.");
+        api.MapGet("/nodes/{node}/hardware-options", GetHardwareOptionsAsync)
+            .AllowScoped(ScopeAccess.WholeClusters)
+            .WithSummary("The CPU types and the USB and PCI resource mappings for a VM on a node.");
         api.MapGet("/nodes/{node}/downloadable-templates", GetDownloadableTemplatesAsync)
             .AllowScoped(ScopeAccess.WholeClusters)
             .WithSummary("The container templates that a node can download.");
@@ -115,6 +118,31 @@ internal static class PickersApi
         }
 
         return TypedResults.Ok(await reader.ReadAsync(cluster, node, cancellationToken));
+    }
+
+    private static async Task<Results<Ok<HardwareChoices>, ProblemHttpResult>> GetHardwareOptionsAsync(
+        string key,
+        string node,
+        LiveClusters clusters,
+        LookupService lookupService,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindNode(clusters, key, node, requireOnline: true, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        return ToHttpResult(
+            await lookupService.QueryAsync(
+                cluster,
+                $"hardware options {node}",
+                CacheDuration,
+                3,
+                client => HardwareChoicesReader.ReadAsync(client, node, CancellationToken.None),
+                cancellationToken
+            )
+        );
     }
 
     private static async Task<Results<Ok<DownloadableTemplates>, ProblemHttpResult>> GetDownloadableTemplatesAsync(

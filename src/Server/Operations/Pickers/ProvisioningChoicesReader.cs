@@ -146,7 +146,7 @@ internal sealed class ProvisioningChoicesReader(LookupService lookupService, Tim
         }
     }
 
-    private static StorageOption ToOption(StorageView storage, string node) =>
+    public static StorageOption ToOption(StorageView storage, string node) =>
         new(
             storage.Name,
             storage.Type,

@@ -73,10 +73,9 @@ internal static class ConfigReadBacks
             return false;
         }
 
-        // A new disk is requested as storage:size, and gets its volume name from Proxmox.
         if (GuestVolume.IsSlot(key))
         {
-            return GetStorage(sent) == GetStorage(actual);
+            return MatchesVolume(ParseVolume(sent), ParseVolume(before ?? ""), ParseVolume(actual));
         }
 
         if (OpaqueKeys.Contains(key, StringComparer.Ordinal))
@@ -100,6 +99,32 @@ internal static class ConfigReadBacks
                     string.Equals(wanted[option] ?? "0", found[option] ?? "0", StringComparison.OrdinalIgnoreCase)
                 );
 
-        string? GetStorage(string value) => new GuestVolume(key, PropertyString.Parse(value, "volume")).Storage;
+        GuestVolume ParseVolume(string value) => new(key, PropertyString.Parse(value, "volume"));
+    }
+
+    private static bool MatchesVolume(GuestVolume sent, GuestVolume before, GuestVolume actual)
+    {
+        // A new disk is requested as storage:size, and gets its volume name from Proxmox.
+        if (
+            sent.Source.Split(':') is [_, var name]
+            && (name == "cloudinit" || name.All(c => c is '.' or >= '0' and <= '9'))
+        )
+        {
+            return sent.Storage == actual.Storage;
+        }
+
+        // Proxmox fills in the size.
+        return sent.Source == actual.Source
+            && sent.Options.Parts.Keys.Union(before.Options.Parts.Keys)
+                .Where(option => option is not ("volume" or "file" or "size"))
+                .All(option => Normalize(sent.Options[option]) == Normalize(actual.Options[option]));
+
+        static string Normalize(string? value) =>
+            value switch
+            {
+                null or "off" or "no" or "false" => "0",
+                "on" or "yes" or "true" => "1",
+                _ => value,
+            };
     }
 }

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Operations.Snapshots;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Proxmox.GuestType;
@@ -14,6 +15,9 @@ internal sealed record DeviceChange(string Device, IReadOnlyDictionary<string, s
 {
     /// <summary>Null if no tool call restores the previous state exactly.</summary>
     public UndoCall? Undo { get; init; }
+
+    /// <summary>The previous values as text. Null uses the plan's first change.</summary>
+    public string? Previous { get; init; }
 }
 
 internal sealed record DiskRequest(int SizeGib, StorageId? Storage, string? MountPath, bool Backup);
@@ -44,8 +48,7 @@ internal static partial class DeviceChanges
         var isVm = handle.Type is GuestType.Qemu;
         ValidateMountPath(config, request.MountPath, isVm);
         var storage = SelectStorage(handle, config, request.Storage);
-        var (prefix, count) = isVm ? SelectBus(config) : ("mp", MaxMountPoints);
-        var slot = FindFreeSlot(handle, config, prefix, count);
+        var slot = FindFreeDiskSlot(handle, config);
         var size = PlanText.FormatNumber(request.SizeGib);
         var options = isVm ? NewDisks.GetOptions(storage, slot, config["scsihw"]) : $",mp={request.MountPath}";
         var losesSnapshots =
@@ -73,7 +76,7 @@ internal static partial class DeviceChanges
                         : [],
                     .. NodeStorages.WarnOfLowSpace(storage, request.SizeGib),
                 ],
-                Undo = "detach and remove the disk in Proxmox",
+                Undo = $"detach {slot}, and remove the unused disk in Proxmox",
                 Binds = [$"{slot}: {value}"],
             }
         );
@@ -187,6 +190,9 @@ internal static partial class DeviceChanges
                     config.Networks.Count == 1
                         ? "This is the guest's only network interface."
                         : "Connections through this interface will be interrupted.",
+                    .. BootOrder.Read(config)?.Contains(device) is true
+                        ? (string[])[$"Proxmox also takes {device} out of the boot order."]
+                        : [],
                 ],
                 Undo = undo is null
                     ? $"add {device} again in Proxmox: {before}"
@@ -199,6 +205,19 @@ internal static partial class DeviceChanges
         };
     }
 
+    /// <exception cref="WrongStateException">Every slot is in use.</exception>
+    public static string FindFreeDiskSlot(GuestHandle handle, GuestConfig config)
+    {
+        var (prefix, count) = handle.Type is GuestType.Qemu ? SelectBus(config) : ("mp", MaxMountPoints);
+        return FindFreeSlot(handle, config, prefix, count);
+    }
+
+    /// <summary>Whether the key names a slot for a VM's disk or a container's mount point.</summary>
+    public static bool IsDiskSlot(string key, bool isVm) =>
+        Array.Exists(isVm ? Buses : [("mp", MaxMountPoints)], bus =>
+            Enumerable.Range(0, bus.Count).Any(i => key == bus.Prefix + PlanText.FormatNumber(i))
+        );
+
     private static UndoCall? CreateUndo(
         GuestHandle handle,
         string device,
@@ -210,7 +229,7 @@ internal static partial class DeviceChanges
             ? UndoCall.Create("set_network_interface", handle, request.ToArguments())
             : null;
 
-    private static void ValidateMountPath(GuestConfig config, string? path, bool isVm)
+    public static void ValidateMountPath(GuestConfig config, string? path, bool isVm)
     {
         var error = (isVm, path) switch
         {
@@ -229,7 +248,7 @@ internal static partial class DeviceChanges
     }
 
     // Another storage could take snapshots or migration away from the guest.
-    private static StorageView SelectStorage(GuestHandle handle, GuestConfig config, StorageId? requested)
+    public static StorageView SelectStorage(GuestHandle handle, GuestConfig config, StorageId? requested)
     {
         var isVm = handle.Type is GuestType.Qemu;
         var content = isVm ? "images" : "rootdir";
@@ -255,7 +274,7 @@ internal static partial class DeviceChanges
         return Buses.FirstOrDefault(bus => bootSlot.StartsWith(bus.Prefix, StringComparison.Ordinal), Buses[0]);
     }
 
-    private static string FindFreeSlot(GuestHandle handle, GuestConfig config, string prefix, int count) =>
+    public static string FindFreeSlot(GuestHandle handle, GuestConfig config, string prefix, int count) =>
         Enumerable.Range(0, count).Select(i => prefix + PlanText.FormatNumber(i)).FirstOrDefault(s => config[s] is null)
         ?? throw new WrongStateException($"{handle.DisplayName} has no free {prefix} slot.");
 

@@ -6,6 +6,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
 
@@ -36,7 +37,11 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         "add the tag {name} to {guest}",
         "increase the memory of {guest}",
         "change the notes of {guest}",
-        "{guest} needs more CPU, bump the vCPUs"
+        "{guest} needs more CPU, bump the vCPUs",
+        "change the boot order of {guest}",
+        "set the CPU type of {guest} to host",
+        "enable the QEMU guest agent option for {guest}",
+        "change the startup order of {guest}"
     )]
     [ReadBack("the guest's configuration and pending changes")]
     public async Task<UpdateReport> UpdateGuestAsync(
@@ -51,7 +56,17 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         [Description("start at boot")] bool? onboot = null,
         [Description("VMs only"), Range(1, 4)] int? sockets = null,
         [Description("containers only"), Range(0, 8_388_608)] int? swapMib = null,
-        [Description("settings to reset to their default"), MaxLength(9)] IReadOnlyList<GuestSetting>? unset = null,
+        [Description("settings to reset to their default"), MaxLength(18)] IReadOnlyList<GuestSetting>? unset = null,
+        [Description("VMs only, e.g. x86-64-v2-AES or host"), Length(1, 64)] string? cpuType = null,
+        [Description("VMs only, e.g. l26 or win11"), Length(3, 7)] string? osType = null,
+        [Description("VMs only, e.g. virtio-scsi-single"), Length(3, 18)] string? scsiController = null,
+        [Description("VMs only: the QEMU guest agent")] bool? agent = null,
+        [Description("VMs only: hardware virtualization")] bool? kvm = null,
+        [Description("VMs only: devices such as scsi0, ide2 or net0"), Length(1, 32)]
+            IReadOnlyList<string>? bootOrder = null,
+        [Description("at boot, lower numbers start first"), Range(0, 1_000_000)] int? startOrder = null,
+        [Description("the wait before the next guest starts"), Range(0, 86_400)] int? startupDelayS = null,
+        [Description("when the node shuts down"), Range(0, 86_400)] int? shutdownTimeoutS = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -75,8 +90,19 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             handle.Vmid,
             cancellationToken
         );
-        var settings = new SettingChanges(handle, config, change, unset ?? []);
-        change = change with { Delete = settings.DeletedKeys, Digest = config.Digest };
+        var system = new SystemSettings(
+            cpuType,
+            osType,
+            scsiController,
+            agent,
+            kvm,
+            bootOrder,
+            startOrder,
+            startupDelayS,
+            shutdownTimeoutS
+        );
+        var settings = new SettingChanges(handle, config, change, system, unset ?? []);
+        change = change with { Other = settings.SystemValues, Delete = settings.DeletedKeys, Digest = config.Digest };
         await taskRunner.RunAsync(
             handle.Cluster,
             handle.Client,
@@ -92,7 +118,13 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         var pending = await PendingChanges.ReadKeysAsync(handle, cancellationToken);
         await run.RequireAsync(async token =>
         {
-            var remaining = new SettingChanges(handle, await handle.ReadConfigAsync(token), change, unset ?? []);
+            var remaining = new SettingChanges(
+                handle,
+                await handle.ReadConfigAsync(token),
+                change,
+                system,
+                unset ?? []
+            );
             return ConfigReadBacks.Create(
                 handle.Guest.DisplayName,
                 remaining.DifferingKeys,
@@ -113,7 +145,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         TimeoutSeconds = TenMinutes,
         Plan = nameof(PlanResizeDiskAsync)
     )]
-    [Description("Grows a guest's disk. Disks cannot be shrunk again.")]
+    [Description("Grows a guest's disk. Disks cannot be shrunk.")]
     [Examples(
         "grow the disk of {guest} by {number} GB",
         "resize the root disk of {guest}",
@@ -170,12 +202,22 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         int? sockets,
         int? swapMib,
         IReadOnlyList<GuestSetting>? unset,
+        string? cpuType,
+        string? osType,
+        string? scsiController,
+        bool? agent,
+        bool? kvm,
+        IReadOnlyList<string>? bootOrder,
+        int? startOrder,
+        int? startupDelayS,
+        int? shutdownTimeoutS,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        var status = await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
+        var edited = await EditedGuest.ReadAsync(handle, cancellationToken);
+        var config = edited.Config;
         if (balloonMib is not null && handle.Type is GuestType.Lxc)
         {
             throw new WrongStateException(
@@ -200,12 +242,18 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         }
 
         GuestIdentityRules.ValidateTags(tags ?? []);
-        var config = await handle.Client.GetGuestConfigNowAsync(
-            handle.Guest.Node,
-            handle.Type,
-            handle.Vmid,
-            cancellationToken
+        var system = new SystemSettings(
+            cpuType,
+            osType,
+            scsiController,
+            agent,
+            kvm,
+            bootOrder,
+            startOrder,
+            startupDelayS,
+            shutdownTimeoutS
         );
+        var warnings = await system.CheckAsync(edited, cancellationToken);
         // Notes that were read through Jarvis have their secrets redacted.
         if (ContainsRedaction(description) && !ContainsRedaction(config.Description))
         {
@@ -220,8 +268,8 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         if (balloon > (memoryMib ?? config.MemoryMib))
         {
             throw new WrongStateException(
-                $"The balloon size ({balloon} MiB) cannot exceed the memory "
-                    + $"({memoryMib ?? config.MemoryMib} MiB).",
+                $"The minimum memory ({SettingText.FormatMib(balloon.Value)}) cannot exceed the memory "
+                    + $"({SettingText.FormatMib(memoryMib ?? config.MemoryMib ?? 0)}).",
                 balloonMib is null ? "memory_mib" : "balloon_mib"
             );
         }
@@ -241,11 +289,12 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
                 Description = description,
                 OnBoot = onboot,
             },
+            system,
             unset ?? []
         );
         var changes = settings.Changes;
         // Tags decide which scopes contain a guest.
-        if (AmbientScope.Current?.HasWholeClusters() is false && changes.Any(change => change.What is "tags"))
+        if (AmbientScope.Current?.HasWholeClusters() is false && settings.ChangesTags)
         {
             throw new WrongStateException(
                 "Tags cannot be changed with a scope that lists nodes, pools or tags.",
@@ -262,14 +311,12 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
 
         return new()
         {
-            Summary =
-                $"Change the settings of {handle.DisplayName}: "
-                + $"{string.Join(", ", changes.Select(DescribeChange))}.",
+            Summary = $"Change the settings of {handle.DisplayName}: {settings.Summary}.",
             Changes = changes,
             Warnings =
-                status.Status == "running" && handle.Type is GuestType.Qemu && settings.MayNeedRestart
-                    ? ["The VM is running, so changes to cores or memory may not apply until its next start."]
-                    : [],
+                edited.IsRunning && edited.IsVm && settings.MayNeedRestart
+                    ? [.. warnings, "The VM is running, so changes to its hardware may not apply until its next start."]
+                    : warnings,
             Undo = $"restore the previous values ({settings.Previous})",
         };
     }
@@ -338,7 +385,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             Summary = $"Grow {disk} of {handle.DisplayName} by {addGib} GiB.",
             Changes =
             [
-                new(
+                SettingText.CreateSizeChange(
                     disk,
                     Sizes.ParseGib(volume.Options["size"]) is { } before
                         ? string.Create(CultureInfo.InvariantCulture, $"{before:0.##} GiB")
@@ -348,7 +395,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             ],
             Warnings =
             [
-                "The disk cannot be shrunk again.",
+                "Disks cannot be shrunk.",
                 .. handle.Type is GuestType.Qemu
                     ? (string[])["You will need to grow the partition and the file system inside the guest."]
                     : [],
@@ -393,11 +440,6 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
 
     private static bool ContainsRedaction(string? text) =>
         text?.Contains(SecretRedactor.Blank, StringComparison.Ordinal) is true;
-
-    private static string DescribeChange(Change change) =>
-        change.What is "description" or "tags"
-            ? change.What
-            : $"{change.What} from {change.Before ?? "default"} to {change.After}";
 }
 
 /// <summary>The changed settings, and those pending until the next start. The snapshot is always null.</summary>

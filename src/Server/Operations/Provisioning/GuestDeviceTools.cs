@@ -1,13 +1,12 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
+using Jarvis.Server.Operations.Hardware;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
 /// <summary>Tools that add disks to a guest and change its network interfaces.</summary>
-internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner)
+internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
 {
     private const int TenMinutes = 600;
 
@@ -39,14 +38,14 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
         CancellationToken cancellationToken = default
     )
     {
-        var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var change = await DeviceChanges.AddDiskAsync(
-            handle,
-            config,
+            edited.Handle,
+            edited.Config,
             new(sizeGib, storage, mountPath, backup),
             cancellationToken
         );
-        return await ApplyAsync(handle, config, change, run, cancellationToken);
+        return await runner.ApplyAsync(edited, change, run, cancellationToken);
     }
 
     [Tool(
@@ -83,15 +82,14 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
         CancellationToken cancellationToken = default
     )
     {
-        var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var request = new InterfaceRequest(device, new(bridge, vlan, ipAddress, gateway), firewall, connected)
         {
             MacAddress = macAddress,
         };
-        return await ApplyAsync(
-            handle,
-            config,
-            DeviceChanges.SetInterface(handle, config, request),
+        return await runner.ApplyAsync(
+            edited,
+            DeviceChanges.SetInterface(edited.Handle, edited.Config, request),
             run,
             cancellationToken
         );
@@ -120,9 +118,9 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
         CancellationToken cancellationToken = default
     )
     {
-        var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
-        var change = DeviceChanges.RemoveInterface(handle, config, device);
-        return await ApplyAsync(handle, config, change, run, cancellationToken);
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
+        var change = DeviceChanges.RemoveInterface(edited.Handle, edited.Config, device);
+        return await runner.ApplyAsync(edited, change, run, cancellationToken);
     }
 
     private async Task<Plan> PlanAddDiskAsync(
@@ -135,10 +133,10 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
         CancellationToken cancellationToken
     )
     {
-        var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var change = await DeviceChanges.AddDiskAsync(
-            handle,
-            config,
+            edited.Handle,
+            edited.Config,
             new(sizeGib, storage, mountPath, backup),
             cancellationToken
         );
@@ -159,11 +157,11 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
         CancellationToken cancellationToken
     )
     {
-        var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var network = new NetworkSettings(bridge, vlan, ipAddress, gateway) { AllowsNoAddress = true };
-        var warnings = await network.ValidateAsync(handle.Client, handle.Guest.Node, cancellationToken);
+        var warnings = await network.ValidateAsync(edited.Handle.Client, edited.Node, cancellationToken);
         var request = new InterfaceRequest(device, network, firewall, connected) { MacAddress = macAddress };
-        var plan = DeviceChanges.SetInterface(handle, config, request).Plan;
+        var plan = DeviceChanges.SetInterface(edited.Handle, edited.Config, request).Plan;
         return plan with { Warnings = [.. plan.Warnings, .. warnings] };
     }
 
@@ -174,60 +172,8 @@ internal sealed class GuestDeviceTools(TargetResolver resolver, ProxmoxTaskRunne
         CancellationToken cancellationToken
     )
     {
-        var (handle, config) = await ReadAsync(guest, cluster, cancellationToken);
-        return DeviceChanges.RemoveInterface(handle, config, device).Plan;
-    }
-
-    private async Task<(GuestHandle Handle, GuestConfig Config)> ReadAsync(
-        GuestRef guest,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var handle = resolver.GetGuest(guest, cluster);
-        await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
-        return (
-            handle,
-            await handle.Client.GetGuestConfigNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)
-        );
-    }
-
-    private async Task<DeviceReport> ApplyAsync(
-        GuestHandle handle,
-        GuestConfig config,
-        DeviceChange change,
-        ToolRun run,
-        CancellationToken cancellationToken
-    )
-    {
-        var settings = new Dictionary<string, string>(change.Settings, StringComparer.Ordinal);
-        if (config.Digest is { } digest)
-        {
-            // A concurrent change may have taken the same slot.
-            settings["digest"] = digest;
-        }
-
-        await taskRunner.RunAsync(
-            handle.Cluster,
-            handle.Client,
-            $"Updating {change.Device} of {handle.DisplayName}",
-            token => handle.Client.ConfigureGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, settings, token),
-            run,
-            cancellationToken
-        );
-        var pending = await PendingChanges.ReadKeysAsync(handle, cancellationToken);
-        await run.RequireAsync(async token =>
-            ConfigReadBacks.Create(
-                handle.Guest.DisplayName,
-                ConfigReadBacks.FindDiffering(change.Settings, config, await handle.ReadConfigAsync(token)),
-                pending?.Where(key => key == change.Device || change.Settings.ContainsKey(key)).ToList()
-            )
-        );
-        return new(change.Device, pending?.Contains(change.Device, StringComparer.Ordinal))
-        {
-            Previous = change.Plan.Changes[0].Before,
-            Undo = change.Undo,
-        };
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
+        return DeviceChanges.RemoveInterface(edited.Handle, edited.Config, device).Plan;
     }
 }
 

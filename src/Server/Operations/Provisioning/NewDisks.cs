@@ -15,13 +15,16 @@ internal static class NewDisks
     public static string? GetFormat(StorageView storage) => StorageTypes.HoldsImageFiles(storage.Type) ? "qcow2" : null;
 
     /// <summary>Returns the options of a VM's disk, each with a leading comma.</summary>
-    public static string GetOptions(StorageView storage, string slot, string? scsiController)
+    public static string GetOptions(StorageView storage, string slot, string? scsiController) =>
+        (GetFormat(storage) is { } format ? $",format={format}" : "") + GetDriveOptions(storage, slot, scsiController);
+
+    /// <summary>Returns the options that also apply to an existing volume.</summary>
+    public static string GetDriveOptions(StorageView storage, string slot, string? scsiController)
     {
         var hasIoThread =
             slot.StartsWith("virtio", StringComparison.Ordinal)
             || (slot.StartsWith("scsi", StringComparison.Ordinal) && scsiController == ScsiController);
         return string.Concat(
-            GetFormat(storage) is { } format ? $",format={format}" : "",
             // Proxmox's dialog leaves Discard off, which the health check reports on thin storage.
             StorageTypes.IsThin(storage.Type)
                 ? ",discard=on"

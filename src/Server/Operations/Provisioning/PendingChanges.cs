@@ -1,12 +1,26 @@
 using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Actions;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
-/// <summary>Reads which settings wait for the next start of a guest. Null means that they could not be read.</summary>
+/// <summary>Reads which settings wait for the next start of a guest.</summary>
 internal static class PendingChanges
 {
-    // The change has been applied, so a failed read must not be reported as a failed change.
+    public static bool IsPending(PendingValue row) => row.Pending is not null || row.Delete is > 0;
+
+    /// <summary>Returns every setting, whether it has a pending change or not.</summary>
+    public static Task<IReadOnlyList<PendingValue>> GetRowsAsync(
+        GuestHandle handle,
+        CancellationToken cancellationToken
+    ) => handle.Client.GetPendingNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken);
+
+    public static async Task<IReadOnlyList<string>> GetKeysAsync(
+        GuestHandle handle,
+        CancellationToken cancellationToken
+    ) => [.. (await GetRowsAsync(handle, cancellationToken)).Where(IsPending).Select(row => row.Key)];
+
+    /// <summary>Returns null if the read fails: after a change, that must not be reported as a failed change.</summary>
     public static async Task<IReadOnlyList<string>?> ReadKeysAsync(
         GuestHandle handle,
         CancellationToken cancellationToken
@@ -14,13 +28,7 @@ internal static class PendingChanges
     {
         try
         {
-            var pending = await handle.Client.GetPendingAsync(
-                handle.Guest.Node,
-                handle.Type,
-                handle.Vmid,
-                cancellationToken
-            );
-            return [.. pending.Where(p => p.Pending is not null || p.Delete is > 0).Select(p => p.Key)];
+            return await GetKeysAsync(handle, cancellationToken);
         }
         catch (ProxmoxException)
         {

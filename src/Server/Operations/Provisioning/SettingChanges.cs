@@ -1,8 +1,11 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Hardware;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Proxmox.GuestType;
 
@@ -20,6 +23,15 @@ public enum GuestSetting
     Tags,
     Description,
     Onboot,
+    CpuType,
+    OsType,
+    ScsiController,
+    Agent,
+    Kvm,
+    BootOrder,
+    StartOrder,
+    StartupDelayS,
+    ShutdownTimeoutS,
 }
 
 /// <summary>Compares requested settings with a guest's configuration, and works out the call that sets them back.</summary>
@@ -32,8 +44,17 @@ internal sealed class SettingChanges
     private readonly GuestHandle _handle;
     private readonly List<Row> _rows;
 
+    /// <summary>The new value of each key that <see cref="GuestChange"/> has no property for. Empty removes the key.</summary>
+    private readonly Dictionary<string, string> _systemValues = new(StringComparer.Ordinal);
+
     /// <exception cref="WrongStateException">A setting cannot be unset.</exception>
-    public SettingChanges(GuestHandle handle, GuestConfig config, GuestChange change, IReadOnlyList<GuestSetting> unset)
+    public SettingChanges(
+        GuestHandle handle,
+        GuestConfig config,
+        GuestChange change,
+        SystemSettings system,
+        IReadOnlyList<GuestSetting> unset
+    )
     {
         _handle = handle;
         var isVm = handle.Type is GuestType.Qemu;
@@ -42,15 +63,18 @@ internal sealed class SettingChanges
         var newTags = change.Tags is null
             ? null
             : ToArray(change.Tags.Split(';', StringSplitOptions.RemoveEmptyEntries));
-        var notes = config.Description?.TrimEnd('\n') is { Length: > 0 } text ? text : null;
+        var notes = config.Description?.TrimEnd('\n') is { Length: > 0 } trimmed ? trimmed : null;
         bool? onBoot = config["onboot"] is null ? null : config.OnBoot;
         Row[] rows =
         [
             new(GuestSetting.Cores, "cores", "cores", config.Cores, change.Cores),
             new(GuestSetting.Sockets, "sockets", "sockets", config.Sockets, change.Sockets) { Default = "1" },
-            new(GuestSetting.MemoryMib, "memory", "memory (MiB)", memory, change.MemoryMib),
-            new(GuestSetting.SwapMib, "swap", "swap (MiB)", config.SwapMib, change.SwapMib),
-            new(GuestSetting.BalloonMib, "balloon", "balloon (MiB)", config.BalloonMib, change.BalloonMib),
+            new(GuestSetting.MemoryMib, "memory", "memory", memory, change.MemoryMib) { IsSize = true },
+            new(GuestSetting.SwapMib, "swap", "swap", config.SwapMib, change.SwapMib) { IsSize = true },
+            new(GuestSetting.BalloonMib, "balloon", "minimum memory", config.BalloonMib, change.BalloonMib)
+            {
+                IsSize = true,
+            },
             new(GuestSetting.Name, isVm ? "name" : "hostname", "name", config.Name, change.Name),
             new(GuestSetting.Tags, "tags", "tags", tags, newTags) { Default = "" },
             new(GuestSetting.Description, "description", "description", notes, change.Description?.TrimEnd('\n'))
@@ -58,6 +82,7 @@ internal sealed class SettingChanges
                 Default = "",
             },
             new(GuestSetting.Onboot, "onboot", "start at boot", onBoot, change.OnBoot) { Default = "no" },
+            .. CreateSystemRows(config, system).Where(row => isVm || row.Key == "startup"),
         ];
         if (Array.Find(rows, row => row.After is not null && unset.Contains(row.Setting)) is { } conflict)
         {
@@ -73,35 +98,56 @@ internal sealed class SettingChanges
         [
             .. rows.Where(row => row.After is not null || (row.Before is not null && unset.Contains(row.Setting))),
         ];
+        foreach (var row in _rows.Where(row => row.IsSystem))
+        {
+            var text = _systemValues.GetValueOrDefault(row.Key) ?? config[row.Key];
+            // Proxmox also accepts a start order without its name.
+            var isUnnamedOrder = row.Key == "startup" && text is [>= '0' and <= '9', ..];
+            _systemValues[row.Key] = row.Apply(isUnnamedOrder ? $"order={text}" : text);
+        }
     }
 
     /// <summary>The configuration keys that the request sets or removes.</summary>
-    public IReadOnlyList<string> Keys => [.. _rows.Select(row => row.Key)];
+    public IReadOnlyList<string> Keys => [.. _rows.Select(row => row.Key).Distinct()];
 
     /// <summary>The keys whose value is not the requested one. Proxmox does not keep the white space of notes exactly.</summary>
     public IReadOnlyList<string> DifferingKeys =>
         [
             .. ChangedRows
                 .Where(row =>
-                    row.After is null
+                    (row.After is null && (row.Option is null || row.Format(row.Before) != row.Default))
                     || RemoveWhiteSpace(row.Format(row.Before)) != RemoveWhiteSpace(row.Format(row.After))
                 )
                 .Select(row => row.Key),
         ];
 
-    public IReadOnlyList<string> DeletedKeys => [.. _rows.Where(row => row.After is null).Select(row => row.Key)];
-
-    public IReadOnlyList<Change> Changes =>
+    public IReadOnlyList<string> DeletedKeys =>
         [
-            .. ChangedRows.Select(row => new Change(
-                row.Label,
-                Redact(row.Format(row.Before)),
-                row.Format(row.After) ?? "default"
-            )),
+            .. _rows.Where(row => row.After is null && !row.IsSystem).Select(row => row.Key),
+            .. _systemValues.Where(setting => setting.Value.Length == 0).Select(setting => setting.Key),
         ];
 
+    /// <summary>The values to send for <see cref="SystemSettings"/>, with the options that the request leaves alone.</summary>
+    public IReadOnlyDictionary<string, string> SystemValues =>
+        _systemValues.Where(setting => setting.Value.Length > 0).ToDictionary();
+
+    public IReadOnlyList<Change> Changes => [.. ChangedRows.Select(ToChange)];
+
+    /// <summary>The changes in a sentence, such as "memory from 8 to 12 GiB, tags".</summary>
+    public string Summary =>
+        string.Join(
+            ", ",
+            ChangedRows.Zip(Changes, (row, change) =>
+                row.Setting is GuestSetting.Description or GuestSetting.Tags
+                    ? row.Label
+                    : $"{row.Label} from {change.Before ?? "default"} to {change.After}"
+            )
+        );
+
+    public bool ChangesTags => ChangedRows.Any(row => row.Setting is GuestSetting.Tags);
+
     public bool MayNeedRestart =>
-        ChangedRows.Any(row => row.Setting is GuestSetting.Cores or GuestSetting.Sockets or GuestSetting.MemoryMib);
+        ChangedRows.Any(row => row.Key is "cores" or "sockets" or "memory" || (row.IsSystem && row.Key != "startup"));
 
     /// <summary>The previous values, such as "cores: 2; tags: not set".</summary>
     public string Previous =>
@@ -140,6 +186,74 @@ internal sealed class SettingChanges
         return UndoCall.Create("update_guest", _handle, arguments);
     }
 
+    private static Row[] CreateSystemRows(GuestConfig config, SystemSettings system)
+    {
+        var startup = PropertyString.Parse(config["startup"] ?? "", "order");
+        var cpuType = PropertyString.Parse(config["cpu"] ?? "", "cputype")["cputype"];
+        var agent = PropertyString.Parse(config["agent"] ?? "", "enabled")["enabled"];
+        var order = BootOrder.Read(config) is { Count: > 0 } devices ? ToArray(devices) : null;
+        var newOrder = system.BootOrder is null ? null : ToArray(system.BootOrder);
+        return
+        [
+            new(GuestSetting.CpuType, "cpu", "CPU type", cpuType, system.CpuType)
+            {
+                Option = "cputype",
+                Default = "kvm64",
+                DefaultKeyValue = "kvm64",
+            },
+            new(GuestSetting.OsType, "ostype", "OS type", config.OsType, system.OsType),
+            new(GuestSetting.ScsiController, "scsihw", "SCSI controller", config["scsihw"], system.ScsiController)
+            {
+                Default = "lsi",
+            },
+            new(GuestSetting.Agent, "agent", "guest agent", ParseFlag(agent), system.Agent)
+            {
+                Option = "enabled",
+                Default = "no",
+                DefaultKeyValue = "0",
+            },
+            new(GuestSetting.Kvm, "kvm", "KVM", ParseFlag(config["kvm"]), system.Kvm) { Default = "yes" },
+            new(GuestSetting.BootOrder, "boot", "boot order", order, newOrder),
+            new(GuestSetting.StartOrder, "startup", "start order", ParseNumber(startup["order"]), system.StartOrder)
+            {
+                Option = "order",
+            },
+            new(
+                GuestSetting.StartupDelayS,
+                "startup",
+                "startup delay (s)",
+                ParseNumber(startup["up"]),
+                system.StartupDelayS
+            )
+            {
+                Option = "up",
+            },
+            new(
+                GuestSetting.ShutdownTimeoutS,
+                "startup",
+                "shutdown timeout (s)",
+                ParseNumber(startup["down"]),
+                system.ShutdownTimeoutS
+            )
+            {
+                Option = "down",
+            },
+        ];
+    }
+
+    private static Change ToChange(Row row)
+    {
+        var label = char.ToUpperInvariant(row.Label[0]) + row.Label[1..];
+        var before = Redact(row.Format(row.Before));
+        var after = row.Format(row.After) ?? "default";
+        return row.IsSize ? SettingText.CreateSizeChange(label, before, after) : new(label, before, after);
+    }
+
+    private static bool? ParseFlag(string? text) => text is null ? null : text is "1" or "on" or "yes" or "true";
+
+    private static int? ParseNumber(string? text) =>
+        int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
+
     private static JsonArray ToArray(IEnumerable<string> tags) => [.. tags.Select(tag => (JsonNode)tag)];
 
     private static string RemoveWhiteSpace(string? text) =>
@@ -158,12 +272,47 @@ internal sealed class SettingChanges
         /// <summary>The text of the value that applies while the setting is not set, if there is a fixed one.</summary>
         public string? Default { get; init; }
 
+        public bool IsSize { get; init; }
+
+        /// <summary>The option that holds the setting, if the key's value is a property string.</summary>
+        public string? Option { get; init; }
+
+        /// <summary>For the option that is written without its name, and that other options require: its default.</summary>
+        public string? DefaultKeyValue { get; init; }
+
+        public bool IsSystem => Setting >= GuestSetting.CpuType;
+
+        /// <summary>Returns the key's new value, which is empty if nothing is left.</summary>
+        public string Apply(string? text)
+        {
+            var value = After?.GetValueKind() switch
+            {
+                JsonValueKind.True => "1",
+                JsonValueKind.False => "0",
+                JsonValueKind.Array => BootOrder.Format(After.AsArray().Select(device => $"{device}")),
+                _ => After?.ToString(),
+            };
+            if (Option is null)
+            {
+                return value ?? "";
+            }
+
+            var isDefaultKey = DefaultKeyValue is not null;
+            var hasOthers = PropertyText.With(text, Option, null, isDefaultKey).Length > 0;
+            return PropertyText.With(text, Option, value ?? (hasOthers ? DefaultKeyValue : null), isDefaultKey);
+        }
+
         public string? Format(JsonNode? value) =>
             value?.GetValueKind() switch
             {
                 null => Default,
                 JsonValueKind.True => "yes",
                 JsonValueKind.False => "no",
+                JsonValueKind.Number when IsSize => SettingText.FormatMib(value.GetValue<int>()),
+                JsonValueKind.Array when Setting is GuestSetting.BootOrder => string.Join(
+                    ", ",
+                    value.AsArray().Select(device => $"{device}")
+                ),
                 JsonValueKind.Array => string.Join(
                     ' ',
                     value.AsArray().Select(tag => $"{tag}").Order(StringComparer.Ordinal)

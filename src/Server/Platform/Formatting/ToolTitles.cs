@@ -10,13 +10,16 @@ internal static class ToolTitles
         new Dictionary<string, string>
         {
             ["call_home_service"] = "Control a smart home device",
+            ["eject_iso"] = "Eject ISO",
             ["execute_command"] = "Run a shell command",
             ["execute_in_guest"] = "Run a shell command",
             ["execute_ssh"] = "Run a read-only command",
             ["forget"] = "Delete or restore a memory",
+            ["insert_iso"] = "Insert ISO",
             ["inspect_guest"] = "Run a read-only command",
             ["notify"] = "Send a notification",
             ["remember"] = "Save a memory",
+            ["update_disk"] = "Change disk options",
             ["update_guest"] = "Change settings",
         }.ToFrozenDictionary(StringComparer.Ordinal);
 

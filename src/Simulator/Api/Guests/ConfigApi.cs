@@ -127,7 +127,17 @@ internal static class ConfigApi
 
         var storage = call.GetRequired("storage");
         call.Permissions.Require("/storage/" + storage, "Datastore.AllocateSpace");
-        json.WriteStringValue(call.Cluster.Configs.MoveDisk(guest, slot, storage, call.User, call.GetFlag("delete")));
+        json.WriteStringValue(
+            call.Cluster.Configs.MoveDisk(
+                guest,
+                slot,
+                storage,
+                call.User,
+                call.GetFlag("delete"),
+                call.GetOptional("format"),
+                call.GetOptional("digest")
+            )
+        );
     }
 
     /// <summary>Writes a number where the schema has one. A VM's memory has been a property string since 8.0.</summary>
@@ -153,7 +163,9 @@ internal static class ConfigApi
 
     private static Dictionary<string, string> ReadSettings(ApiCall call)
     {
-        foreach (var name in call.Arguments.Keys.Concat(call.GetList("delete")))
+        // A container's revert is checked like a removal.
+        var reverted = call.Kind == GuestKind.Lxc ? call.GetList("revert") : [];
+        foreach (var name in call.Arguments.Keys.Concat(call.GetList("delete")).Concat(reverted))
         {
             RequireSettingPrivilege(call, name);
         }
@@ -190,16 +202,19 @@ internal static class ConfigApi
             call.GetOptional(name)
         );
         var baseName = name.TrimEnd('0', '1', '2', '3', '4', '5', '6', '7', '8', '9');
+        var drive = GuestDisk.Parse(name, call.GetOptional(name) ?? call.Guest.Config[name] ?? "");
         var privilege = baseName switch
         {
+            _ when drive is { IsCdrom: true, IsCloudInit: false } => "VM.Config.CDROM",
+            "features" => "VM.Allocate",
+            "boot" or "tpmstate" => "VM.Config.Disk",
             "cores" or "sockets" or "cpu" or "cpulimit" or "cpuunits" or "numa" or "vcpus" or "smp" or "affinity" =>
                 "VM.Config.CPU",
             "memory" or "balloon" or "shares" or "swap" or "hugepages" => "VM.Config.Memory",
             "net" => "VM.Config.Network",
             "nameserver" or "searchdomain" or "hostname" when call.Kind == GuestKind.Lxc => "VM.Config.Network",
             "scsi" or "virtio" or "sata" or "ide" or "efidisk" or "rootfs" or "mp" or "unused" => "VM.Config.Disk",
-            "usb" or "hostpci" or "serial" or "scsihw" or "vga" or "machine" or "rng" or "tpmstate" =>
-                "VM.Config.HWType",
+            "usb" or "hostpci" or "serial" or "scsihw" or "vga" or "machine" or "rng" or "kvm" => "VM.Config.HWType",
             "ipconfig" or "ciuser" or "cipassword" or "sshkeys" or "citype" or "nameserver" or "searchdomain" =>
                 "VM.Config.Cloudinit",
             _ => "VM.Config.Options",
@@ -208,9 +223,15 @@ internal static class ConfigApi
         {
             call.Permissions.RequireAny($"/vms/{call.Path["vmid"]}", privilege, "VM.Config.Network");
         }
-        else if (!ControlParameters.Contains(name) || name == "revert")
+        else if (!ControlParameters.Contains(name))
         {
             call.Permissions.Require($"/vms/{call.Path["vmid"]}", privilege);
+        }
+
+        // A VM's start order affects the node.
+        if (name == "startup" && call.Kind == GuestKind.Qemu)
+        {
+            call.Permissions.Require("/", "Sys.Modify");
         }
     }
 }

@@ -131,6 +131,20 @@ internal static class MigrateApi
             throw PveException.InvalidParameter("force", "Only root may use this option.");
         }
 
+        var storage = call.GetOptional("targetstorage") ?? call.GetOptional("target-storage");
+        if (storage is not (null or "1"))
+        {
+            call.Permissions.Require($"/vms/{call.Path["vmid"]}", "VM.Config.Disk");
+            var target = call.Cluster.GetStorageOn(call.GetRequired("target"), storage);
+            call.Permissions.Require("/storage/" + storage, "Datastore.AllocateSpace");
+            if (!target.SupportsContent(guest.Kind == GuestKind.Qemu ? "images" : "rootdir"))
+            {
+                throw PveException.Failed(
+                    $"storage '{storage}' does not support {(guest.Kind == GuestKind.Qemu ? "vm images" : "CT rootdirs")}"
+                );
+            }
+        }
+
         json.WriteStringValue(
             call.Cluster.Migration.Migrate(
                 guest,
@@ -142,7 +156,7 @@ internal static class MigrateApi
                     Force = call.GetFlag("force"),
                     Restart = call.GetFlag("restart"),
                     WithLocalDisks = call.GetFlag("with-local-disks"),
-                    TargetStorage = call.GetOptional("targetstorage") ?? call.GetOptional("target-storage"),
+                    TargetStorage = storage,
                     BandwidthLimit = call.GetInt("bwlimit") ?? 0,
                 }
             )

@@ -8,6 +8,9 @@ internal static partial class EndpointTable
     private static IEnumerable<PveEndpoint> Qemu() =>
         [
             Get("/nodes/{node}/qemu", "all", "full?:boolean", GuestsApi.List),
+            Get("/nodes/{node}/capabilities/qemu/cpu", "all", "", HardwareApi.CpuModels),
+            Get("/cluster/mapping/pci", "all", "", HardwareApi.PciMappings),
+            Get("/cluster/mapping/usb", "all", "", HardwareApi.UsbMappings),
             Get("/nodes/{node}/qemu/{vmid}/status/current", GuestAudit, "", GuestsApi.Current),
             Post(
                 "/nodes/{node}/qemu/{vmid}/status/start",

@@ -7,6 +7,8 @@ internal static class VersionDifferences
 {
     private static readonly (string Method, string Path, Version Since)[] Endpoints =
     [
+        ("GET", "/cluster/mapping/pci", new(8, 0)),
+        ("GET", "/cluster/mapping/usb", new(8, 0)),
         ("GET", "/nodes/{node}/lxc/{vmid}/interfaces", new(8, 0)),
         ("GET", "/nodes/{node}/lxc/{vmid}/migrate", new(9, 0)),
         ("GET", "/cluster/ha/rules", new(9, 0)),

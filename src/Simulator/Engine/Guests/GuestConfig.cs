@@ -67,11 +67,42 @@ internal sealed class GuestConfig
     {
         foreach (var (key, value) in pending)
         {
-            this[key] = value;
+            Apply(key, value);
         }
 
         digest = null;
         pending.Clear();
+    }
+
+    /// <summary>Sets or removes a setting. A removed disk becomes unused, and an attached one is no longer unused.</summary>
+    public void Apply(string key, string? value)
+    {
+        if (
+            value is null
+            && this[key] is { } old
+            && GuestDisk.Parse(key, old) is { IsUnused: false, IsCdrom: false, IsHostPath: false } disk
+        )
+        {
+            AddUnused(disk.Volume);
+        }
+
+        if (value is not null && GuestDisk.Parse(key, value) is { IsUnused: false } attached)
+        {
+            RemoveUnused(attached.Volume);
+        }
+
+        this[key] = value;
+    }
+
+    public void AddUnused(string volume) =>
+        this[Enumerable.Range(0, values.Count + 1).Select(i => $"unused{i}").First(key => this[key] is null)] = volume;
+
+    private void RemoveUnused(string volume)
+    {
+        if (Disks().FirstOrDefault(disk => disk.IsUnused && disk.Volume == volume) is { } unused)
+        {
+            this[unused.Slot] = null;
+        }
     }
 
     /// <summary>The configuration with the pending changes applied.</summary>

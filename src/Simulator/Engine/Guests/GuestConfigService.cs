@@ -18,12 +18,14 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
         "hookscript",
         "lock",
         "template",
-        "boot",
         "cpulimit",
         "cpuunits",
         "shares",
         "balloon",
     ];
+
+    /// <summary>The options of a VM's disk that cannot change while it runs.</summary>
+    private static readonly string[] ColdDiskOptions = ["aio=", "cache=", "discard=", "iothread=", "ro=", "ssd="];
 
     /// <summary>Changes options. Changes that cannot be applied to a running guest become pending.</summary>
     public void Update(
@@ -40,6 +42,16 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
         guest.CheckLock(skiplock);
         foreach (var key in revert ?? [])
         {
+            // A disk that was only pending has been allocated already.
+            if (
+                guest.Config[key] is null
+                && guest.Config.Pending.GetValueOrDefault(key) is { } added
+                && GuestDisk.Parse(key, added) is { IsCdrom: false } disk
+            )
+            {
+                guest.Config.AddUnused(disk.Volume);
+            }
+
             guest.Config.Revert(key);
         }
 
@@ -50,7 +62,16 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
 
         foreach (var (key, value) in set)
         {
-            SetOption(guest, key, ResolveOption(guest, key, value));
+            if (guest.Kind == GuestKind.Lxc && GuestDisk.IsSlot(key) && guest.Config.GetFlag("protection"))
+            {
+                throw PveException.Failed($"can't update CT {guest.VmId} drive '{key}' - protection mode enabled");
+            }
+
+            // Allocating a volume writes it to the configuration, although the change may have to wait.
+            var before = guest.Config[key];
+            var resolved = ResolveOption(guest, key, value);
+            guest.Config[key] = before;
+            SetOption(guest, key, resolved);
         }
 
         guest.Refresh();
@@ -186,55 +207,87 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
         }
     }
 
-    public string MoveDisk(VirtualGuest guest, string slot, string target, string user, bool delete = false)
+    public string MoveDisk(
+        VirtualGuest guest,
+        string slot,
+        string target,
+        string user,
+        bool delete = false,
+        string? format = null,
+        string? digest = null
+    )
     {
         cluster.Quorum.Require(guest.Node);
         guest.CheckLock(false);
+        RequireDigest(guest, digest);
+        var isVm = guest.Kind == GuestKind.Qemu;
         var disk = guest.Config.Disks().FirstOrDefault(d => d.Slot == slot)
             ?? throw PveException.Failed($"disk '{slot}' does not exist");
-        if (disk.Storage == target)
+        var storage = cluster.GetStorageOn(guest.Node, target);
+        var hasSnapshots = guest.Snapshots.Exists(s => s.Config.Disks().Any(d => d.Volume == disk.Volume));
+        var error = disk switch
         {
-            throw PveException.Failed($"you can't move to the same storage with same format");
+            _ when !isVm && guest.Running => "cannot move volumes of a running container",
+            { IsUnused: true } when !isVm =>
+                $"cannot move volume '{slot}', only configured volumes can be moved to another storage",
+            { IsCdrom: true, IsCloudInit: false } => "you can't move a cdrom",
+            { IsHostPath: true } => $"unable to parse volume ID '{disk.Volume}'",
+            _ when isVm && disk.Storage == target && (format ?? disk.Format) == disk.Format =>
+                "you can't move to the same storage with same format",
+            _ when isVm && !storage.SupportsContent("images") => $"storage '{target}' does not support vm images",
+            _ when delete && hasSnapshots =>
+                $"you can't move a {(isVm ? "disk" : "volume")} with snapshots and delete the source",
+            _ => null,
+        };
+        if (error is not null)
+        {
+            throw PveException.Failed(error);
         }
 
-        var storage = cluster.GetStorageOn(guest.Node, target);
-        var type = guest.Kind == GuestKind.Qemu ? "qmmove" : "move_volume";
+        var source = cluster.Storages[disk.Storage];
         return cluster.Tasks.Launch(
             cluster.GetLiveNode(guest.Node),
-            type,
+            isVm ? "qmmove" : "move_volume",
             VirtualGuest.FormatVmId(guest.VmId),
             user,
             run => run.WithLock(guest, () =>
                 {
-                    cluster.Volumes.RequireSpace(storage, guest.Node, disk.Size / 2);
-                    run.Log($"create full clone of drive {slot} ({disk.Volume})");
-                    run.SimulateCopy(disk.Size, cluster.Random.Between(150.0, 400.0), () =>
+                    if (guest.Running && slot == "tpmstate0")
                     {
-                        var number = guest.Config.Disks().Count();
-                        var old = cluster.Storages[disk.Storage].Find(disk.Volume, guest.Node);
-                        VolumeService.Allocate(
+                        throw PveException.Failed(
+                            "storage migration failed: cannot move TPM state while VM is running"
+                        );
+                    }
+
+                    var old = source.Find(disk.Volume, guest.Node);
+                    var size = old?.Size ?? disk.Size;
+                    cluster.Volumes.RequireSpace(storage, guest.Node, size / 2);
+                    run.Log($"create full clone of drive {slot} ({disk.Volume})");
+                    run.SimulateCopy(size, cluster.Random.Between(150.0, 400.0), () =>
+                    {
+                        var copy = VolumeService.Allocate(
                             guest,
                             slot,
                             storage,
-                            disk.Size,
-                            number,
+                            size,
+                            0,
                             cluster.Now,
                             guest.Load.DiskFill,
                             disk.Options,
-                            disk.Format
+                            format ?? disk.Format
                         );
+                        if (disk.IsUnused)
+                        {
+                            guest.Config[slot] = copy.VolId;
+                        }
+
                         if (delete && old is not null)
                         {
-                            cluster.Storages[disk.Storage].Remove(old);
+                            source.Remove(old);
                         }
                         else
                         {
-                            guest.Config[
-                                "unused"
-                                    + guest
-                                        .Config.Disks()
-                                        .Count(d => d.Slot.StartsWith("unused", StringComparison.Ordinal))
-                            ] = disk.Volume;
+                            guest.Config.AddUnused(disk.Volume);
                         }
 
                         guest.Refresh();
@@ -360,12 +413,54 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
         return string.Join(',', parts);
     }
 
-    private static bool AppliesImmediately(VirtualGuest guest, string key) =>
-        !guest.Running
-        || HotplugKeys.Contains(key)
-        || IsNet(key)
-        || GuestDisk.IsSlot(key)
-        || (guest.Kind == GuestKind.Lxc && key is ("cores" or "memory" or "swap" or "hostname"));
+    /// <summary>The value is null for a removal.</summary>
+    private static bool AppliesImmediately(VirtualGuest guest, string key, string? value)
+    {
+        if (!guest.Running || HotplugKeys.Contains(key) || IsNet(key))
+        {
+            return true;
+        }
+
+        if (GuestDisk.IsSlot(key))
+        {
+            return CanHotPlugDisk(guest, key, value);
+        }
+
+        return guest.Kind == GuestKind.Lxc
+            ? key is "cores" or "memory" or "swap" or "hostname"
+            : key.StartsWith("usb", StringComparison.Ordinal);
+    }
+
+    private static bool CanHotPlugDisk(VirtualGuest guest, string key, string? value)
+    {
+        if (key.StartsWith("unused", StringComparison.Ordinal))
+        {
+            return true;
+        }
+
+        if (guest.Config[key] is not { } current)
+        {
+            return key is not ("efidisk0" or "tpmstate0");
+        }
+
+        if (guest.Kind == GuestKind.Lxc)
+        {
+            return false;
+        }
+
+        return value is null
+            ? key.StartsWith("scsi", StringComparison.Ordinal) || key.StartsWith("virtio", StringComparison.Ordinal)
+            : GetColdOptions(current).SetEquals(GetColdOptions(value));
+    }
+
+    private static HashSet<string> GetColdOptions(string drive) =>
+        [
+            .. drive
+                .Split(',')
+                .Where(option =>
+                    Array.Exists(ColdDiskOptions, name => option.StartsWith(name, StringComparison.Ordinal))
+                ),
+        ];
 
     private static void SetOption(VirtualGuest guest, string key, string value)
     {
@@ -373,10 +468,10 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
         {
             guest.Lock = value;
         }
-        else if (AppliesImmediately(guest, key))
+        else if (AppliesImmediately(guest, key, value))
         {
             guest.Config.Revert(key);
-            guest.Config[key] = value;
+            guest.Config.Apply(key, value);
         }
         else if (guest.Config[key] == value)
         {
@@ -388,7 +483,7 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
         }
     }
 
-    private static void DeleteOption(VirtualGuest guest, string key)
+    private void DeleteOption(VirtualGuest guest, string key)
     {
         if (key == "lock")
         {
@@ -396,25 +491,43 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
             return;
         }
 
-        if (
-            GuestDisk.IsSlot(key)
-            && !key.StartsWith("unused", StringComparison.Ordinal)
-            && guest.Config.Disks().FirstOrDefault(d => d.Slot == key) is { IsCdrom: false } disk
-        )
+        if (guest.Config.Disks().FirstOrDefault(d => d.Slot == key) is { } disk)
         {
-            guest.Config[
-                "unused" + guest.Config.Disks().Count(d => d.Slot.StartsWith("unused", StringComparison.Ordinal))
-            ] = disk.Volume;
+            if (guest.Config.GetFlag("protection"))
+            {
+                throw PveException.Failed($"can't remove drive '{key}' - protection mode enabled");
+            }
+
+            // Removing an unused disk destroys its volume.
+            if (
+                disk.IsUnused
+                && cluster.Storages.GetValueOrDefault(disk.Storage)?.Find(disk.Volume, guest.Node) is { } volume
+            )
+            {
+                cluster.Storages[disk.Storage].Remove(volume);
+            }
         }
 
+        RemoveFromBootOrder(guest, key);
         guest.Config.Revert(key);
-        if (AppliesImmediately(guest, key))
+        if (AppliesImmediately(guest, key, null))
         {
-            guest.Config[key] = null;
+            guest.Config.Apply(key, null);
         }
         else if (guest.Config[key] is not null)
         {
             guest.Config.SetPending(key, null);
+        }
+    }
+
+    private static void RemoveFromBootOrder(VirtualGuest guest, string key)
+    {
+        const string Prefix = "order=";
+        var boot = guest.Config["boot"] ?? "";
+        var order = boot.StartsWith(Prefix, StringComparison.Ordinal) ? boot[Prefix.Length..].Split(';').ToList() : [];
+        if (order.Remove(key))
+        {
+            SetOption(guest, "boot", order.Count == 0 ? " " : Prefix + string.Join(';', order));
         }
     }
 }

@@ -26,6 +26,7 @@ internal sealed record GuestDisk(string Slot, string Volume, long Size, string O
 
     /// <summary>The cloud-init drive that Proxmox generates.</summary>
     public bool IsCloudInit => Volume.Contains("-cloudinit", StringComparison.Ordinal);
+    public bool IsUnused => Slot.StartsWith("unused", StringComparison.Ordinal);
     public bool IsRoot => Slot is "rootfs" || Slot.EndsWith('0');
 
     /// <summary>A bind mount, or a device or file of the node.</summary>

@@ -214,6 +214,14 @@ internal sealed class MigrationService(VirtualCluster cluster)
                     throw PveException.Failed(error);
                 }
 
+                if (local.FirstOrDefault(d => !CanCopy(d, options.TargetStorage, live)) is { } incompatible)
+                {
+                    throw PveException.Failed(
+                        $"storage migration for '{incompatible.Volume}' to storage '{options.TargetStorage}' failed - cannot migrate from storage type "
+                            + $"'{cluster.Storages[incompatible.Storage].Type}' to '{cluster.Storages[options.TargetStorage!].Type}'"
+                    );
+                }
+
                 guest.Lock = "migrate";
                 var restart = guest.Running && guest.Kind == GuestKind.Lxc;
                 if (restart)
@@ -347,17 +355,21 @@ internal sealed class MigrationService(VirtualCluster cluster)
             else
             {
                 guest.Node = node;
-                VolumeService.Allocate(
+                var copy = VolumeService.Allocate(
                     guest,
                     disk.Slot,
                     cluster.Storages[storage],
-                    disk.Size,
+                    volume.Size,
                     0,
                     cluster.Now,
                     guest.Load.DiskFill,
                     disk.Options,
                     disk.Format
                 );
+                if (disk.IsUnused)
+                {
+                    guest.Config[disk.Slot] = copy.VolId;
+                }
             }
         }
 
@@ -378,6 +390,20 @@ internal sealed class MigrationService(VirtualCluster cluster)
         {
             ha.Node = node;
         }
+    }
+
+    /// <summary>Only a running VM's disks are mirrored. Other volumes need an export format that the target can import.</summary>
+    private bool CanCopy(GuestDisk disk, string? targetStorage, bool live)
+    {
+        var isMirrored = live && !disk.IsUnused && !disk.IsCloudInit && disk.Slot != "tpmstate0";
+        if (isMirrored || targetStorage is null or "1")
+        {
+            return true;
+        }
+
+        var target = cluster.Storages[targetStorage];
+        return (cluster.Storages[disk.Storage].Type == "zfspool") == (target.Type == "zfspool")
+            && (disk.Format == "raw" || target.IsFile);
     }
 
     private static string? FindDeviceError(VirtualGuest guest, bool force)

@@ -87,6 +87,22 @@ public sealed class ResponseFormatterTests
         Assert.StartsWith(expectedPrefix, text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_refusal_that_names_the_action_is_not_introduced_again()
+    {
+        const string Reason = "Cannot start plex (101): its storage is offline.";
+        var calls = Assert.IsType<Intent.ToolCalls>(
+            IntentParser.Parse(new("start plex", Lab.Clusters), DialogueContext.Empty, Lab.Now)
+        );
+        var refusal = new ToolOutcome.Refused { AuditId = "", Verdict = new Verdict(VerdictCode.DenyState, Reason) };
+
+        var text = new ResponseFormatter(calls, Lab.Now).Format([
+            ToolAnswer.FromOutcome(refusal, calls.Requests[0].Tool, null),
+        ]);
+
+        Assert.Equal(Reason, text);
+    }
+
     [Theory]
     [InlineData("start_container", """{"guest":104}""", "Start jellyfin (104)?", "Started jellyfin (104).")]
     [InlineData("stop_vm", """{"guest":"web"}""", "Stop web (100)?", "Stopped web (100).")]

@@ -39,6 +39,30 @@ public sealed class AuditCheckTests
     }
 
     [Theory]
+    [InlineData("guest-no-autostart", "update_guest")]
+    [InlineData("guest-unused-disk", "attach_disk")]
+    [InlineData("backup-disk-excluded", "include_disk_in_backup")]
+    [InlineData("vm-iothread-ignored", "update_guest")]
+    [InlineData("vm-iso-mounted", "eject_iso")]
+    [InlineData("vm-legacy-cpu", "update_guest")]
+    [InlineData("vm-no-agent", "update_guest")]
+    [InlineData("vm-no-discard", "update_disk")]
+    [InlineData("vm-no-efi-disk", "set_firmware")]
+    [InlineData("vm-no-kvm", "update_guest")]
+    [InlineData("vm-no-tpm", "set_firmware")]
+    [InlineData("vm-pending-changes", "revert_pending_changes")]
+    [InlineData("vm-too-many-cpus", "update_guest")]
+    [InlineData("vm-unsafe-cache", "update_disk")]
+    public void A_finding_that_a_setting_fixes_proposes_that_change(string kind, string tool)
+    {
+        var patch = AuditCases.All.First(c => c.Kind == kind).Fires;
+
+        var finding = Assert.Single(Evaluate(patch).Findings, f => f.Kind == kind);
+
+        Assert.Equal(tool, (finding.Proposal ?? finding.Proposals[0]).Tool);
+    }
+
+    [Theory]
     [MemberData(nameof(Passing))]
     public void A_check_runs_and_does_not_fire(string kind, string target, string patch)
     {

@@ -117,7 +117,7 @@ public sealed class HaMigrationTests
             "an HA rule forbids it (resource-affinity of ct:103)"
         );
         Assert.Contains(
-            "HA will move spare off pve1 when it is started",
+            "HA will move spare (105) off pve1 when it is started",
             await rig.PlanTextAsync("migrate_guest", new { guest = 105, target_node = "pve1" }),
             StringComparison.Ordinal
         );

@@ -36,7 +36,7 @@ public sealed class MigrateAndCloneToolsTests
 
         Assert.Contains("without downtime", vm.GetProperty("summary").GetString(), StringComparison.Ordinal);
         Assert.Contains(vm.GetProperty("warnings").EnumerateArray(), w =>
-            w.GetString()!.StartsWith("web is managed by HA", StringComparison.Ordinal)
+            w.GetString()!.StartsWith("web (100) is managed by HA", StringComparison.Ordinal)
         );
         Assert.Equal("changes", vm.GetProperty("targets")[0].GetProperty("effect").GetString());
         Assert.Contains("with a restart", container.GetProperty("summary").GetString(), StringComparison.Ordinal);

@@ -68,7 +68,7 @@ public sealed class GuestConfigToolsTests
         ).Answer.GetProperty("approval").GetProperty("plan");
 
         Assert.Equal(
-            ["memory (MiB): 2048 → 3072", "tags:  → lab"],
+            ["Memory: 2 → 3 GiB", "Tags:  → lab"],
             plan.GetProperty("changes")
                 .EnumerateArray()
                 .Select(c =>

@@ -15,18 +15,17 @@ public sealed class UndoTests
         await rig.PutToProxmoxAsync($"{Container}/config", ("delete", "cores,tags,description,onboot"));
         const string Args =
             """{"guest":103,"cores":3,"memory_mib":640,"tags":["a"],"description":"New","onboot":true}""";
-        var memory = (await ReadAsync(rig, Container))["memory"];
-        var previous =
-            $"cores: not set; memory (MiB): {memory}; tags: not set; description: not set; start at boot: not set";
+        const string Previous =
+            "cores: not set; memory: 1 GiB; tags: not set; description: not set; start at boot: not set";
 
         var (_, preview) = await rig.CallAsync("update_guest", JsonElement.Parse(Args), dryRun: true);
         var result = await AssertUndoneAsync(rig, Container, "update_guest", Args);
 
         Assert.Equal(
-            $"restore the previous values ({previous})",
+            $"restore the previous values ({Previous})",
             preview.GetProperty("plan").GetProperty("undo").GetString()
         );
-        Assert.Equal(previous, result.GetProperty("previous").GetString());
+        Assert.Equal(Previous, result.GetProperty("previous").GetString());
 
         await rig.PutToProxmoxAsync(
             $"{Vm}/config",
@@ -44,11 +43,44 @@ public sealed class UndoTests
     }
 
     [Fact]
+    public async Task Hardware_changes_are_restored_with_their_other_options()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.PutToProxmoxAsync(
+            $"{Vm}/config",
+            ("cpu", "kvm64,flags=+aes"),
+            ("agent", "1,fstrim_cloned_disks=1"),
+            ("startup", "order=2,up=5"),
+            ("ide2", "local:iso/debian-13.2.0-amd64-netinst.iso,media=cdrom")
+        );
+        (string Guest, string Tool, string Args)[] cases =
+        [
+            (
+                Vm,
+                "update_guest",
+                """{"guest":104,"cpu_type":"host","agent":false,"kvm":false,"boot_order":["ide2","scsi0"],"start_order":9,"shutdown_timeout_s":30,"unset":["startup_delay_s"]}"""
+            ),
+            (Vm, "update_disk", """{"guest":104,"disk":"scsi0","discard":false,"cache":"writeback"}"""),
+            (Vm, "eject_iso", """{"guest":104}"""),
+            (Vm, "add_device", """{"guest":104,"type":"usb","mapping":"dongle"}"""),
+            (Container, "set_container_features", """{"guest":103,"nesting":false}"""),
+            (Container, "update_guest", """{"guest":103,"start_order":1}"""),
+        ];
+        foreach (var (guest, tool, args) in cases)
+        {
+            await AssertUndoneAsync(rig, guest, tool, args);
+        }
+    }
+
+    [Fact]
     public async Task Network_changes_are_restored_with_their_MAC_address()
     {
         await using var rig = await ToolRig.StartAsync();
         await rig.PutToProxmoxAsync($"{Container}/config", ("net1", "name=eth1,bridge=vmbr0,tag=5,type=veth"));
-        await rig.PutToProxmoxAsync($"{Vm}/config", ("ide0", "nfs:cloudinit"));
+        // Proxmox takes a removed interface out of the boot order, which the undo does not restore.
+        var removal = await rig.PlanTextAsync("remove_network_interface", new { guest = 104, device = "net0" });
+        Assert.Contains("out of the boot order", removal, StringComparison.Ordinal);
+        await rig.PutToProxmoxAsync($"{Vm}/config", ("ide0", "nfs:cloudinit"), ("boot", "order=scsi0"));
         (string Guest, string Tool, string Args)[] cases =
         [
             (

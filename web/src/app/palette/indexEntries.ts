@@ -1,7 +1,12 @@
 import type { GuestView } from '../../contract/hubs.gen.ts'
 import type { SearchResultView } from '../../contract/rest.gen.ts'
 import { type ActionDialog, openActionDialog } from '../../features/actions/dialogStore.ts'
-import type { GuestDialog, NodeDialog, ProvisioningDialog } from '../../features/actions/store.ts'
+import type {
+  EditLocation,
+  GuestDialog,
+  NodeDialog,
+  ProvisioningDialog,
+} from '../../features/actions/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { tokenizeQuery } from '../../lib/fuzzy.ts'
 import { createLogsEntry } from './logsEntry.ts'
@@ -17,6 +22,20 @@ const GUEST_DIALOGS: Readonly<Record<string, GuestDialog['kind']>> = {
   resize_disk: 'resize',
   rollback_snapshot: 'rollback',
   update_guest: 'edit',
+}
+
+const EDIT_LOCATIONS: Readonly<Record<string, EditLocation>> = {
+  add_device: { section: 'Devices', device: 'new' },
+  add_disk: { section: 'Disks', device: 'new' },
+  attach_disk: { section: 'Disks', device: 'unused0' },
+  detach_disk: { section: 'Disks', action: 'Detach' },
+  eject_iso: { section: 'CD drive' },
+  insert_iso: { section: 'CD drive' },
+  move_disk: { section: 'Disks', action: 'Move' },
+  remove_device: { section: 'Devices' },
+  set_container_features: { section: 'Features' },
+  set_firmware: { section: 'Firmware' },
+  update_disk: { section: 'Disks', action: 'Options' },
 }
 
 const NODE_DIALOGS: Readonly<Record<string, NodeDialog['kind']>> = {
@@ -80,6 +99,10 @@ function findDialog(tool: string, { cluster, guest, node }: IndexQuery): ActionD
   const guestKind = GUEST_DIALOGS[tool]
   if (guestKind && guest) {
     return { kind: guestKind, cluster, vmid: guest.vmid }
+  }
+  const location = EDIT_LOCATIONS[tool]
+  if (location && guest) {
+    return { kind: 'edit', cluster, vmid: guest.vmid, location }
   }
   const nodeKind = NODE_DIALOGS[tool]
   if (nodeKind && node) {

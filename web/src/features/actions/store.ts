@@ -51,6 +51,26 @@ export interface ToolRun {
   readonly isRestored?: boolean
 }
 
+export type EditSection =
+  | 'General'
+  | 'System'
+  | 'Boot order'
+  | 'Firmware'
+  | 'Features'
+  | 'Disks'
+  | 'CD drive'
+  | 'Devices'
+  | 'Network'
+
+/** A form of the Edit dialog. */
+export interface EditLocation {
+  readonly section: EditSection
+  /** A configuration key, such as `scsi0`, or `new`. */
+  readonly device?: string
+  /** What to do with a disk, such as `Move`. */
+  readonly action?: string
+}
+
 export interface GuestDialog {
   readonly kind:
     | 'addToHa'
@@ -69,6 +89,8 @@ export interface GuestDialog {
   readonly snapshot?: string | undefined
   /** The node to preselect for a replication job. */
   readonly targetNode?: string | undefined
+  /** Where the Edit dialog opens. */
+  readonly location?: EditLocation | undefined
 }
 
 export interface RestoreDialog {

@@ -24,6 +24,11 @@ const nodeTools = new Set([
 /** The tools that a scope with nodes, pools or tags excludes. */
 const scopeDenials: readonly DeniedAction[] = [
   ...nodeTools,
+  'add_device',
+  'insert_iso',
+  'move_disk',
+  'remove_device',
+  'set_container_features',
   'clone_guest',
   'maintain_node',
   'test_restore',

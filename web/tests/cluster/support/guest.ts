@@ -22,6 +22,8 @@ const ROLES = [
   'reads-lxc',
   'windows-qemu',
   'template-lxc',
+  'hardware-qemu',
+  'hardware-lxc',
 ] as const
 
 /** Borrows the restore drill's VMID, so its test file must remove the guest. */

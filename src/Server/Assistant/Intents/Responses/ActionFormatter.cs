@@ -35,6 +35,11 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
             ToolStatus.Queued => $"Queued: {description}.",
             ToolStatus.Refused when answer.Verdict is ActionStep.SkippedVerdict =>
                 $"Not run: {description}. {answer.Text}",
+            // Such a refusal already names the action.
+            ToolStatus.Refused
+                when answer.Verdict is "DENY_STATE"
+                    && answer.Text?.StartsWith("Cannot ", StringComparison.Ordinal) is true =>
+                $"{answer.Text}{GetSnapshotHint(answer)}",
             ToolStatus.Refused when answer.Verdict is "DENY_STATE" =>
                 $"Cannot {description}: {answer.Text}{GetSnapshotHint(answer)}",
             ToolStatus.Unknown => $"The outcome of “{description}” is unknown: {answer.Text}",

@@ -1,5 +1,6 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Hosting;
 
@@ -9,7 +10,11 @@ namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 /// <param name="Target"><c>cluster</c>, <c>node/NAME</c> or <c>guest/VMID</c>.</param>
 /// <param name="Subject">Names the target in the summary. Null for the cluster as a whole.</param>
 /// <param name="Evidence">The settings that caused the finding.</param>
-internal sealed record AuditResult(string Target, string? Subject, IReadOnlyList<Evidence> Evidence);
+internal sealed record AuditResult(string Target, string? Subject, IReadOnlyList<Evidence> Evidence)
+{
+    /// <summary>The tool calls that would fix the finding.</summary>
+    public IReadOnlyList<ProposedCall> Fixes { get; init; } = [];
+}
 
 /// <summary>A feature's checks of the configuration. Every implementation is found by type.</summary>
 internal interface IAuditCheckSet
@@ -43,8 +48,9 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
         new(kind, facts =>
             facts.Guests.SelectMany(guest =>
                 Evaluate(new(facts, guest.Node), AuditFacts.GetTarget(guest), AuditContext.Describe(guest), context =>
-                    type is null || guest.Type == type ? find(context, context.ReadSettings(guest)) : []
-                )
+                        type is null || guest.Type == type ? find(context, context.ReadSettings(guest)) : []
+                    )
+                    .Select(result => result with { Fixes = FindFixes(kind, new(facts, guest.Node), guest, result) })
             )
         );
 
@@ -54,6 +60,19 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
     /// <summary>Returns one piece of evidence if the condition is true.</summary>
     public static IEnumerable<Evidence> When(bool condition, string label, string value) =>
         condition ? [new(label, value)] : [];
+
+    private static List<ProposedCall> FindFixes(
+        string kind,
+        AuditContext context,
+        GuestView guest,
+        AuditResult result
+    ) =>
+        [
+            .. result
+                .Evidence.Select(item => HardwareFixes.Find(kind, context, context.ReadSettings(guest), item))
+                .OfType<ProposedCall>()
+                .Distinct(),
+        ];
 
     private static List<AuditResult> Merge(List<AuditResult> results, int guestCount)
     {
@@ -67,7 +86,15 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
                 )),
         ];
         var isUnknown = guests.Count == 0 && results.Count < guestCount;
-        return isUnknown ? [] : [new(ResourceRef.Cluster, Plural.Format(guests.Count, "guest"), guests)];
+        return isUnknown
+            ? []
+            :
+            [
+                new(ResourceRef.Cluster, Plural.Format(guests.Count, "guest"), guests)
+                {
+                    Fixes = [.. results.SelectMany(result => result.Fixes)],
+                },
+            ];
     }
 
     private static List<AuditResult> Evaluate(

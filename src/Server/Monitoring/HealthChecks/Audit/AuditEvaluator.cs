@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 
@@ -56,6 +57,10 @@ internal static class AuditEvaluator
             evidence.Add(new("not listed", FormattableString.Invariant($"{result.Evidence.Count - MaxEvidence} more")));
         }
 
+        List<ProposedCall> fixes =
+        [
+            .. result.Fixes.OrderBy(fix => fix.Description, StringComparer.Ordinal).Take(MaxEvidence),
+        ];
         return new()
         {
             Id = Guid.CreateVersion7(facts.Now).ToString("N"),
@@ -65,6 +70,8 @@ internal static class AuditEvaluator
             Rank = kind.Rank,
             Summary = result.Subject is null ? $"{kind.Title}." : $"{kind.Title}: {result.Subject}.",
             Evidence = evidence,
+            Proposal = fixes.Count == 1 ? fixes[0] : null,
+            Proposals = fixes.Count > 1 ? fixes : [],
             State = FindingState.New,
             FoundAt = facts.Now,
         };

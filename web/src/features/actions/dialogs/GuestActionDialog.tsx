@@ -6,7 +6,7 @@ import type { GuestDialog } from '../store.ts'
 import { BackupForm } from './BackupForm.tsx'
 import { CloneForm } from './CloneForm.tsx'
 import { DeleteGuestForm } from './DeleteGuestForm.tsx'
-import { EditGuest, ResizeDisk } from './EditGuest.tsx'
+import { EditGuest, ResizeDisk } from './edit/EditGuest.tsx'
 import { AddToHaForm, ReplicationForm } from './HaForms.tsx'
 import { MigrateForm } from './MigrateForm.tsx'
 import { RollbackForm, SnapshotForm } from './SnapshotForms.tsx'
@@ -16,7 +16,7 @@ const kinds = {
   replicate: { title: 'Replicate', Content: ReplicationForm },
   migrate: { title: 'Migrate', Content: MigrateForm },
   edit: { title: 'Edit', Content: EditGuest },
-  resize: { title: 'Resize a disk of', Content: ResizeDisk },
+  resize: { title: 'Edit', Content: ResizeDisk },
   clone: { title: 'Clone', Content: CloneForm },
   snapshot: { title: 'Take a snapshot of', Content: SnapshotForm },
   rollback: { title: 'Roll back', Content: RollbackForm },
@@ -29,7 +29,10 @@ interface Props {
   readonly onClose: () => void
 }
 
-export function GuestActionDialog({ dialog: { kind, cluster, vmid, snapshot, targetNode }, onClose }: Props) {
+export function GuestActionDialog({
+  dialog: { kind, cluster, vmid, snapshot, targetNode, location },
+  onClose,
+}: Props) {
   const guest = useClusterStore(({ clusters }) => clusters[cluster]?.guests.get(vmid))
   const { title, Content } = kinds[kind]
   return (
@@ -40,6 +43,7 @@ export function GuestActionDialog({ dialog: { kind, cluster, vmid, snapshot, tar
           guest={guest}
           snapshot={snapshot}
           targetNode={targetNode}
+          location={location}
           onClose={onClose}
         />
       ) : (

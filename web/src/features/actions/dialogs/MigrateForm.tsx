@@ -7,6 +7,7 @@ import { useFormModel } from '../form/FormModel.ts'
 import { OptionsInput } from '../form/inputs.tsx'
 import { formatGuest } from '../resourceActions.ts'
 import { DeleteSnapshotsInput, getDeleteSnapshots } from './DeleteSnapshotsInput.tsx'
+import { StorageSelect } from './pickers.tsx'
 import type { GuestFormProps } from './props.ts'
 import { useMigrationTargets } from './queries.ts'
 
@@ -25,12 +26,23 @@ export function MigrateForm(props: GuestFormProps) {
   )
 }
 
-const toOption = ({ node, available, reason, freeMemory, cpu, warnings }: MigrationTarget) => ({
+const toOption = ({
+  node,
+  available,
+  reason,
+  freeMemory,
+  cpu,
+  warnings,
+  suggestedStorage,
+}: MigrationTarget) => ({
   value: node,
   label: node,
   detail: (
     <>
       {freeMemory !== null && `${formatBytes(freeMemory)} memory free, CPU ${formatPercent(cpu)}`}{' '}
+      {suggestedStorage && (
+        <span className="text-warn">Lacks a storage of this guest, so its disks need a target storage.</span>
+      )}
       {warnings.length > 0 && <span className="text-warn">{warnings.join(' ')}</span>}
     </>
   ),
@@ -49,21 +61,33 @@ function TargetForm({
   targets: candidates,
   onClose,
 }: GuestFormProps & { targets: readonly MigrationTarget[] }) {
-  const form = useFormModel({ target_node: '' })
+  const form = useFormModel({ target_node: '', target_storage: '' })
   const deleteSnapshots = getDeleteSnapshots(form)
-  const targets = candidates.map((target) =>
-    deleteSnapshots && isBlockedBySnapshots(target) ? { ...target, available: true } : target,
-  )
+  const targets = candidates.map((target) => ({
+    ...target,
+    available: isBlockedBySnapshots(target)
+      ? deleteSnapshots === true
+      : target.available || Boolean(target.suggestedStorage),
+  }))
   // The server lists the best target first.
   const available = targets.filter((target) => target.available).map(({ node }) => node)
   const target = form.required(form.choice('target_node', available), 'No node can take this guest.')
   const options = targets.map((candidate) =>
     toOption({ ...candidate, warnings: getDistinctWarnings(candidate, targets) }),
   )
+  const { storages = [], suggestedStorage } = targets.find(({ node }) => node === target) ?? {}
+  // The empty value keeps each disk on the storage of the same name.
+  const storage = form.choice('target_storage', [suggestedStorage ?? '', ...storages.map(({ name }) => name)])
   const request = {
     title: `Migrate ${formatGuest(guest)} to ${target}`,
     tool: 'migrate_guest',
-    args: { guest: guest.vmid, target_node: target, delete_snapshots: deleteSnapshots, cluster },
+    args: {
+      guest: guest.vmid,
+      target_node: target,
+      target_storage: storage || undefined,
+      delete_snapshots: deleteSnapshots,
+      cluster,
+    },
   }
   return (
     <ActionForm form={form} request={request} submitLabel="Migrate" onClose={onClose}>
@@ -71,6 +95,14 @@ function TargetForm({
         {guest.name} is on {guest.node} and has {formatBytes(guest.maxMemory)} of memory.
       </p>
       <OptionsInput name="target_node" label="Target node" options={options} />
+      {storages.length > 0 && (
+        <StorageSelect
+          name="target_storage"
+          label="Target storage"
+          storages={storages}
+          {...(!suggestedStorage && { defaultLabel: 'Same as now' })}
+        />
+      )}
       {candidates.some(isBlockedBySnapshots) && <DeleteSnapshotsInput />}
     </ActionForm>
   )

@@ -242,6 +242,38 @@ it('creates a container from defaults, and keeps its password out of query keys 
   expect(JSON.stringify([...useToolRunStore.getState().runs])).not.toContain('throwaway')
 })
 
+it('keeps input while another section is shown, and returns to it after saving', async () => {
+  const { executed } = open(edit, { [EXECUTE]: [planned('a'), planned('b'), completed, planned('c')] })
+  await enter('Memory (GiB)', '4')
+  await screen.findByText('Plan a')
+  fireEvent.click(screen.getByLabelText('Disks'))
+  await screen.findByText(/Not saved yet: General/)
+  await enter('Space to add (GiB)', '8')
+  await submit('Resize disk')
+
+  expect(executed()).toMatchObject([{ tool: 'resize_disk', args: { disk: 'scsi0', add_gib: 8 } }])
+  expect(await screen.findByLabelText('Memory (GiB)')).toHaveProperty('value', '4')
+  expect(screen.queryByText(/Not saved yet/)).toBeNull()
+})
+
+it('preselects a target storage for a node that lacks a storage of the guest', async () => {
+  const target = {
+    node: 'pve2',
+    available: false,
+    freeMemory: null,
+    warnings: [],
+    suggestedStorage: 'tank',
+    storages: [storage],
+  }
+  const { executed } = open(
+    { ...edit, kind: 'migrate' },
+    { [`${GUEST}/migration-targets`]: ok({ targets: [target] }), [EXECUTE]: [planned('a'), completed] },
+  )
+  await screen.findByText('Plan a')
+  await submit('Migrate')
+  expect(executed()).toMatchObject([{ args: { target_node: 'pve2', target_storage: 'tank' } }])
+})
+
 it('removes a VLAN tag and sends no other network setting', async () => {
   const { executed } = open(edit, { [EXECUTE]: [planned('a'), completed] })
   fireEvent.click(await screen.findByLabelText('Network'))

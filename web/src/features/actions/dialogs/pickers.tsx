@@ -56,20 +56,27 @@ export function readStorage(form: FormModel, storages: readonly StorageOption[],
 }
 
 interface StorageSelectProps {
+  readonly name?: string
+  readonly label?: string
   readonly storages: readonly StorageOption[]
   /** The label of the empty option, such as "Same as source". */
   readonly defaultLabel?: string
 }
 
-export function StorageSelect({ storages, defaultLabel }: StorageSelectProps) {
+export function StorageSelect({
+  name: field = 'storage',
+  label = 'Storage',
+  storages,
+  defaultLabel,
+}: StorageSelectProps) {
   const options = storages.map(({ name, available, free, shared }) => {
     const space = available ? `${formatBytes(free)} free` : 'unavailable'
     return { value: name, label: `${name} (${space}${shared ? ', shared' : ''})`, disabled: !available }
   })
   return (
     <SelectInput
-      name="storage"
-      label="Storage"
+      name={field}
+      label={label}
       placeholder={defaultLabel || options.length > 0 ? undefined : 'No suitable storage'}
       options={defaultLabel ? [{ value: '', label: defaultLabel }, ...options] : options}
     />

@@ -57,6 +57,14 @@ export const useProvisioningOptions = (cluster: string, node: string | undefined
     }),
   )
 
+export const useHardwareOptions = (cluster: string, node: string | undefined) =>
+  useDialogQuery(cluster, 'hardware-options', node, (node) =>
+    api.get('/api/clusters/{key}/nodes/{node}/hardware-options', {
+      path: { key: cluster, node },
+      timeoutMs: TIMEOUT_MS,
+    }),
+  )
+
 export const useDownloadableTemplates = (cluster: string, node: string | undefined) =>
   useDialogQuery(cluster, 'downloadable-templates', node, (node) =>
     api.get('/api/clusters/{key}/nodes/{node}/downloadable-templates', {

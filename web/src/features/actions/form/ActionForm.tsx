@@ -3,7 +3,7 @@ import { type MouseEvent, type ReactNode, useState } from 'react'
 import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
 import { Form } from '../../../components/Form.tsx'
 import type { ToolCallResponse } from '../../../contract/rest.gen.ts'
-import { splitCommands } from '../../../lib/commands.ts'
+import { splitCommands, splitRootCommand } from '../../../lib/commands.ts'
 import { describeError, type ErrorDescription } from '../../../lib/errors.ts'
 import { ActionError } from '../ActionError.tsx'
 import { isPermitted } from '../isPermitted.ts'
@@ -31,6 +31,8 @@ interface Props {
   /** Called when the server has accepted the call, before the dialog closes. */
   readonly onAccepted?: () => void
   readonly onClose: () => void
+  /** Called instead of `onClose` once the server has accepted the action. */
+  readonly onSubmitted?: () => void
   readonly children: ReactNode
 }
 
@@ -44,8 +46,11 @@ const getArgument = (source: object): string | null =>
 const getPermittedPlan = (preview: ToolCallResponse | undefined) =>
   preview && isPermitted(preview) ? preview.plan : null
 
+/** A field has no room for a command. */
 const toFieldError = (refusal: Refusal | null) =>
-  refusal?.argument ? { argument: refusal.argument, message: refusal.message } : null
+  refusal?.argument && refusal.commands.length === 0
+    ? { argument: refusal.argument, message: refusal.message }
+    : null
 
 const needsPassphrase = (preview: ToolCallResponse | undefined) =>
   preview?.plan?.tier === 'orange' && preview.verdict.startsWith('NEEDS')
@@ -63,6 +68,14 @@ function getRefusal(error: Error | null, preview: ToolCallResponse | undefined):
   return { message: text, commands, argument: getArgument(preview) }
 }
 
+function withRootCommand(refusal: Refusal | null): Refusal | null {
+  if (!refusal) {
+    return null
+  }
+  const { text, commands } = splitRootCommand(refusal.message)
+  return { ...refusal, message: text, commands: [...refusal.commands, ...commands] }
+}
+
 /**
  * A dialog's fields beside the gate's plan for their values. Submitting confirms that plan, so the button is
  * enabled only while the plan on screen belongs to exactly these values.
@@ -75,6 +88,7 @@ export function ActionForm({
   isConfirmed = true,
   onAccepted,
   onClose,
+  onSubmitted = onClose,
   children,
 }: Props) {
   const blockedReason = useActionsBlocked()
@@ -89,7 +103,7 @@ export function ActionForm({
       submitToolCall(call, plan.verdict.startsWith('NEEDS') ? { planDigest: plan.seen } : null),
     onSuccess: () => {
       onAccepted?.()
-      onClose()
+      onSubmitted()
     },
     // The target may have changed, so the user needs to see a new plan before trying again.
     onError: () => void refetch(),
@@ -97,7 +111,7 @@ export function ActionForm({
 
   const isSameCall = JSON.stringify(submit.variables?.call.args) === JSON.stringify(request.args)
   const submitError = isSameCall ? submit.error : null
-  const planRefusal = isCurrent ? getRefusal(error, preview) : null
+  const planRefusal = isCurrent ? withRootCommand(getRefusal(error, preview)) : null
   const refusal = planRefusal ?? getRefusal(submitError, undefined)
   const serverError = toFieldError(refusal)
   const plan = getPermittedPlan(preview)

@@ -106,10 +106,23 @@ export class FormModel {
   }
 }
 
+/** Edits that are stored outside a form, so that they survive while it is not shown. */
+export interface Draft {
+  /** Only the values that differ from the initial ones. */
+  readonly edits: FormValues
+  readonly replace: (edits: FormValues) => void
+}
+
 /** Keeps the values of the first render as the baseline, so that a refetch never turns into an edit. */
-export function useFormModel(initialValues: FormValues): FormModel {
+export function useFormModel(initialValues: FormValues, draft?: Draft): FormModel {
   const [initial] = useState(initialValues)
   const [edits, setEdits] = useState<FormValues>({})
+  if (draft) {
+    return new FormModel(initial, draft.edits, (name, value) => {
+      const { [name]: _, ...others } = draft.edits
+      draft.replace(value === initial[name] ? others : { ...others, [name]: value })
+    })
+  }
   return new FormModel(initial, edits, (name, value) =>
     setEdits((current) => ({ ...current, [name]: value })),
   )

@@ -1,36 +1,101 @@
+import { ChevronDown } from 'lucide-react'
+import type { ReactNode } from 'react'
 import { Badge } from '../../../components/Badge.tsx'
+import { Menu } from '../../../components/Menu.tsx'
 import { Panel } from '../../../components/Panel.tsx'
 import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
 import type { PendingConfigEntry } from '../../../contract/rest.gen.ts'
 import { formatCount } from '../../../lib/format.ts'
+import { startAction } from '../../actions/startAction.ts'
+import type { ResourceAction } from '../../actions/store.ts'
+import { useActionsBlocked } from '../../actions/useActionsBlocked.ts'
+import { useDeniedActions } from '../../actions/useDeniedActions.ts'
+import { useHasRole } from '../../auth/store.ts'
 import { getGuestConfig } from '../api.ts'
 import type { GuestProps } from './guestProps.ts'
-import { type HardwareRow, isPending, toHardwareRows } from './hardware.ts'
+import { type HardwareRow, isPending, toHardwareRows, withUnsetSettings } from './hardware.ts'
+import { getAddActions, getRevertAction, getRowActions } from './hardwareActions.ts'
 import { useGuestQuery } from './useGuestQuery.ts'
+import './hardware-tab.css'
 
 export function HardwareTab({ cluster, guest }: GuestProps) {
   const config = useGuestQuery('guestConfig', cluster, guest.vmid, getGuestConfig)
   return (
     <QueryBoundary query={config} subject="the configuration" lines={10}>
-      {({ entries }) => <Configuration entries={entries} />}
+      {({ entries }) => <Configuration cluster={cluster} guest={guest} entries={entries} />}
     </QueryBoundary>
   )
 }
 
-function Configuration({ entries }: { readonly entries: readonly PendingConfigEntry[] }) {
-  const rows = toHardwareRows(entries)
+/** Returns a filter that leaves out the actions which the user or the API token may not run. */
+function useAllowedActions({ cluster, guest }: GuestProps) {
+  const canEdit = useHasRole('operator') && !guest.template && !guest.missing
+  const denied = useDeniedActions(cluster, canEdit ? guest.vmid : null)
+  return (actions: readonly ResourceAction[]) =>
+    actions.filter((action) => canEdit && !denied.some(({ tool }) => tool === action.tool))
+}
+
+function Configuration({
+  cluster,
+  guest,
+  entries,
+}: GuestProps & { readonly entries: readonly PendingConfigEntry[] }) {
+  const getAllowed = useAllowedActions({ cluster, guest })
+  const blockedReason = useActionsBlocked()
+  const rows = toHardwareRows(withUnsetSettings(entries, guest.type))
   const pendingCount = entries.filter(isPending).length
   const rawLines = entries.filter(({ value }) => value !== null).map(({ key, value }) => `${key}: ${value}`)
+  const renderButtons = (actions: readonly ResourceAction[], subject: string) =>
+    getAllowed(actions).map((action) => (
+      <button
+        key={action.label}
+        type="button"
+        className="btn btn-small"
+        aria-label={`${action.label} ${subject}`}
+        disabled={blockedReason !== null}
+        title={blockedReason ?? undefined}
+        onClick={() => startAction(action)}
+      >
+        {action.label}
+      </button>
+    ))
+  const renderRows = (section: HardwareRow['section']) => (
+    <SettingList
+      rows={rows.filter((row) => row.section === section)}
+      renderButtons={({ entry, label }) => renderButtons(getRowActions(cluster, guest, entry), label)}
+    />
+  )
+  const addItems = getAllowed(getAddActions(cluster, guest)).map((action) => ({
+    label: action.label,
+    disabledReason: blockedReason ?? undefined,
+    onSelect: () => startAction(action),
+  }))
+  const addMenu = addItems.length > 0 && (
+    <Menu
+      label="Add hardware"
+      trigger={
+        <>
+          Add <ChevronDown size={14} />
+        </>
+      }
+      items={addItems}
+    />
+  )
   return (
     <>
       {pendingCount > 0 && (
-        <p className="text-warn">
-          {formatCount(pendingCount, 'pending change')} will take effect at the next start.
-        </p>
+        <div className="inline">
+          <p className="text-warn">
+            {formatCount(pendingCount, 'pending change')} will take effect at the next start.
+          </p>
+          {renderButtons([getRevertAction(cluster, guest)], 'pending changes')}
+        </div>
       )}
       <div className="panel-grid">
-        <SettingsPanel title="Hardware" rows={rows.filter(({ section }) => section === 'hardware')} />
-        <SettingsPanel title="Options" rows={rows.filter(({ section }) => section === 'options')} />
+        <Panel title="Hardware" actions={addMenu}>
+          {renderRows('hardware')}
+        </Panel>
+        <Panel title="Options">{renderRows('options')}</Panel>
       </div>
       <details className="guest-raw-config">
         <summary>Raw configuration</summary>
@@ -40,28 +105,30 @@ function Configuration({ entries }: { readonly entries: readonly PendingConfigEn
   )
 }
 
-function SettingsPanel({ title, rows }: { readonly title: string; readonly rows: readonly HardwareRow[] }) {
+interface SettingListProps {
+  readonly rows: readonly HardwareRow[]
+  readonly renderButtons: (row: HardwareRow) => ReactNode
+}
+
+function SettingList({ rows, renderButtons }: SettingListProps) {
   return (
-    <Panel title={title}>
-      {rows.length === 0 ? (
-        <p className="dim">No settings</p>
-      ) : (
-        <dl className="guest-settings">
-          {rows.map(({ key, label, value, pending }) => (
-            <div key={key}>
-              <dt>{label}</dt>
-              <dd>
-                {value ?? <span className="dim">Not set</span>}
-                {pending !== null && (
-                  <div className="text-warn">
-                    <Badge tone="warn">Pending</Badge> {pending}
-                  </div>
-                )}
-              </dd>
+    <dl className="guest-settings">
+      {rows.map((row) => (
+        <div key={row.key}>
+          <dt>{row.label}</dt>
+          <dd className="hardware-value">
+            <div>
+              {row.value ?? <span className="dim">{row.unsetText}</span>}
+              {row.pending !== null && (
+                <div className="text-warn">
+                  <Badge tone="warn">Pending</Badge> {row.pending}
+                </div>
+              )}
             </div>
-          ))}
-        </dl>
-      )}
-    </Panel>
+            <div className="hardware-buttons">{renderButtons(row)}</div>
+          </dd>
+        </div>
+      ))}
+    </dl>
   )
 }

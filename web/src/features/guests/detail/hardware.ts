@@ -1,28 +1,24 @@
+import type { GuestView } from '../../../contract/hubs.gen.ts'
 import type { PendingConfigEntry } from '../../../contract/rest.gen.ts'
 import { formatBytes } from '../../../lib/format.ts'
+import { OS_TYPES, SCSI_CONTROLLERS } from '../../actions/dialogs/guestConfig.ts'
 
 export interface HardwareRow {
   /** The Proxmox configuration key. */
   readonly key: string
+  readonly entry: PendingConfigEntry
   readonly section: 'hardware' | 'options'
   readonly label: string
-  /** Null while the setting is being added. */
+  /** Null if the setting is not set. */
   readonly value: string | null
+  /** What applies while the setting is not set. */
+  readonly unsetText: string
   /** The change that takes effect at the next start. */
   readonly pending: string | null
 }
 
 type Formatter = (value: string) => string
 type Setting = readonly [keys: RegExp, label: string, format?: Formatter]
-
-const OS_TYPES: Readonly<Record<string, string>> = {
-  l24: 'Linux (2.4 kernel)',
-  l26: 'Linux (2.6 kernel or later)',
-  win7: 'Windows 7 / 2008 R2',
-  win8: 'Windows 8 / 2012',
-  win10: 'Windows 10 / 2016 / 2019',
-  win11: 'Windows 11 / 2022 / 2025',
-}
 
 const MIB = 2 ** 20
 const SIZE_UNITS = 'KMGT'
@@ -60,7 +56,23 @@ const formatFlag: Formatter = (value) =>
     .replace(/^(enabled=)?0\b/, 'No')
     .replaceAll(',', ', ')
 
-const formatList: Formatter = (value) => value.replace(/^order=/, '').replaceAll(';', ', ')
+const formatList: Formatter = (value) =>
+  value
+    .replace(/^order=/, '')
+    .replaceAll(';', ', ')
+    .trim() || 'None'
+
+const formatDevice: Formatter = (value) =>
+  value.replace(/mapping=([^,]+)/, '$1 (resource mapping)').replaceAll(',', ', ')
+
+function formatStartup(value: string): string {
+  const properties = parseProperties(value, 'order')
+  const [order, up, down] = ['order', 'up', 'down'].map((key) => take(properties, key))
+  return joinParts(
+    [order ?? 'Any', up && `startup delay ${up} s`, down && `shutdown timeout ${down} s`],
+    properties,
+  )
+}
 
 function formatSize(size: string): string {
   const match = /^(\d+(?:\.\d+)?)([KMGT])?$/.exec(size)
@@ -128,13 +140,13 @@ const HARDWARE: readonly Setting[] = [
   [/^tpmstate\d+$/, 'TPM state', formatVolume],
   [/^unused\d+$/, 'Unused disk', formatVolume],
   [/^net\d+$/, 'Network device', formatNetworkDevice],
-  [/^hostpci\d+$/, 'PCI device'],
-  [/^usb\d+$/, 'USB device'],
+  [/^hostpci\d+$/, 'PCI device', formatDevice],
+  [/^usb\d+$/, 'USB device', formatDevice],
   [/^dev\d+$/, 'Device passthrough'],
   [/^serial\d+$/, 'Serial port'],
-  [/^scsihw$/, 'SCSI controller'],
+  [/^scsihw$/, 'SCSI controller', (type) => SCSI_CONTROLLERS[type] ?? type],
   [/^vga$/, 'Display'],
-  [/^bios$/, 'BIOS'],
+  [/^bios$/, 'Firmware', (type) => (type === 'ovmf' ? 'UEFI (OVMF)' : 'BIOS (SeaBIOS)')],
   [/^machine$/, 'Machine type'],
 ]
 
@@ -142,13 +154,14 @@ const OPTIONS: readonly Setting[] = [
   [/^name$/, 'Name'],
   [/^hostname$/, 'Hostname'],
   [/^onboot$/, 'Start at boot', formatFlag],
-  [/^startup$/, 'Start and shutdown order'],
+  [/^startup$/, 'Start order', formatStartup],
   [/^boot$/, 'Boot order', formatList],
   [/^ostype$/, 'OS type', (type) => OS_TYPES[type] ?? type],
   [/^arch$/, 'Architecture'],
   [/^agent$/, 'QEMU guest agent', formatFlag],
+  [/^kvm$/, 'KVM', formatFlag],
   [/^unprivileged$/, 'Unprivileged', formatFlag],
-  [/^features$/, 'Features'],
+  [/^features$/, 'Features', (value) => value.replaceAll('=1', '').replaceAll(',', ', ')],
   [/^protection$/, 'Protection', formatFlag],
   [/^template$/, 'Template', formatFlag],
   [/^tags$/, 'Tags', formatList],
@@ -163,6 +176,32 @@ const SETTINGS = [...HARDWARE, ...OPTIONS]
 /** Bookkeeping keys, which only the raw configuration shows. */
 const INTERNAL_KEYS = new Set(['description', 'digest', 'meta', 'parent', 'smbios1', 'vmgenid'])
 
+/** The settings that have a row even if they are not set, so that they can be edited, and what applies then. */
+const UNSET_TEXTS = {
+  vm: {
+    cpu: 'Default (kvm64)',
+    bios: 'Default (SeaBIOS)',
+    tpmstate0: 'None',
+    boot: 'Default',
+    agent: 'No',
+    onboot: 'No',
+    startup: 'Any',
+  },
+  container: { features: 'None', onboot: 'No', startup: 'Any' },
+}
+
+const ALL_UNSET_TEXTS: Readonly<Record<string, string>> = { ...UNSET_TEXTS.vm, ...UNSET_TEXTS.container }
+
+export const withUnsetSettings = (
+  entries: readonly PendingConfigEntry[],
+  type: GuestView['type'],
+): readonly PendingConfigEntry[] => [
+  ...entries,
+  ...Object.keys(UNSET_TEXTS[type])
+    .filter((key) => !entries.some((entry) => entry.key === key))
+    .map((key) => ({ key, value: null, pending: null, pendingDelete: false })),
+]
+
 export const isPending = (entry: PendingConfigEntry): boolean => entry.pending !== null || entry.pendingDelete
 
 function getLabel({ key, value, pending }: PendingConfigEntry, setting: Setting | undefined): string {
@@ -172,7 +211,7 @@ function getLabel({ key, value, pending }: PendingConfigEntry, setting: Setting 
   const text = value ?? pending ?? ''
   let label = setting[1]
   if (text.includes('media=cdrom')) {
-    label = text.includes('cloudinit') ? 'Cloud-init drive' : 'CD/DVD drive'
+    label = /vm-\d+-cloudinit/.test(text) ? 'Cloud-init drive' : 'CD/DVD drive'
   }
   return /\d$/.test(key) ? `${label} (${key})` : label
 }
@@ -205,9 +244,11 @@ export function toHardwareRows(entries: readonly PendingConfigEntry[]): readonly
       const format = setting?.[2] ?? String
       return {
         key: entry.key,
+        entry,
         section: position < HARDWARE.length ? 'hardware' : 'options',
         label: getLabel(entry, setting),
         value: entry.value === null ? null : format(entry.value),
+        unsetText: ALL_UNSET_TEXTS[entry.key] ?? 'Not set',
         pending: describePending(entry, format),
       }
     })

@@ -37,8 +37,9 @@ function Row({
   scope,
   finding,
   status,
+  fixes,
   children,
-}: Props & { readonly status: string; readonly children: ReactNode }) {
+}: Props & { readonly status: string; readonly fixes?: ReactNode; readonly children: ReactNode }) {
   const { cluster, target, summary, why: evidence } = finding
   const clusterLabel = useClusterLabel(scope, cluster)
   return (
@@ -57,6 +58,7 @@ function Row({
             <EvidenceList items={evidence} />
           </details>
         )}
+        {fixes}
       </div>
       <div className="inline">{children}</div>
     </li>
@@ -64,7 +66,7 @@ function Row({
 }
 
 export function RecommendationRow({ scope, finding }: Props) {
-  const { id, cluster, proposal, state } = finding
+  const { id, cluster, proposal, proposals = [], state } = finding
   const isScoped = useIsScopedUser()
   const canManage = useHasRole('operator') && !isScoped
   const acknowledge = useFindingDecision(id, 'accepted')
@@ -75,6 +77,16 @@ export function RecommendationRow({ scope, finding }: Props) {
       finding={finding}
       status={
         state === 'accepted' ? `Acknowledged by ${finding.by}` : `Found ${formatTimestamp(finding.foundAt)}`
+      }
+      fixes={
+        canManage &&
+        proposals.length > 0 && (
+          <div className="inline">
+            {proposals.map((offer) => (
+              <ProposedFixButton key={offer.arguments} cluster={cluster} offer={offer} />
+            ))}
+          </div>
+        )
       }
     >
       {canManage && (

@@ -1,51 +1,29 @@
-import { useState } from 'react'
-import { OptionList } from '../../../components/OptionList.tsx'
-import { ActionForm } from '../form/ActionForm.tsx'
-import { type FormModel, type FormValues, useFormModel } from '../form/FormModel.ts'
-import { CheckboxInput } from '../form/inputs.tsx'
-import { formatGuest } from '../resourceActions.ts'
+import { type FormModel, type FormValues, useFormModel } from '../../form/FormModel.ts'
+import { CheckboxInput } from '../../form/inputs.tsx'
 import {
   type Device,
+  describeDevice,
   getNetworkInterfaces,
   hasCloudInit,
   parseProperties,
   type Settings,
-} from './guestConfig.ts'
-import { AddressFields, BridgeFields, MAX_VLAN, readAddress } from './guestFields.tsx'
-import { OptionsProblems } from './pickers.tsx'
-import type { GuestFormProps } from './props.ts'
-import { useProvisioningOptions } from './queries.ts'
+} from '../guestConfig.ts'
+import { AddressFields, BridgeFields, MAX_VLAN, readAddress } from '../guestFields.tsx'
+import { OptionsProblems } from '../pickers.tsx'
+import { useProvisioningOptions } from '../queries.ts'
+import { SectionForm } from './SectionForm.tsx'
+import { type DeviceOption, NEW_DEVICE, NO_CHANGE_PROMPT, type SectionProps } from './sectionProps.ts'
 
-const NEW_INTERFACE = 'new'
+export const listInterfaces = (settings: Settings): readonly DeviceOption[] => [
+  ...getNetworkInterfaces(settings).map((device) => ({
+    value: device.key,
+    label: device.key,
+    detail: describeDevice(device),
+  })),
+  { value: NEW_DEVICE, label: 'New interface' },
+]
 
-type Props = GuestFormProps & { readonly settings: Settings }
-
-const toOption = ({ key, properties: { bridge, tag } }: Device) => ({
-  value: key,
-  label: key,
-  detail: [bridge, tag && `VLAN ${tag}`].filter(Boolean).join(', '),
-})
-
-/** Changes, adds or removes a network interface. */
-export function NetworkForm(props: Props) {
-  const devices = getNetworkInterfaces(props.settings)
-  const [selected, setSelected] = useState(devices[0]?.key ?? NEW_INTERFACE)
-  return (
-    <>
-      <div className="action-sections">
-        <OptionList
-          label="Interface"
-          value={selected}
-          options={[...devices.map(toOption), { value: NEW_INTERFACE, label: 'New interface' }]}
-          onChange={setSelected}
-        />
-      </div>
-      <InterfaceForm key={selected} {...props} device={devices.find(({ key }) => key === selected)} />
-    </>
-  )
-}
-
-function getValues({ guest, settings }: Props, device: Device | undefined): FormValues {
+function getValues({ guest, settings }: SectionProps, device: Device | undefined): FormValues {
   const properties = device?.properties ?? {}
   // A VM's address is a cloud-init setting with the interface's number.
   const cloudInit = device && settings[device.key.replace('net', 'ipconfig')]
@@ -60,6 +38,7 @@ function getValues({ guest, settings }: Props, device: Device | undefined): Form
     addressing: isStatic ? 'static' : dynamicMode,
     ip_address: isStatic ? ip : '',
     gateway: gw,
+    remove: false,
   }
 }
 
@@ -74,25 +53,33 @@ function readChanges(form: FormModel): Record<string, unknown> {
     ...(isAddressChanged && readAddress(form)),
   }
   if (Object.values(changes).every((value) => value === undefined)) {
-    form.prompts.push('Change a setting to see the plan.')
+    form.prompts.push(NO_CHANGE_PROMPT)
   }
   return changes
 }
 
-function InterfaceForm({ device, ...props }: Props & { readonly device: Device | undefined }) {
-  const { cluster, guest, settings, onClose } = props
-  const form = useFormModel(getValues(props, device))
+/** Changes, adds or removes a network interface. */
+export function NetworkForm(section: SectionProps) {
+  const { cluster, guest, settings, draft } = section
+  const device = getNetworkInterfaces(settings).find(({ key }) => key === section.device)
+  const form = useFormModel(getValues(section, device), draft)
   const options = useProvisioningOptions(cluster, guest.node)
-  const target = { guest: guest.vmid, device: device?.key, cluster }
+  const target = { device: device?.key }
   const removeCheckbox = device && <CheckboxInput key="remove" name="remove" label={`Remove ${device.key}`} />
 
   if (form.flag('remove')) {
-    const title = `Remove ${device?.key} from ${formatGuest(guest)}`
-    const request = { title, tool: 'remove_network_interface', args: target }
     return (
-      <ActionForm form={form} request={request} submitLabel="Remove interface" danger onClose={onClose}>
+      <SectionForm
+        section={section}
+        form={form}
+        title={`Remove ${device?.key} from`}
+        tool="remove_network_interface"
+        args={target}
+        submitLabel="Remove interface"
+        danger
+      >
         {removeCheckbox}
-      </ActionForm>
+      </SectionForm>
     )
   }
 
@@ -105,20 +92,15 @@ function InterfaceForm({ device, ...props }: Props & { readonly device: Device |
     const names = bridges.map(({ name }) => name)
     form.required(form.choice('bridge', names), 'Select a bridge.')
   }
-  const request = {
-    title: device
-      ? `Change ${device.key} of ${formatGuest(guest)}`
-      : `Add an interface to ${formatGuest(guest)}`,
-    tool: 'set_network_interface',
-    args: { ...target, ...readChanges(form) },
-  }
-  const hasAddress = getValues(props, device).addressing !== ''
+  const hasAddress = getValues(section, device).addressing !== ''
   return (
-    <ActionForm
+    <SectionForm
+      section={section}
       form={form}
-      request={request}
+      title={device ? `Change ${device.key} of` : 'Add an interface to'}
+      tool="set_network_interface"
+      args={{ ...target, ...readChanges(form) }}
       submitLabel={device ? 'Save' : 'Add interface'}
-      onClose={onClose}
     >
       <OptionsProblems query={options} />
       <BridgeFields bridges={bridges} defaultLabel={device && !current ? 'None' : undefined} />
@@ -130,6 +112,6 @@ function InterfaceForm({ device, ...props }: Props & { readonly device: Device |
         <CheckboxInput name="firewall" label="Firewall" />
       </div>
       {removeCheckbox}
-    </ActionForm>
+    </SectionForm>
   )
 }

@@ -1,0 +1,89 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Operations.Provisioning;
+
+namespace Jarvis.Server.Operations.Hardware;
+
+/// <summary>Tools that insert and eject a VM's ISO images.</summary>
+internal sealed class CdDriveTools(DeviceChangeRunner runner)
+{
+    private const int TenMinutes = 600;
+
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = TenMinutes,
+        Plan = nameof(PlanInsertIsoAsync)
+    )]
+    [Description("Inserts an ISO image into a VM's CD drive, or changes it. Adds a drive if the VM has none.")]
+    [Examples(
+        "insert an ISO into {guest}",
+        "mount the VirtIO driver CD in {guest}",
+        "change the ISO in the CD drive of {guest}",
+        "put the installer DVD in {guest}",
+        "add a second CD-ROM drive to {guest}"
+    )]
+    [ReadBack("the guest's configuration and pending changes")]
+    public async Task<DeviceReport> InsertIsoAsync(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        [Description("e.g. local:iso/debian.iso")] VolumeId iso,
+        ToolRun run,
+        [Description("e.g. ide2; a free IDE or SATA slot adds a drive"), Length(4, 6)] string? device = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
+        var change = await CdDriveChanges.InsertAsync(edited, iso, device, cancellationToken);
+        return await runner.ApplyAsync(edited, change, run, cancellationToken);
+    }
+
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = TenMinutes,
+        Plan = nameof(PlanEjectIsoAsync)
+    )]
+    [Description("Ejects the ISO image from a VM's CD drive. The drive and the image file stay.")]
+    [Examples(
+        "eject the ISO from {guest}",
+        "unmount the CD of {guest}",
+        "take the installer DVD out of {guest}",
+        "empty the CD-ROM drive of {guest}",
+        "eject the disc in {guest}"
+    )]
+    [ReadBack("the guest's configuration and pending changes")]
+    public async Task<DeviceReport> EjectIsoAsync(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        ToolRun run,
+        [Description("e.g. ide2; default: every CD drive"), Length(4, 6)] string? device = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
+        return await runner.ApplyAsync(edited, CdDriveChanges.Eject(edited, device), run, cancellationToken);
+    }
+
+    private async Task<Plan> PlanInsertIsoAsync(
+        GuestRef guest,
+        VolumeId iso,
+        string? device,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
+        return (await CdDriveChanges.InsertAsync(edited, iso, device, cancellationToken)).Plan;
+    }
+
+    private async Task<Plan> PlanEjectIsoAsync(
+        GuestRef guest,
+        string? device,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    ) => CdDriveChanges.Eject(await runner.ReadAsync(guest, cluster, cancellationToken), device).Plan;
+}

@@ -1,0 +1,94 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Provisioning;
+
+namespace Jarvis.Server.Operations.Hardware;
+
+/// <summary>Sends a change of a guest's devices to Proxmox, and reads it back.</summary>
+internal sealed class DeviceChangeRunner(TargetResolver resolver, ProxmoxTaskRunner taskRunner)
+{
+    public Task<EditedGuest> ReadAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
+        EditedGuest.ReadAsync(resolver.GetGuest(guest, cluster), cancellationToken);
+
+    /// <exception cref="WrongStateException">Only root@pam may make the change. The message has the command.</exception>
+    public static Plan GetPlan(EditedGuest guest, DeviceChange change)
+    {
+        var deleted = change.Settings.GetValueOrDefault("delete")?.Split(',') ?? [];
+        var action = change
+            .Settings.Select(setting => FindRestriction(setting.Key, setting.Value))
+            .Concat(deleted.Select(key => FindRestriction(key, null)))
+            .FirstOrDefault(text => text is not null);
+        return action is null ? change.Plan : throw RefuseAsRootOnly(guest, action, change.Settings);
+
+        string? FindRestriction(string key, string? value) =>
+            RootOnly.FindRestrictedChange(guest.IsVm, guest.Config.Settings, key, value);
+    }
+
+    /// <summary>Returns the refusal with the command that makes the change on the guest's node.</summary>
+    public static WrongStateException RefuseAsRootOnly(
+        EditedGuest guest,
+        string action,
+        IReadOnlyDictionary<string, string> settings
+    )
+    {
+        string[] command =
+        [
+            guest.IsVm ? "qm" : "pct",
+            "set",
+            PlanText.FormatNumber(guest.Handle.Vmid),
+            .. settings.SelectMany(setting => (string[])[$"--{setting.Key}", setting.Value]),
+        ];
+        return new($"Cannot change {guest.Name}: {RootOnly.Explain(action, guest.Node, command)}");
+    }
+
+    public async Task<DeviceReport> ApplyAsync(
+        EditedGuest guest,
+        DeviceChange change,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var (handle, config, _) = guest;
+        await SendAsync(guest, $"Updating {change.Device} of {guest.Name}", change.Settings, run, cancellationToken);
+        var pending = await PendingChanges.ReadKeysAsync(handle, cancellationToken);
+        await run.RequireAsync(async token =>
+            ConfigReadBacks.Create(
+                guest.Name,
+                ConfigReadBacks.FindDiffering(change.Settings, config, await handle.ReadConfigAsync(token)),
+                pending?.Where(key => key == change.Device || change.Settings.ContainsKey(key)).ToList()
+            )
+        );
+        return new(change.Device, pending?.Contains(change.Device, StringComparer.Ordinal))
+        {
+            Previous = change.Previous ?? change.Plan.Changes[0].Before,
+            Undo = change.Undo,
+        };
+    }
+
+    public Task<TaskReport> SendAsync(
+        EditedGuest guest,
+        string operation,
+        IReadOnlyDictionary<string, string> settings,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = guest.Handle;
+        var parameters = new Dictionary<string, string>(settings, StringComparer.Ordinal);
+        if (guest.Config.Digest is { } digest)
+        {
+            // A concurrent change may have taken the same slot.
+            parameters["digest"] = digest;
+        }
+
+        return taskRunner.RunAsync(
+            handle.Cluster,
+            handle.Client,
+            operation,
+            token => handle.Client.ConfigureGuestAsync(guest.Node, handle.Type, handle.Vmid, parameters, token),
+            run,
+            cancellationToken
+        );
+    }
+}

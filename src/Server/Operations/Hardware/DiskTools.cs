@@ -1,0 +1,143 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Operations.Provisioning;
+
+namespace Jarvis.Server.Operations.Hardware;
+
+/// <summary>Tools that change, detach and attach a guest's disks. None of them deletes data.</summary>
+internal sealed class DiskTools(DeviceChangeRunner runner)
+{
+    private const int TenMinutes = 600;
+
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = TenMinutes,
+        Plan = nameof(PlanUpdateDiskAsync)
+    )]
+    [Description("Changes the options of a VM's disk or a container's mount point. Omitted options stay as they are.")]
+    [Examples(
+        "enable discard on scsi0 of {guest}",
+        "turn on TRIM for {guest}",
+        "set the cache mode of scsi0 on {guest} to write back",
+        "make the mount point of {guest} read-only",
+        "change the mount path of mp0 in {guest}"
+    )]
+    [ReadBack("the guest's configuration and pending changes")]
+    public async Task<DeviceReport> UpdateDiskAsync(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        [Description("config key, e.g. scsi0 or mp0"), Length(3, 12)] string disk,
+        ToolRun run,
+        [Description("VMs only")] bool? discard = null,
+        [Description("VMs only")] DiskCache? cache = null,
+        [Description("include it in backups")] bool? backup = null,
+        [Description("containers only"), Length(1, 255)] string? mountPath = null,
+        [Description("containers only")] bool? readOnly = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
+        var change = DiskOptionChanges.Update(edited, disk, new(discard, cache, backup, mountPath, readOnly));
+        return await runner.ApplyAsync(edited, change, run, cancellationToken);
+    }
+
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = TenMinutes,
+        Plan = nameof(PlanDetachDiskAsync)
+    )]
+    [Description("Detaches a disk or mount point from a guest. Its data stays on the storage as an unused disk.")]
+    [Examples(
+        "detach the disk scsi1 from {guest}",
+        "disconnect the data disk of {guest} but keep its data",
+        "unplug a hard disk from {guest}",
+        "remove the mount point mp0 from {guest}"
+    )]
+    [ReadBack("the guest's configuration and pending changes")]
+    public async Task<DeviceReport> DetachDiskAsync(
+        [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
+        [Description("config key, e.g. scsi1 or mp0"), Length(3, 12)] string disk,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
+        return await runner.ApplyAsync(edited, DiskAttachments.Detach(edited, disk), run, cancellationToken);
+    }
+
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = TenMinutes,
+        Plan = nameof(PlanAttachDiskAsync)
+    )]
+    [Description("Attaches an unused disk of a guest again, with its data.")]
+    [Examples(
+        "reattach the unused disk of {guest}",
+        "attach unused0 to {guest} again",
+        "reconnect the detached disk of {guest}",
+        "put the disk that I detached back into {guest}"
+    )]
+    [ReadBack("the guest's configuration and pending changes")]
+    public async Task<DeviceReport> AttachDiskAsync(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        [Description("config key, e.g. unused0"), Length(7, 12)] string disk,
+        ToolRun run,
+        [Description("a free slot, e.g. scsi1 or tpmstate0; default: the next one"), Length(3, 12)]
+            string? device = null,
+        [Description("containers only; default: /mnt/ and the slot"), Length(1, 255)] string? mountPath = null,
+        [Description("include it in backups")] bool backup = true,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
+        var change = DiskAttachments.Attach(edited, disk, device, mountPath, backup);
+        return await runner.ApplyAsync(edited, change, run, cancellationToken);
+    }
+
+    private async Task<Plan> PlanUpdateDiskAsync(
+        GuestRef guest,
+        string disk,
+        bool? discard,
+        DiskCache? cache,
+        bool? backup,
+        string? mountPath,
+        bool? readOnly,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
+        var change = DiskOptionChanges.Update(edited, disk, new(discard, cache, backup, mountPath, readOnly));
+        return DeviceChangeRunner.GetPlan(edited, change);
+    }
+
+    private async Task<Plan> PlanDetachDiskAsync(
+        GuestRef guest,
+        string disk,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    ) => DiskAttachments.Detach(await runner.ReadAsync(guest, cluster, cancellationToken), disk).Plan;
+
+    private async Task<Plan> PlanAttachDiskAsync(
+        GuestRef guest,
+        string disk,
+        string? device,
+        string? mountPath,
+        bool backup,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
+        return DiskAttachments.Attach(edited, disk, device, mountPath, backup).Plan;
+    }
+}

@@ -1,0 +1,248 @@
+using System.Text.RegularExpressions;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Provisioning;
+
+namespace Jarvis.Server.Operations.Hardware;
+
+/// <summary>What a node passes through: USB and PCI devices to a VM, folders and device nodes to a container.</summary>
+public enum PassthroughType
+{
+    Usb,
+    Pci,
+    BindMount,
+    DeviceNode,
+}
+
+internal sealed record PassthroughRequest(PassthroughType Type, string? Mapping, string? Host, string? MountPath);
+
+/// <summary>Works out changes to the devices that a guest gets from its node.</summary>
+internal static partial class PassthroughChanges
+{
+    /// <summary>Returns the mappings of a type. Proxmox VE 7 has none.</summary>
+    public static async Task<IReadOnlyList<DeviceMapping>> ReadMappingsAsync(
+        ProxmoxClient client,
+        PassthroughType type,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return type is PassthroughType.Usb
+                ? await client.GetUsbMappingsAsync(cancellationToken)
+                : await client.GetPciMappingsAsync(cancellationToken);
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.NotSupported)
+        {
+            return [];
+        }
+    }
+
+    public static bool IsOnNode(DeviceMapping mapping, string node) =>
+        mapping.Map?.Any(device => PropertyString.Parse(device, "")["node"] == node) is true;
+
+    /// <exception cref="WrongStateException">The request does not fit the guest.</exception>
+    public static async Task<DeviceChange> AddAsync(
+        EditedGuest guest,
+        PassthroughRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        Validate(guest, request);
+        var (prefix, count) = request.Type switch
+        {
+            PassthroughType.Usb => ("usb", 14),
+            PassthroughType.Pci => ("hostpci", 16),
+            PassthroughType.BindMount => ("mp", 256),
+            _ => ("dev", 256),
+        };
+        var slot = DeviceChanges.FindFreeSlot(guest.Handle, guest.Config, prefix, count);
+        var value = request switch
+        {
+            { Mapping: not null } => $"mapping={request.Mapping}",
+            { Type: PassthroughType.Usb } => $"host={request.Host}",
+            { Type: PassthroughType.BindMount } => $"{request.Host},mp={request.MountPath}",
+            _ => request.Host!,
+        };
+        if (request.Mapping is not null)
+        {
+            await RequireMappingAsync(guest, request, prefix, cancellationToken);
+        }
+
+        var name = request.Mapping ?? request.Host;
+        string[] warnings =
+            request.Type is PassthroughType.Pci
+                ?
+                [
+                    $"While the VM runs, {guest.Node} cannot use the device, and the VM takes all of its memory.",
+                    "The VM does not start if the device is in use or the node has no IOMMU.",
+                    .. guest.WarnOfNextStart(),
+                ]
+                : [];
+        return new(
+            slot,
+            new Dictionary<string, string> { [slot] = value },
+            new()
+            {
+                Summary = $"Pass {name} through to {guest.Name} as {slot}.",
+                Changes = [new(slot, null, name)],
+                Warnings = guest.HasOtherNodes
+                    ? [.. warnings, "With this device, the VM cannot migrate while it runs."]
+                    : warnings,
+                Undo = $"remove {slot}",
+                Binds = [$"{slot}: {value}"],
+            }
+        )
+        {
+            Undo = UndoCall.Create("remove_device", guest.Handle, new() { ["device"] = slot }),
+        };
+    }
+
+    /// <exception cref="WrongStateException">The guest has no such device.</exception>
+    public static DeviceChange Remove(EditedGuest guest, string device)
+    {
+        var config = guest.Config;
+        var drives = guest.Volumes.Where(CdDriveChanges.IsDrive).ToList();
+        var removable = config
+            .Settings.Keys.Where(key => GuestDevice.GetKind(key) is "usb" or "hostpci" or "dev")
+            .Concat(drives.Select(d => d.Slot))
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        if (!removable.Contains(device))
+        {
+            throw new WrongStateException(
+                $"{guest.Name} has no removable device {device}. Available: {PlanText.FormatList(removable)}.",
+                "device"
+            );
+        }
+
+        var drive = drives.Find(d => d.Slot == device);
+        List<string> warnings = [];
+        if (drive is not null)
+        {
+            guest.RequireUnprotected($"remove {device}");
+        }
+        else
+        {
+            warnings.Add("Programs in the guest lose access to the device.");
+            if (BootOrder.Read(config)?.Contains(device) is true)
+            {
+                warnings.Add($"{device} is in the boot order, so the VM may not boot without it.");
+            }
+        }
+
+        var value = config.Settings[device];
+        var mapping = PropertyString.Parse(value, "host")["mapping"];
+        return new(
+            device,
+            new Dictionary<string, string> { ["delete"] = device },
+            new()
+            {
+                Summary = $"Remove {device} from {guest.Name}.",
+                Changes = [new(device, drive is null ? mapping ?? value : CdDriveChanges.Describe(drive), "removed")],
+                Warnings =
+                [
+                    .. warnings,
+                    .. GuestDevice.GetKind(device) is "usb" or "scsi" ? [] : guest.WarnOfNextStart(),
+                ],
+                Undo = $"add it again ({value})",
+                Binds = [$"{device}: {value}"],
+            }
+        );
+    }
+
+    private static void Validate(EditedGuest guest, PassthroughRequest request)
+    {
+        var isForVm = request.Type is PassthroughType.Usb or PassthroughType.Pci;
+        if (isForVm != guest.IsVm)
+        {
+            throw new WrongStateException(
+                guest.IsVm
+                    ? $"{guest.Name} is a VM, which takes USB and PCI devices only."
+                    : $"{guest.Name} is a container, which takes bind mounts and device nodes only.",
+                "type"
+            );
+        }
+
+        if ((request.Mapping is null) == (request.Host is null) || (!isForVm && request.Mapping is not null))
+        {
+            throw isForVm
+                ? new WrongStateException("Specify either a resource mapping or an address.", "mapping")
+                : new WrongStateException("Specify a path on the node. Containers have no resource mappings.", "host");
+        }
+
+        if (request.Type is PassthroughType.BindMount)
+        {
+            DeviceChanges.ValidateMountPath(guest.Config, request.MountPath, isVm: false);
+        }
+        else if (request.MountPath is not null)
+        {
+            throw new WrongStateException("Only a bind mount has a mount path.", "mount_path");
+        }
+
+        if (request.Host is { } host && FindHostError(request.Type, host) is { } error)
+        {
+            throw new WrongStateException(error, "host");
+        }
+    }
+
+    private static string? FindHostError(PassthroughType type, string host) =>
+        type switch
+        {
+            PassthroughType.Usb when !UsbAddress().IsMatch(host) =>
+                "Enter a vendor and product ID such as 1a86:7523, or a port such as 1-2.",
+            PassthroughType.Pci when !PciAddress().IsMatch(host) => "Enter a PCI address such as 0000:01:00.0.",
+            PassthroughType.BindMount when !HostPath().IsMatch(host) =>
+                "Enter an absolute path without commas, equals signs, backticks or the segments . and ..",
+            PassthroughType.DeviceNode
+                when !HostPath().IsMatch(host) || !host.StartsWith("/dev/", StringComparison.Ordinal) =>
+                "Enter a path below /dev, such as /dev/dri/renderD128.",
+            _ => null,
+        };
+
+    private static async Task RequireMappingAsync(
+        EditedGuest guest,
+        PassthroughRequest request,
+        string prefix,
+        CancellationToken cancellationToken
+    )
+    {
+        var mappings = await ReadMappingsAsync(guest.Handle.Client, request.Type, cancellationToken);
+        var mapping = mappings.FirstOrDefault(candidate => candidate.Id == request.Mapping)
+            ?? throw new WrongStateException(
+                $"There is no resource mapping {request.Mapping} of this type. Create it in Proxmox under Datacenter → "
+                    + $"Resource Mappings. Available: {PlanText.FormatList(mappings.Select(m => m.Id).Order(StringComparer.Ordinal))}.",
+                "mapping"
+            );
+        if (!IsOnNode(mapping, guest.Node))
+        {
+            throw new WrongStateException(
+                $"The mapping {mapping.Id} has no device on {guest.Node}, so {guest.Name} could not start.",
+                "mapping"
+            );
+        }
+
+        // A PCI mapping can list several devices of a node, and a VM then takes the next free one for each use.
+        var deviceCount = mapping.Map!.Count(device => PropertyString.Parse(device, "")["node"] == guest.Node);
+        var useCount = guest.Config.Settings.Count(setting =>
+            GuestDevice.GetKind(setting.Key) == prefix
+            && PropertyString.Parse(setting.Value, "host")["mapping"] == mapping.Id
+        );
+        if (useCount >= deviceCount)
+        {
+            throw new WrongStateException($"{guest.Name} already has the device {mapping.Id}.", "mapping");
+        }
+    }
+
+    [GeneratedRegex(@"\A(?:[0-9a-fA-F]{4}:[0-9a-fA-F]{4}|[0-9]+-[0-9]+(?:\.[0-9]+)*)\z")]
+    private static partial Regex UsbAddress();
+
+    [GeneratedRegex(@"\A(?:[0-9a-f]{4,}:)?[0-9a-f]{2}:[0-9a-f]{2}(?:\.[0-9a-f])?\z")]
+    private static partial Regex PciAddress();
+
+    // Commas and equals signs would add options to the property string, and a backtick would end the quoted command.
+    [GeneratedRegex(@"\A(?:/(?!\.{1,2}(?:/|\z))[^/,=`\p{C}]+)+/?\z")]
+    private static partial Regex HostPath();
+}
