@@ -209,6 +209,7 @@ fake_pveum() {
     "role add")
       parse "roleid=$ROLE" '--privs=.+' -- "${@:3}"
       ((PVE_MAJOR >= 8)) || known=$PRIVILEGES_7
+      ((PVE_MAJOR < 9)) || known+='|VM\.Replicate'
       for privilege in ${param[privs]//[,;]/ }; do
         [[ $privilege =~ ^($known)$ ]] || violation "invalid privilege '$privilege'"
       done
