@@ -3,6 +3,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Architecture;
@@ -17,6 +18,20 @@ public sealed class ToolCatalogueTests
     [Fact]
     public void The_tools_page_matches_the_catalogue() =>
         Golden.Matches("../../docs/tools.md", ToolsPage.Render(Catalogue()));
+
+    [Fact]
+    public void The_web_UI_has_the_titles_of_the_server() =>
+        Golden.Matches(
+            "../../web/src/contract/toolTitles.gen.ts",
+            "// Generated from ToolTitles.cs by `make gen`. Do not edit.\n"
+                + "export const toolTitles: Readonly<Record<string, string>> = {\n"
+                + string.Concat(
+                    ToolTitles
+                        .Replacements.OrderBy(title => title.Key, StringComparer.Ordinal)
+                        .Select(title => $"  {title.Key}: \"{title.Value}\",\n")
+                )
+                + "};\n"
+        );
 
     [Fact]
     public void A_tool_cannot_be_declared_without_a_tier() =>

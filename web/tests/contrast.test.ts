@@ -73,3 +73,38 @@ it.each(themes)('text on the accent color has enough contrast: %s, %s', (scheme,
   const ratio = contrast(parseColor(tokens, 'on-accent'), parseColor(tokens, accentTokens[accent] ?? ''))
   expect(ratio).toBeGreaterThanOrEqual(4.5)
 })
+
+/** Converts to Oklab, in which the distance between two colors follows their perceived difference. */
+function toOklab(color: Color): Color {
+  const [r = 0, g = 0, b = 0] = color.map(linear)
+  const l = Math.cbrt(0.4122214708 * r + 0.5363325363 * g + 0.0514459929 * b)
+  const m = Math.cbrt(0.2119034982 * r + 0.6806995451 * g + 0.1073969566 * b)
+  const s = Math.cbrt(0.0883024619 * r + 0.2817188376 * g + 0.6299787005 * b)
+  return [
+    0.2104542553 * l + 0.793617785 * m - 0.0040720468 * s,
+    1.9779984951 * l - 2.428592205 * m + 0.4505937099 * s,
+    0.0259040371 * l + 0.7827717662 * m - 0.808675766 * s,
+  ]
+}
+
+function distance(a: Color, b: Color): number {
+  const other = toOklab(b)
+  return Math.hypot(...toOklab(a).map((value, i) => value - (other[i] ?? 0)))
+}
+
+/** Black to white is 1, and about 0.02 is just noticeable. */
+const MIN_DISTANCE = 0.14
+
+it('measures the distance from black to white as 1', () => {
+  expect(distance([0, 0, 0], [255, 255, 255])).toBeCloseTo(1, 3)
+})
+
+it.each(themes)('accent, warning and danger are three distinct colors: %s, %s', (scheme, accent) => {
+  const tokens = schemes[scheme] ?? {}
+  const roles = tokensIn(read('tokens.css'))
+  const getRole = (role: string) => parseColor(tokens, /--(\w+)/.exec(roles[role] ?? '')?.[1] ?? '')
+  const accentColor = parseColor(tokens, accentTokens[accent] ?? '')
+  expect(distance(accentColor, getRole('warn')), 'accent to warning').toBeGreaterThan(MIN_DISTANCE)
+  expect(distance(accentColor, getRole('bad')), 'accent to danger').toBeGreaterThan(MIN_DISTANCE)
+  expect(distance(getRole('warn'), getRole('bad')), 'warning to danger').toBeGreaterThan(MIN_DISTANCE)
+})

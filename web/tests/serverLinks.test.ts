@@ -23,7 +23,7 @@ const expectedPages: Readonly<Record<string, readonly [pageId: string, part?: st
   NotificationSettings: ['settings', 'Notifications'],
   OAuthConsent: ['consent'],
   Overview: ['/'],
-  RestoreDrills: ['backups', 'Restore drills'],
+  RestoreDrills: ['backups', 'Restore tests'],
   RollingUpdates: ['updates', 'History'],
   ScheduleRuns: ['automation', 'Runs'],
   Setup: ['setup'],

@@ -38,9 +38,9 @@ internal sealed class PlanRenderer(OutputPolicy output)
             Targets =
             [
                 .. call.Targets.Select(t => new ShownTarget(
-                    ProtectedTargets.Label(t.State),
+                    ProtectedTargets.Describe(t.State),
                     t.Effect,
-                    t.Effect >= Effect.Interrupts ? [.. t.State.Holds.Select(ProtectedTargets.Label)] : []
+                    t.Effect >= Effect.Interrupts ? [.. t.State.Holds.Select(ProtectedTargets.Describe)] : []
                 )),
             ],
             Warnings =

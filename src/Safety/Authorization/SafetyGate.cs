@@ -221,7 +221,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
 
         return call.Caller.Ceiling >= Tier.Yellow || HasGrant(call)
             ? AllowedAndLogged
-            : RequireApproval(call, "it exceeds what this caller can run without approval");
+            : RequireApproval(call, DescribeCeiling(call.Caller));
     }
 
     private static Verdict EvaluateOrange(GateInput call)
@@ -271,7 +271,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
             return PreApproved(Consent.Standing, "a standing approval covers this runbook");
         }
 
-        return RequireApproval(call, "it interrupts or changes something");
+        return RequireApproval(call, null);
     }
 
     private static bool IsPossiblePromptInjection(GateInput call) =>
@@ -305,10 +305,13 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
             && call.Targets.All(t => t.State.Target.Kind == s.Kind)
         );
 
-    private static Verdict RequireApproval(GateInput call, string reason) =>
+    private static Verdict RequireApproval(GateInput call, string? reason) =>
         call.RequestsLeft < 1
             ? TooManyRequests
-            : new(VerdictCode.NeedsHuman, $"This action requires approval: {reason}.");
+            : new(VerdictCode.NeedsHuman, $"This action requires approval{(reason is null ? "" : $": {reason}")}.");
+
+    private static string DescribeCeiling(Caller caller) =>
+        caller is Caller.Runbook ? "Jarvis asks first for this fix" : "the requester can only read on its own";
 
     private static Verdict PreApproved(Consent consent, string reason) =>
         new(VerdictCode.AllowLogged, $"Approved: {reason}.", consent);

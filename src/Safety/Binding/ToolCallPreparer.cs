@@ -237,7 +237,7 @@ internal sealed class ToolCallPreparer(
         {
             throw new InvalidArgumentsException(
                 $"{label} is ambiguous: it matches "
-                    + $"{string.Join(", ", matches.Take(20).Select(ProtectedTargets.Label))}. Specify the ID and cluster."
+                    + $"{string.Join(", ", matches.Take(20).Select(ProtectedTargets.Describe))}. Specify the ID and cluster."
             );
         }
 

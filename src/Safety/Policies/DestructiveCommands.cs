@@ -82,17 +82,16 @@ internal static partial class DestructiveCommands
             "iptables" or "ip6tables" when Has("-F", "--flush", "-X") => "it disables the firewall",
             "nft" when Has("flush") => "it disables the firewall",
             "ufw" or "pve-firewall" when Has("disable", "stop", "reset") => "it disables the firewall",
-            "poweroff" or "halt" or "reboot" or "shutdown" =>
-                "it shuts down the host; use reboot_node to reboot a node",
-            "init" or "telinit" when Has("0", "1", "6") => "it shuts down the host; use reboot_node to reboot a node",
+            "poweroff" or "halt" or "reboot" or "shutdown" => "it shuts down the host; use “Reboot node” instead",
+            "init" or "telinit" when Has("0", "1", "6") => "it shuts down the host; use “Reboot node” instead",
             "systemctl"
                 when arguments.FirstOrDefault(w => !w.StartsWith('-')) is { } verb && ShutdownVerbs.Contains(verb)
                     || Has("start", "restart", "isolate")
                         && arguments.Any(w =>
                             w.EndsWith(".target", StringComparison.Ordinal) && ShutdownVerbs.Contains(w[..^7])
-                        ) => "it shuts down the host; use reboot_node to reboot a node",
+                        ) => "it shuts down the host; use “Reboot node” instead",
             "pvesh" when arguments is ["create", var path, ..] && NodeStatusPattern().IsMatch(path) =>
-                "it shuts down the host; use reboot_node to reboot a node",
+                "it shuts down the host; use “Reboot node” instead",
             "docker"
             or "podman"
                 when Has("run", "create", "exec")

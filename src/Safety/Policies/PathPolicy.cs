@@ -154,7 +154,7 @@ public sealed class PathPolicy(IReadOnlyList<string> roots, IReadOnlyList<string
     public string ToChange(string path) =>
         ToWrite(path) is var plain && !MatchesName(plain, ["vzdump-*"])
             ? plain
-            : throw CreateRefusal(path, "changed", "it is a backup; use delete_backup");
+            : throw CreateRefusal(path, "changed", "it is a backup; use “Delete backup” instead");
 
     /// <summary>Whether an administrator has blocked the normalized path.</summary>
     public bool IsClosed(string plain) => closed.Any(folder => IsWithin(plain, folder));

@@ -47,7 +47,7 @@ internal sealed class ProtectedTargets(IReadOnlyList<TargetRule> rules)
 
         if (GetProtectionReason(touched.State) is { } reason)
         {
-            return $"{Label(touched.State)} is protected: {reason}.";
+            return $"{GetName(touched.State)} is protected: {reason}.";
         }
 
         if (touched.Effect < Effect.Interrupts)
@@ -59,7 +59,7 @@ internal sealed class ProtectedTargets(IReadOnlyList<TargetRule> rules)
         {
             if (GetProtectionReason(dependent) is { } dependentReason)
             {
-                return $"{Label(touched.State)} affects {Label(dependent)}, which is protected: {dependentReason}.";
+                return $"{GetName(touched.State)} affects {GetName(dependent)}, which is protected: {dependentReason}.";
             }
         }
 
@@ -91,4 +91,13 @@ internal sealed class ProtectedTargets(IReadOnlyList<TargetRule> rules)
         var label = $"{resource} ({PlainText.Shown(state.Name, 100)})";
         return target.Cluster.Length == 0 ? label : $"{label} in {target.Cluster}";
     }
+
+    /// <summary>Names a target for users, with its cluster. A guest is "web (101) in lab".</summary>
+    internal static string Describe(TargetState state) =>
+        IsNamedGuest(state) ? $"{GetName(state)} in {state.Target.Cluster}" : Label(state);
+
+    private static string GetName(TargetState state) =>
+        IsNamedGuest(state) ? $"{PlainText.Shown(state.Name, 100)} ({state.Target.Id})" : Label(state);
+
+    private static bool IsNamedGuest(TargetState state) => state.Target.Kind is Kind.Guest && state.Name.Length > 0;
 }

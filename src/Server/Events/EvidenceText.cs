@@ -9,7 +9,7 @@ internal static class EvidenceText
     public static string Format(string label, string value, string? limit) =>
         limit switch
         {
-            null => $"{label}: {value}",
+            null or "OK" => $"{label}: {value}",
             _ when limit.Any(char.IsAsciiDigit) => $"{label}: {value} (threshold {limit})",
             _ => $"{label}: {value} (expected {limit})",
         };

@@ -62,16 +62,7 @@ internal static class ApprovalDescriber
             return names.Count == 0 ? $"{title}." : $"{title}: {NameList.Format(names, MaxNames)}.";
         }
 
-        // Plans name a guest by its type first. Messages name it as alerts do.
-        var summary = approval.Plan.Summary;
-        foreach (var guest in targets.Where(state => state.Target.Kind is Kind.Guest))
-        {
-            summary = summary
-                .Replace($"VM {guest.Target.Id} ({guest.Name})", GetName(guest), StringComparison.Ordinal)
-                .Replace($"container {guest.Target.Id} ({guest.Name})", GetName(guest), StringComparison.Ordinal);
-        }
-
-        return summary;
+        return approval.Plan.Summary;
     }
 
     private static string GetName(TargetState state)

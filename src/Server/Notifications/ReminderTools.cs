@@ -100,5 +100,5 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
 
     private async Task<Reminder> FindAsync(long id, CancellationToken cancellationToken) =>
         (await reminderStore.ListAsync(cancellationToken)).FirstOrDefault(r => r.Id == id)
-        ?? throw new WrongStateException($"There is no reminder {id}. Use list_reminders to see the pending ones.");
+        ?? throw new WrongStateException($"There is no reminder {id}. List the pending reminders to find its ID.");
 }

@@ -9,6 +9,10 @@ internal sealed class CapabilityFilter(IEnumerable<IIntegrationStatus> integrati
     public static bool IsPermitted(Capability capability, Caller caller) =>
         caller.Role >= capability.MinRole && capability.Scope.Allows(caller.Access);
 
+    /// <summary>True for null, which stands for no requirement.</summary>
+    public bool IsConfigured(Integration? integration) =>
+        integration is null || integrations.Any(status => status.Integration == integration && status.IsConfigured);
+
     /// <summary>Accepts the entries that the caller can use now: permitted, not forbidden, and configured.</summary>
     public Func<Capability, bool> Create(Caller caller)
     {

@@ -13,6 +13,12 @@ internal static class CapabilitySource
     public static IReadOnlyList<Capability> Read(ToolCatalogue catalog, IEnumerable<ManualPage> manual) =>
         [.. catalog.Tools.Select(FromTool), .. ReadPages(), .. manual.SelectMany(FromManualPage)];
 
+    public static Role GetMinRole(Tool tool) =>
+        tool.Tier > Tier.Green && tool.MinRole < Role.Operator ? Role.Operator : tool.MinRole;
+
+    public static Integration? GetIntegration(Tool tool) =>
+        tool.Toolset.GetCustomAttribute<RequiresIntegrationAttribute>()?.Integration;
+
     private static Capability FromTool(Tool tool)
     {
         var arguments = tool.Schema.GetProperty("properties").EnumerateObject().Select(property => property.Name);
@@ -27,9 +33,9 @@ internal static class CapabilitySource
         )
         {
             Text = $"{tool.Description} {string.Join(' ', arguments)}",
-            MinRole = tool.Tier > Tier.Green && tool.MinRole < Role.Operator ? Role.Operator : tool.MinRole,
+            MinRole = GetMinRole(tool),
             Scope = tool.Scope,
-            Requires = tool.Toolset.GetCustomAttribute<RequiresIntegrationAttribute>()?.Integration,
+            Requires = GetIntegration(tool),
             IsForbidden = tool.Tier is Tier.Black,
         };
     }

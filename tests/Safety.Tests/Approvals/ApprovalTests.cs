@@ -259,7 +259,7 @@ public sealed class ApprovalTests : IDisposable
         };
         var refused = Assert.IsType<ToolOutcome.Refused>(await _rig.Redeem(approval, Guest101));
         Assert.Equal(
-            ("DENY_PROTECTED", "guest 101 (web) in lab is protected: this server runs in it."),
+            ("DENY_PROTECTED", "web (101) is protected: this server runs in it."),
             (refused.Verdict.Name, refused.Why)
         );
     }
@@ -428,7 +428,7 @@ public sealed class ApprovalTests : IDisposable
         Assert.Equal("harmless\\u{202E}<b>really</b>\\nApproved: yes", approval.Plan.ModelSays);
         Assert.DoesNotContain(approval.Plan.Arguments, letter => letter is '\u202e' or '\u200b' or '\n');
         Assert.Contains("\"guest\":101", approval.Plan.Arguments, StringComparison.Ordinal);
-        Assert.Equal(["guest 101 (web) in lab"], approval.Plan.Targets.Select(t => t.Text));
+        Assert.Equal(["web (101) in lab"], approval.Plan.Targets.Select(t => t.Text));
         Assert.Equal([new Change("cores", "1", "4")], approval.Plan.Changes);
         Assert.Equal(approval.Plan.Summary, _rig.Kernel.Approvals.Find(approval.Id)!.Plan.Summary);
     }
@@ -506,10 +506,7 @@ public sealed class ApprovalTests : IDisposable
     public async Task Several_targets_are_one_plan_and_one_approval()
     {
         var approval = await _rig.RequestApproval("stop_many", """{"selector":{"tag":"prod"}}""", Rig.Model);
-        Assert.Equal(
-            ["guest 101 (web) in lab", "guest 102 (db) in lab"],
-            approval.Plan.Targets.Select(t => t.Text).Order()
-        );
+        Assert.Equal(["web (101) in lab", "db (102) in lab"], approval.Plan.Targets.Select(t => t.Text).Order());
         _rig.Cluster.Guests[103] = _rig.Cluster.Guests[103] with { Tags = ["prod"] };
         Assert.Equal("DENY_STATE", Rig.Code(await _rig.Approve(approval)));
         await _rig.AssertRefused(

@@ -118,11 +118,11 @@ public sealed class TargetTests : IDisposable
     public async Task Refusal_names_the_protected_target_and_the_reason()
     {
         Assert.Equal(
-            "guest 100 (jarvis) in lab is protected: it has the tag jarvis-protected.",
+            "jarvis (100) is protected: it has the tag jarvis-protected.",
             await GetRefusalReason("stop_vm", """{"guest":100}""")
         );
         Assert.Equal(
-            "node pve1 of lab affects guest 100 (jarvis) in lab, which is protected: it has the tag jarvis-protected.",
+            "node pve1 of lab affects jarvis (100), which is protected: it has the tag jarvis-protected.",
             await GetRefusalReason("reboot_node", """{"node":"pve1"}""")
         );
         _rig.Kernel.Options = _rig.Kernel.Options with
@@ -130,7 +130,7 @@ public sealed class TargetTests : IDisposable
             Protected = [new TargetRule { Kind = Kind.Guest, Id = "101" }],
         };
         Assert.Equal(
-            "guest 101 (web) in lab is protected: it is listed as protected in the configuration.",
+            "web (101) is protected: it is listed as protected in the configuration.",
             await GetRefusalReason("stop_vm", """{"guest":101}""")
         );
     }
@@ -143,7 +143,7 @@ public sealed class TargetTests : IDisposable
             """{"selector":{"tag":"prod","names":["web",101,"web"]}}""",
             Rig.Model
         );
-        Assert.Equal(["guest 101 (web) in lab", "guest 102 (db) in lab"], approval.Plan.Targets.Select(t => t.Text));
+        Assert.Equal(["web (101) in lab", "db (102) in lab"], approval.Plan.Targets.Select(t => t.Text));
         using var rig = new Rig();
         using var kernel = new SafetyKernel(
             ToolCatalogue.Of(new TwoTargetTools()),

@@ -181,7 +181,7 @@ public sealed class ArgumentTests : IDisposable
         );
         Assert.Equal("There is no guest 999.", await GetRefusalReason("""{"guest":999}"""));
         Assert.Equal(
-            "guest twin is ambiguous: it matches guest 104 (twin) in lab, guest 105 (twin) in lab. "
+            "guest twin is ambiguous: it matches twin (104) in lab, twin (105) in lab. "
                 + "Specify the ID and cluster.",
             await GetRefusalReason("""{"guest":"twin"}""")
         );

@@ -475,7 +475,7 @@ public sealed class IncidentScenarioTests
         await using var rig = await RemediationRig.StartAsync(level: 1);
         await rig.FaultAsync("guest-crash", "102");
         var incident = await rig.WaitForIncidentAsync("guest/102", i => i.Blocked is not null);
-        Assert.Contains("autonomy level 1", incident.Blocked, StringComparison.Ordinal);
+        Assert.Contains("Automatic fixes are set to Notify", incident.Blocked, StringComparison.Ordinal);
 
         var listed = Assert.Single(
             (await rig.SendAsync(HttpMethod.Get, "/api/incidents?state=open")).GetProperty("items").EnumerateArray()

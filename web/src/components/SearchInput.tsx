@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { type KeyboardEvent, useState } from 'react'
 import './search-input.css'
 
 interface Props {
@@ -9,6 +9,17 @@ interface Props {
 }
 
 const MAX_LENGTH = 200
+
+/** Down moves from the search box to the first result. */
+function focusFirstResult(event: KeyboardEvent<HTMLInputElement>): void {
+  const link = event.currentTarget.closest('main')?.querySelector<HTMLElement>('tbody a[href]')
+  if (event.key === 'ArrowDown' && link) {
+    event.preventDefault()
+    // The shortcut for the next row must not act on the same key press.
+    event.stopPropagation()
+    link.focus()
+  }
+}
 
 /** A search box for a value that is stored in the URL. */
 export function SearchInput({ label, placeholder, value, onChange }: Props) {
@@ -26,6 +37,7 @@ export function SearchInput({ label, placeholder, value, onChange }: Props) {
         setDraft(target.value)
         onChange(target.value)
       }}
+      onKeyDown={focusFirstResult}
       onBlur={() => setDraft(null)}
     />
   )

@@ -4,6 +4,8 @@ export interface SelectOption {
   readonly value: string
   readonly label: string
   readonly disabled?: boolean | undefined
+  /** The heading under which the option is listed. */
+  readonly group?: string | undefined
 }
 
 type OptionInput = SelectOption | readonly [value: string, label: string]
@@ -22,6 +24,16 @@ const toOption = (input: OptionInput): SelectOption =>
   'value' in input ? input : { value: input[0], label: input[1] }
 
 export function Select({ value, options, placeholder, required, disabled, onChange, ...frame }: Props) {
+  const all = options.map(toOption)
+  const groups = new Set(all.flatMap(({ group }) => group ?? []))
+  const renderOptions = (group: string | undefined) =>
+    all
+      .filter((option) => option.group === group)
+      .map((option) => (
+        <option key={option.value} value={option.value} disabled={option.disabled}>
+          {option.label}
+        </option>
+      ))
   return (
     <FieldFrame {...frame}>
       {(control) => (
@@ -38,10 +50,11 @@ export function Select({ value, options, placeholder, required, disabled, onChan
               {placeholder}
             </option>
           )}
-          {options.map(toOption).map((option) => (
-            <option key={option.value} value={option.value} disabled={option.disabled}>
-              {option.label}
-            </option>
+          {renderOptions(undefined)}
+          {[...groups].map((group) => (
+            <optgroup key={group} label={group}>
+              {renderOptions(group)}
+            </optgroup>
           ))}
         </select>
       )}

@@ -10203,6 +10203,8 @@ export interface components {
             readonly reason: null | string;
             readonly auditId: string;
             readonly run: null | string;
+            /** @description Whether the plan deletes or discards data. */
+            readonly destructive: boolean;
         };
         /** @description One action in the audit log: a call with its approval and outcome, or a change of a safety setting. */
         readonly AuditAction: {
@@ -10952,6 +10954,11 @@ export interface components {
             readonly missing: readonly string[];
             readonly cure: readonly string[];
             readonly access: components["schemas"]["TokenAccess"];
+            /**
+             * Format: int32
+             * @description The number of templates, which do not count as guests.
+             */
+            readonly templates: number;
         };
         readonly CreateFirstAdminRequest: {
             readonly token: string;
@@ -14483,6 +14490,8 @@ export interface components {
             readonly approval: null | components["schemas"]["ApprovalView"];
             readonly progress: null | components["schemas"]["RunProgress"];
             readonly plan: null | components["schemas"]["ShownPlan"];
+            /** @description Whether the plan of a dry run deletes or discards data. */
+            readonly destructive: boolean;
             /**
              * @description Send this back as `seen` to bind the call to the dry run. The call is then refused if its targets have
              *     changed.
@@ -14503,8 +14512,11 @@ export interface components {
             readonly timeoutSeconds: number;
             readonly schema: components["schemas"]["JsonElement"];
             readonly readBack: null | components["schemas"]["ReadBackDeclaration"];
-            /** @description Whether only a signed-in user can request the tool. It cannot be scheduled. */
+            readonly minRole: components["schemas"]["Role"];
+            /** @description Whether only a signed-in user can request the tool, and no schedule or API key. */
             readonly userOnly: boolean;
+            /** @description False if the tool needs Home Assistant, cameras or SSH, and that is not set up. */
+            readonly connected: boolean;
         };
         /** @description A new TOTP secret. It takes effect when a code confirms it. */
         readonly TotpSetupResponse: {

@@ -45,6 +45,7 @@ test('shows the diagnosis of an out-of-memory kill without a model, and investig
 
   await panel.getByRole('button', { name: 'Investigate again' }).click()
   await expect(panel).toContainText('Completed · Started by admin')
+  await panel.getByText('Investigation steps').click()
   await expect(panel.getByRole('list', { name: 'Steps' })).toContainText('Check for known causes')
   expect(pageErrors).toEqual([])
 })

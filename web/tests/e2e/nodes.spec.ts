@@ -20,7 +20,7 @@ const table = (page: Page, name: string) => page.getByRole('table', { name, exac
 const openTab = (page: Page, name: string) =>
   page.getByRole('navigation', { name: 'Node sections' }).getByRole('link', { name }).click()
 
-test('the node tabs show guests, disks, ZFS, Ceph, network and services', async ({ page }) => {
+test('the node tabs show guests, disks, ZFS, network and services, and no Ceph', async ({ page }) => {
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/nodes')
   await expect(table(page, 'Nodes').getByRole('rowheader')).toHaveText(['pve1', 'pve2', 'pve3'])
@@ -39,8 +39,7 @@ test('the node tabs show guests, disks, ZFS, Ceph, network and services', async 
 
   await openTab(page, 'ZFS')
   await expect(page.getByRole('region', { name: 'tank' })).toContainText('Online')
-  await openTab(page, 'Ceph')
-  await expect(page.getByText('Ceph is not installed')).toBeVisible()
+  await expect(page.getByRole('link', { name: 'Ceph' })).toHaveCount(0)
   await openTab(page, 'Network')
   await expect(table(page, 'Network interfaces')).toContainText('10.0.0.11')
   await openTab(page, 'Services')

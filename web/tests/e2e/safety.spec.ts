@@ -30,7 +30,7 @@ const getGuestStatus = async (vmid: number) =>
 test('policy changes apply immediately and are read-only for an operator', async ({ page, browser }) => {
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/settings/safety')
-  await expect(page.getByText(/are denied until one is set/)).toBeVisible()
+  await expect(page.getByText(/required for updates, node reboots/)).toBeVisible()
   await checkAccessibility(page, 'safety settings')
   await page.getByLabel('New passphrase').fill('swordfish')
   await page.getByLabel('Your password').fill('not the password')
@@ -111,7 +111,7 @@ test('an API key works for its grants until it is revoked', {
   await clickButton(page, 'Done')
   await expect(page.getByText(secret)).toHaveCount(0)
   const list = page.getByRole('list', { name: 'API keys' })
-  await expect(list).toContainText('Stop container on guest 103 (Lab)')
+  await expect(list).toContainText(/Stop container on \S+ \(103\) in Lab/)
   await page.getByRole('button', { name: /^Approvals/ }).click()
   await expect(
     page.getByRole('list', { name: 'Pending approvals' }).getByRole('button', { name: 'Review' }),

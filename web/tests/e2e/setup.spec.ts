@@ -16,7 +16,7 @@ async function finishWizard(page: Page) {
   await clickButton(page, /^Continue without a model/)
   await clickButton(page, 'Skip passphrase')
   // With only the demo, this step has no options.
-  await clickButton(page, /^(Ask me first|Next$)/)
+  await clickButton(page, /^(Ask first|Next$)/)
   await clickButton(page, /^(Skip SSH|Finish setup)$/)
   await expect(page.getByRole('list', { name: 'Clusters' })).toContainText('Live')
   await clickButton(page, 'Open dashboard')

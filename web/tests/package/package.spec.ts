@@ -88,7 +88,7 @@ test('a new user sets up the package, is notified of a crash and approves the fi
     await addChannel(page)
     await clickButton(page, /^Continue without a model/)
     await clickButton(page, 'Skip passphrase')
-    await clickButton(page, /^Ask me first/)
+    await clickButton(page, /^Ask first/)
     await clickButton(page, 'Skip SSH')
     await clickButton(page, 'Open dashboard')
     await expect(liveIndicator(page)).toHaveText('Live')

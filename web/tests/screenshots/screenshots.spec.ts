@@ -137,8 +137,6 @@ async function capture(
       await waitForIdle()
     }
     if (name === 'readme') {
-      // The globe's worker starts after the page has loaded.
-      await page.waitForTimeout(1_500)
       await page.screenshot({ path: join(ROOT, 'docs/screenshot.png'), animations: 'disabled' })
     } else {
       await saveBothSizes(page, name)

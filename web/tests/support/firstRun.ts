@@ -60,7 +60,7 @@ export async function setUpCluster(page: Page, clone: Clone, lab: Simulator): Pr
   await clickButton(page, 'Skip notifications')
   await clickButton(page, /^Continue without a model/)
   await clickButton(page, 'Skip passphrase')
-  await clickButton(page, /^Ask me first/)
+  await clickButton(page, /^Ask first/)
   await clickButton(page, 'Skip SSH')
   await expect(page.getByRole('list', { name: 'Clusters' })).toContainText('Live')
   await clickButton(page, 'Open dashboard')

@@ -43,7 +43,7 @@ export const buildCrashLoop = (change: Partial<Problem> = {}): Problem =>
     id: 'p2',
     kind: 'guest-flapping',
     target: 'guest/102',
-    title: 'Guest db (102) keeps crashing',
+    title: 'db (102) keeps crashing',
     summary: 'db (102) crashed 3 times.',
     affected: [{ cluster: null, target: 'guest/102', name: 'db (102)' }],
     cause: 'The guest ran out of memory.',

@@ -10,7 +10,9 @@ export const buildTool = (name: string, tier: Tier, takes: readonly string[]): T
   snapshotFirst: false,
   hasPlan: tier !== 'green',
   readBack: null,
+  minRole: tier === 'green' ? 'viewer' : 'operator',
   userOnly: false,
+  connected: true,
   timeoutSeconds: 60,
   schema: {
     type: 'object',
@@ -26,7 +28,7 @@ export const buildPlan = (change: Partial<ShownPlan> = {}): ShownPlan => ({
   raisedBecause: null,
   summary: 'web (101) is stopped hard.',
   changes: [{ what: 'status', before: 'running', after: 'stopped' }],
-  targets: [{ text: 'guest web (101)', effect: 'interrupts', holds: [] }],
+  targets: [{ text: 'web (101) in lab', effect: 'interrupts', holds: [] }],
   warnings: ['The plug is pulled.'],
   duration: null,
   undo: 'start it',
@@ -55,6 +57,7 @@ export const buildApproval = (change: Partial<ApprovalView> = {}): ApprovalView 
   reason: null,
   auditId: 'audit',
   run: null,
+  destructive: false,
   ...change,
 })
 

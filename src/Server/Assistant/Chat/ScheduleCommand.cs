@@ -25,7 +25,7 @@ internal sealed partial class ScheduleCommand
         (["update", "updates", "updating", "upgrade", "upgrades", "upgrading"], ["update", "upgrade"]),
         (["shut", "shutting"], ["shutdown"]),
         (["start", "starts", "starting"], ["start_vm", "start_container"]),
-        (["drill", "drills"], ["test_restore"]),
+        (["drill", "drills", "test", "tests"], ["test_restore"]),
     ];
 
     private readonly List<Func<ScheduleSummary, bool>> _filters = [];
@@ -174,7 +174,7 @@ internal sealed partial class ScheduleCommand
 
     [GeneratedRegex(
         @"\b(?:scheduled|planned|recurring|automatic|hourly|daily|nightly|weekly|monthly|[a-z]+day) (?:· )?"
-            + "(?:snapshot|backup|restart|update|upgrade|shut down|start|(?:restore )?drill)"
+            + "(?:snapshot|backup|restart|update|upgrade|shut down|start|(?:restore )?drill|restore test)"
             + @"|\A[a-z]+ing .*\b(?:every|daily|nightly|weekly|monthly)\b",
         Options
     )]

@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Search;
 using Jarvis.Server.Search.Ranking;
 
@@ -66,10 +67,16 @@ internal sealed class Candidate
     public Capability Capability { get; }
 
     /// <summary>A lookup is named after its result: "Weekly report", not "Get weekly report".</summary>
-    public string Title =>
-        Tool is not null && Capability.Title.StartsWith("Get ", StringComparison.Ordinal)
-            ? DisplayFormat.Capitalize(Capability.Title["Get ".Length..])
-            : Capability.Title;
+    public string Title
+    {
+        get
+        {
+            var title = Tool is null ? Capability.Title : ToolTitles.Describe(Tool.Name);
+            return Tool is not null && title.StartsWith("Get ", StringComparison.Ordinal)
+                ? DisplayFormat.Capitalize(title["Get ".Length..])
+                : title;
+        }
+    }
 
     public Tool? Tool { get; }
 

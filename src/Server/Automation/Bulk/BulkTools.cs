@@ -11,6 +11,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Power;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
@@ -80,6 +81,7 @@ internal sealed class BulkTools(
         "power on all stopped machines"
     )]
     [ReadBack("each guest's status, uptime, snapshots or backups", MayChangeNothing = true)]
+    [Destructive(Argument = "action", Values = ["stop"])]
     public async Task<BulkReport> BulkGuestsAsync(
         BulkAction action,
         GuestSelector selector,

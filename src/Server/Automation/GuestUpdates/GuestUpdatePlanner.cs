@@ -10,6 +10,7 @@ using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Operations.Snapshots;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
+using ResourceRef = Jarvis.Server.Clusters.State.ResourceRef;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
@@ -92,7 +93,10 @@ internal sealed class GuestUpdatePlanner(
             [
                 .. planned.Select(c => c.ReleaseWarning).OfType<string>(),
                 .. options.Describe(),
-                .. DescribeRollback(rollback, scheduledRollback),
+                .. DescribeRollback(
+                    rollback,
+                    [.. scheduledRollback.Select(id => ResourceRef.Guest(id.Value).Describe(guests[0].Cluster.Current))]
+                ),
                 .. planned.SelectMany(DescribeGuest),
                 deleteSnapshot
                     ? "The snapshot is deleted once the service checks have verified the update. After any other "
@@ -134,15 +138,15 @@ internal sealed class GuestUpdatePlanner(
             _ => "upgraded and checked, without automatic rollback",
         };
 
-    private static string[] DescribeRollback(bool rollback, IReadOnlyList<VmId> scheduledRollback) =>
+    private static string[] DescribeRollback(bool rollback, List<string> optedIn) =>
         rollback
             ?
             [
                 "If a service check keeps failing afterwards, Jarvis rolls the guest back without asking again. "
                     + "A rollback stops the guest and discards everything written to its disks since the snapshot.",
-                scheduledRollback.Count == 0
-                    ? "A scheduled run rolls back no guest, because none has opted in."
-                    : $"A scheduled run rolls back only these guests: {string.Join(", ", scheduledRollback)}.",
+                .. optedIn.Count == 0
+                    ? (string[])[]
+                    : [$"A scheduled run rolls back only these guests: {string.Join(", ", optedIn)}."],
             ]
             : ["Automatic rollback is off. A manual rollback discards everything written since the snapshot."];
 

@@ -219,7 +219,7 @@ internal sealed class RollingUpdateTools(
             .ToList();
         if (all.Count < 2)
         {
-            throw new WrongStateException($"{cluster.Key} has only one node. Use maintain_node to update it.");
+            throw new WrongStateException($"{cluster.Key} has only one node. Update it with node maintenance.");
         }
 
         var selected = requested?.Select(n => n.Value).Distinct(StringComparer.Ordinal).ToList() ?? all;

@@ -62,6 +62,11 @@ internal sealed class ScheduleAdvisor(
             );
         }
 
+        if (action.Tool is "safe_update_guest" && !action.HasItems("scheduled_rollback"))
+        {
+            warnings.Add("A scheduled run rolls back no guest. To allow it, list the guest under Scheduled rollback.");
+        }
+
         if (action.FindGuests(resolver) is not { Cluster.Entry.Paused: false } found)
         {
             return warnings;

@@ -86,6 +86,12 @@ internal sealed class ScheduledAction(string tool, string arguments)
     /// <summary>Returns an argument as text, or null if it is not set.</summary>
     public string? GetArgument(string name) => GetText(_arguments, name);
 
+    public bool HasItems(string name) =>
+        _arguments.ValueKind is JsonValueKind.Object
+        && _arguments.TryGetProperty(name, out var value)
+        && value.ValueKind is JsonValueKind.Array
+        && value.GetArrayLength() > 0;
+
     public bool IsTrue(string name) => GetArgument(name) == bool.TrueString;
 
     /// <summary>

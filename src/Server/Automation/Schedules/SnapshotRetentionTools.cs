@@ -12,6 +12,7 @@ using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
@@ -135,6 +136,7 @@ internal sealed class SnapshotRetentionTools(
         "prune your automatic pre-change snapshots"
     )]
     [ReadBack("each guest's snapshots", MayChangeNothing = true)]
+    [Destructive]
     public Task<BulkReport> ExpireSafetySnapshotsAsync(
         [Range(1, 3650)] int olderThanDays,
         ClusterKey cluster,

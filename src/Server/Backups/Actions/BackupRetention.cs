@@ -53,7 +53,26 @@ internal sealed class BackupRetention(string? setting)
         return dated.FindAll(b => !kept.Contains(b.CTime!.Value));
     }
 
-    public override string ToString() => setting ?? "keep-all=1";
+    /// <summary>Returns what is kept, such as "the last 3, 7 daily and 4 weekly backups".</summary>
+    public override string ToString()
+    {
+        if (Limit == 0)
+        {
+            return "all backups";
+        }
+
+        var parts = Rules
+            .Where(rule => GetCount(rule.Name) > 0)
+            .Select(rule => DescribeRule(rule.Name["keep-".Length..], GetCount(rule.Name)))
+            .ToList();
+        var list = parts.Count == 1 ? parts[0] : $"{string.Join(", ", parts[..^1])} and {parts[^1]}";
+        return $"{list} {(Limit == 1 ? "backup" : "backups")}";
+    }
+
+    private static string DescribeRule(string period, int count) =>
+        period is "last"
+            ? string.Create(CultureInfo.InvariantCulture, $"the last {count}")
+            : string.Create(CultureInfo.InvariantCulture, $"{count} {period}");
 
     private int GetCount(string name) =>
         int.TryParse(_options[name], NumberStyles.None, CultureInfo.InvariantCulture, out var count)

@@ -304,7 +304,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         return plan with
         {
             Summary =
-                $"{plan.Summary} Pruning ({usage.Retention}) will then delete "
+                $"{plan.Summary} The storage keeps {usage.Retention}, so pruning will then delete "
                 + $"{Plural.Format(pruned.Count, "old backup")}.",
             Changes = [.. pruned.Select(b => new Change(b.VolId, Sizes.FormatGib(b.Size), null))],
             Touches =

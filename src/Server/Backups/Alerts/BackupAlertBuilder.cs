@@ -14,11 +14,13 @@ namespace Jarvis.Server.Backups.Alerts;
 /// <param name="previous">The last result.</param>
 /// <param name="offlineStorages">The targets of the active alerts for unavailable storages.</param>
 /// <param name="createOffer">Completes the fix of a known error for a guest and its node.</param>
+/// <param name="findJobName">Returns the name of the job that started a task, if that is known.</param>
 internal sealed class BackupAlertBuilder(
     ClusterView view,
     IReadOnlyList<AlertCondition> previous,
     IReadOnlySet<string> offlineStorages,
-    Func<ErrorFix?, GuestView, string, OfferedFix?> createOffer
+    Func<ErrorFix?, GuestView, string, OfferedFix?> createOffer,
+    Func<BackupRun, string?>? findJobName = null
 )
 {
     private const int MaxTasks = 4;
@@ -241,7 +243,7 @@ internal sealed class BackupAlertBuilder(
         };
     }
 
-    private static AlertCondition CreateFailedJob(List<BackupRun> runs, List<BackupVerdict> guests)
+    private AlertCondition CreateFailedJob(List<BackupRun> runs, List<BackupVerdict> guests)
     {
         var node = runs[0].Task.Node;
         var error = BackupAttempts.GetJobError(runs[0]);
@@ -253,6 +255,7 @@ internal sealed class BackupAlertBuilder(
                 BackupErrors.Shorten(BackupAttempts.GetJobError(run))
             ))
             .ToList();
+        var job = findJobName?.Invoke(runs[0]) is { } name ? $"Backup job \"{name}\"" : "A backup job";
         var affected = guests.Count == 0 ? "" : $" Not backed up: {ListNames(guests)}.";
         return new(
             AlertKinds.BackupFailed,
@@ -260,7 +263,7 @@ internal sealed class BackupAlertBuilder(
             node,
             node,
             AlertSeverity.Warning,
-            $"A backup job{DescribeTarget(runs[0].Storage)} on {node} failed: {BackupErrors.Describe(error)}.{affected}",
+            $"{job}{DescribeTarget(runs[0].Storage)} on {node} failed: {BackupErrors.Describe(error)}.{affected}",
             [
                 .. tasks.Select(task => new Evidence("backup job", task.Error, "OK", task.EndedAt)),
                 new("task", tasks[0].Upid),

@@ -85,7 +85,8 @@ internal sealed class BackupAlertCheck(
             view,
             context.Previous,
             GetOfflineStorages(cluster),
-            explainer.CreateOffer
+            explainer.CreateOffer,
+            evaluator.Attempts.FindJobName
         );
         var conditions = builder.Build(
             verdicts,

@@ -49,7 +49,9 @@ internal sealed class MissingBackupScan(
                     Kind,
                     guest.Ref,
                     summary,
-                    [new("backups", verdict.Coverage.Copies.ToString(CultureInfo.InvariantCulture))],
+                    verdict.Coverage.Copies == 0
+                        ? []
+                        : [new("backups", verdict.Coverage.Copies.ToString(CultureInfo.InvariantCulture))],
                     new("backup_guest", HealthScan.CreateGuestArguments(guest), $"Back up {guest.DisplayName}")
                 );
             }

@@ -109,7 +109,7 @@ internal sealed partial class RetryFailedBackup : Runbook
         return fix is RemediationPlan.Call { ApprovalReason: null } call && !isRecent
             ? call with
             {
-                ApprovalReason = $"The backup of {guest.Name} failed hours ago, so a retry now may slow down users.",
+                ApprovalReason = $"A backup now may slow down {guest.DisplayName}.",
             }
             : fix;
     }

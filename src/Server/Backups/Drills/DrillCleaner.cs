@@ -170,7 +170,7 @@ internal sealed class DrillCleaner(
             drill,
             "drill.cleaned",
             Severity.Info,
-            $"Cleaned up the restore drill of {ResourceRef.FormatGuest(drill.Name, drill.Vmid)}: temporary guest {drill.TemporaryVmid} is gone."
+            $"Cleaned up the restore test of {ResourceRef.FormatGuest(drill.Name, drill.Vmid)}: temporary guest {drill.TemporaryVmid} is gone."
         );
         return null;
     }
@@ -185,7 +185,7 @@ internal sealed class DrillCleaner(
             drill,
             "drill.cleanup-skipped",
             Severity.Warning,
-            $"Restore drill of {ResourceRef.FormatGuest(drill.Name, drill.Vmid)}: {drill.CleanupMessage}"
+            $"Restore test of {ResourceRef.FormatGuest(drill.Name, drill.Vmid)}: {drill.CleanupMessage}"
         );
     }
 }

@@ -90,7 +90,10 @@ internal sealed partial class DrillCleanupWorker(
     {
         if (drill.Result is RestoreDrillResult.Running)
         {
-            await recorder.FinishAsync(drill, new(RestoreDrillResult.Interrupted, "Jarvis stopped during the drill."));
+            await recorder.FinishAsync(
+                drill,
+                new(RestoreDrillResult.Interrupted, "Jarvis stopped during the restore test.")
+            );
         }
 
         await cleaner.CleanUpAsync(drill, cancellationToken);
@@ -105,7 +108,7 @@ internal sealed partial class DrillCleanupWorker(
                 drill,
                 "drill.cleanup-overdue",
                 Severity.Warning,
-                $"Cannot remove temporary guest {drill.TemporaryVmid} of the restore drill of {drill.Name} "
+                $"Cannot remove temporary guest {drill.TemporaryVmid} of the restore test of {drill.Name} "
                     + $"({drill.Vmid}). {drill.CleanupMessage}"
             );
         }
@@ -143,6 +146,6 @@ internal sealed partial class DrillCleanupWorker(
     }
 
     // The database reports its own failure.
-    [LoggerMessage(Level = LogLevel.Debug, Message = "Cannot access the stored restore drills: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Debug, Message = "Cannot access the stored restore tests: {Reason}")]
     private partial void LogStoreUnavailable(string reason);
 }

@@ -32,7 +32,7 @@ internal static class DrillOwnership
             || config.Description?.Contains(drill.Id, StringComparison.Ordinal) is not true
         )
         {
-            return "its name or notes are not those of the drill";
+            return "its name or notes are not those of the restore test";
         }
 
         if (config.Template)
@@ -42,7 +42,7 @@ internal static class DrillOwnership
 
         return
             drill.Disks is { } restored && GetDisks(config).Except(restored.Split('\n'), StringComparer.Ordinal).Any()
-            ? "it has a disk that the drill did not restore"
+            ? "it has a disk that the restore test did not restore"
             : null;
     }
 }

@@ -26,7 +26,7 @@ internal sealed class DrillReconciler(RestoreDrillStore store) : IRunReconciler
 
         if (drill is null)
         {
-            return new(RunState.Failed, "The run was interrupted, and no restore drill is recorded for it.");
+            return new(RunState.Failed, "The run was interrupted, and no restore test is recorded for it.");
         }
 
         if (drill.Cleanup is RestoreDrillCleanup.Pending)

@@ -48,7 +48,7 @@ internal sealed partial class DrillRecorder(
             drill,
             type,
             severity,
-            $"The restore drill of {ResourceRef.FormatGuest(drill.Name, drill.Vmid)} {outcome}. {drill.Message}"
+            $"The restore test of {ResourceRef.FormatGuest(drill.Name, drill.Vmid)} {outcome}. {drill.Message}"
         );
         return SaveAsync(drill);
     }
@@ -68,6 +68,6 @@ internal sealed partial class DrillRecorder(
             }
         );
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not save restore drill {Id}: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not save restore test {Id}: {Reason}")]
     private partial void LogNotSaved(string id, string reason);
 }

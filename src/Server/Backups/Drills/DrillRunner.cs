@@ -51,7 +51,7 @@ internal sealed class DrillRunner(
     {
         if (!worker.IsLoaded)
         {
-            throw new TaskFailedException("Cannot start a restore drill: the database is unavailable.");
+            throw new TaskFailedException("Cannot start a restore test: the database is unavailable.");
         }
 
         var source = spec.Source;
@@ -134,7 +134,7 @@ internal sealed class DrillRunner(
         catch (Exception e)
         {
             return cancellationToken.IsCancellationRequested
-                ? new(RestoreDrillResult.Interrupted, "The run was stopped before the drill finished.")
+                ? new(RestoreDrillResult.Interrupted, "The run was stopped before the restore test finished.")
                 : new DrillVerdict(RestoreDrillResult.Inconclusive, e.Message);
         }
     }

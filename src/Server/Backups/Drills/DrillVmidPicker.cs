@@ -29,7 +29,7 @@ internal sealed class DrillVmidPicker(IOptions<RestoreDrillsOptions> options)
         }
 
         throw new TaskFailedException(
-            $"Cannot start a restore drill: found no free VMID from {RangeText}. Try again later, or widen the range "
+            $"Cannot start a restore test: found no free VMID from {RangeText}. Try again later, or widen the range "
                 + "with RestoreDrills:MinVmid and RestoreDrills:MaxVmid."
         );
     }

@@ -14,7 +14,7 @@ public enum RestoreDrillResult
     /// <summary>The backup did not restore, or the restored guest did not come up.</summary>
     Failed,
 
-    /// <summary>The drill proves nothing about the backup, for example because the storage filled up.</summary>
+    /// <summary>The restore test proves nothing about the backup, for example because the storage filled up.</summary>
     Inconclusive,
     Interrupted,
 }
@@ -26,11 +26,11 @@ public enum RestoreDrillCleanup
     Pending,
     Removed,
 
-    /// <summary>A guest has the temporary VMID, but Jarvis cannot prove that it is the drill's.</summary>
+    /// <summary>A guest has the temporary VMID, but Jarvis cannot prove that it is the restore test's.</summary>
     Skipped,
 }
 
-/// <summary>A restore drill. <c>Vmid</c> and <c>Name</c> are those of the guest whose backup was tested.</summary>
+/// <summary>A restore test. <c>Vmid</c> and <c>Name</c> are those of the guest whose backup was tested.</summary>
 public sealed record RestoreDrill(
     string Id,
     string Cluster,
@@ -52,7 +52,7 @@ public sealed record RestoreDrill(
     string? CleanupMessage
 );
 
-/// <summary>Restore drills, newest first.</summary>
+/// <summary>Restore tests, newest first.</summary>
 public sealed record RestoreDrillList(IReadOnlyList<RestoreDrill> Items);
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]

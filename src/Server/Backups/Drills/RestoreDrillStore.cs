@@ -5,14 +5,14 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Backups.Drills;
 
-/// <summary>Stores restore drills. Every method throws <see cref="DbException"/> while the database is unavailable.</summary>
+/// <summary>Stores restore tests. Every method throws <see cref="DbException"/> while the database is unavailable.</summary>
 internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory, IClusterData, IGuestData
 {
     private const int MaxPerGuest = 20;
     private const int MaxListed = 500;
     private static readonly TimeSpan Retention = TimeSpan.FromDays(400);
 
-    string IClusterData.Description => "Restore drill results";
+    string IClusterData.Description => "Restore test results";
 
     /// <summary>Adds a drill and applies retention. A guest's newest passed drill does not count toward its limit.</summary>
     public Task AddAsync(RestoreDrillEntity drill, CancellationToken cancellationToken) =>

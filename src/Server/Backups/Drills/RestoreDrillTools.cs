@@ -33,7 +33,7 @@ internal sealed class RestoreDrillTools(
         Raise = nameof(RaiseTestRestore)
     )]
     [Description(
-        "Runs a restore drill: restores a guest's backup to an isolated temporary guest, checks that it boots, "
+        "Runs a restore test: restores a guest's backup to an isolated temporary guest, checks that it boots, "
             + "and deletes it. The guest itself is not changed."
     )]
     [Examples(
@@ -64,7 +64,7 @@ internal sealed class RestoreDrillTools(
         var clusterLock = _clusterLocks.GetOrAdd(resolver.GetGuest(guest, cluster).Cluster.Key, _ => new(1, 1));
         if (clusterLock.CurrentCount == 0)
         {
-            run.Progress("Waiting for another restore drill to finish.");
+            run.Progress("Waiting for another restore test to finish.");
         }
 
         await clusterLock.WaitAsync(cancellationToken);
@@ -91,7 +91,7 @@ internal sealed class RestoreDrillTools(
             return drill.Result is RestoreDrillResult.Passed
                 ? drill
                 : throw new TaskFailedException(
-                    $"The restore drill of {source.Guest.DisplayName} did not pass. {drill.Message}{leftover}"
+                    $"The restore test of {source.Guest.DisplayName} did not pass. {drill.Message}{leftover}"
                 );
         }
         finally
@@ -152,7 +152,7 @@ internal sealed class RestoreDrillTools(
         List<string> warnings = [];
         if (source.Type is GuestType.Qemu && !spec.Config.HasAgent)
         {
-            warnings.Add("The VM has no guest agent, so the drill can restore and start it, but cannot pass.");
+            warnings.Add("The VM has no guest agent, so the restore test can restore and start it, but cannot pass.");
         }
 
         if (spec.Config.Name is { } name && name != source.Guest.Name)

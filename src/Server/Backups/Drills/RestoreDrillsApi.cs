@@ -17,7 +17,7 @@ internal static class RestoreDrillsApi
             .AddEndpointFilter(AlertsApi.HandleStoreErrorsAsync)
             .ProducesProblem(404)
             .ProducesProblem(503)
-            .WithSummary("Lists restore drills, newest first, up to 500 per cluster.");
+            .WithSummary("Lists restore tests, newest first, up to 500 per cluster.");
 
     private static async Task<Results<Ok<RestoreDrillList>, ProblemHttpResult>> ListAsync(
         string? cluster,

@@ -3,8 +3,8 @@ using System.ComponentModel.DataAnnotations;
 namespace Jarvis.Server.Backups.Drills;
 
 /// <summary>
-/// The VMIDs of the temporary guests of restore drills. Choose a range that no other guest uses, because a later guest
-/// with the same VMID inherits the drill's tasks.
+/// The VMIDs of the temporary guests of restore tests. Choose a range that no other guest uses, because a later guest
+/// with the same VMID inherits the restore test's tasks.
 /// </summary>
 public sealed class RestoreDrillsOptions : IValidatableObject
 {

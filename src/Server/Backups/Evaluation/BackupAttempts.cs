@@ -166,6 +166,18 @@ internal sealed class BackupAttempts
         ];
     }
 
+    /// <summary>Returns the name of the only job that has the task's storage and guests, or null.</summary>
+    public string? FindJobName(BackupRun run)
+    {
+        var selected = GetSelectedGuests(run).Select(guest => guest.Vmid).ToHashSet();
+        var guests = _guestsByNode[run.Task.Node].Where(guest => !guest.Template).ToList();
+        var jobs = _status
+            .Jobs.Where(job => job.Storage == run.Storage && selected.Count > 0)
+            .Where(job => selected.SetEquals(guests.Where(job.Covers).Select(guest => guest.Vmid)))
+            .ToList();
+        return jobs is [{ Comment.Length: > 0 } only] ? only.Name : null;
+    }
+
     /// <summary>The error for a removed guest says more than the task's "job errors".</summary>
     public static string GetJobError(BackupRun run) =>
         run.Log?.ErrorsByVmid.Values.FirstOrDefault(error => BackupErrors.FindRemovedGuest(error) is not null)

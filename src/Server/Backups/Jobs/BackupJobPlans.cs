@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Safety;
+using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
@@ -73,17 +74,10 @@ internal static class BackupJobPlans
         return new()
         {
             Summary = summary,
-            Changes =
-            [
-                .. changed.Select(key => new Change(
-                    Labels.GetValueOrDefault(key, key),
-                    FormatValue(key, before[key]),
-                    FormatValue(key, after[key])
-                )),
-            ],
+            Changes = [.. changed.Select(key => DescribeChange(key, before, after, view))],
             Touches = GetInterruptedGuests(after, covered, view),
             Warnings = warnings,
-            Undo = before.Values.IsEmpty ? "disable the job" : "change the job back",
+            Undo = before.Values.IsEmpty ? "disable the job" : null,
             Binds = [GetFingerprint(before.Values)],
         };
     }
@@ -115,8 +109,9 @@ internal static class BackupJobPlans
     {
         if (job["prune-backups"] != "keep-all=1")
         {
-            yield return "Each run deletes its guests' older backups on the storage, by "
-                + $"{job["prune-backups"] ?? "the storage's retention"}.";
+            yield return job["prune-backups"] is { } retention
+                ? $"Keeps {new BackupRetention(retention)} of each guest, and deletes older ones."
+                : "Deletes older backups as the storage's retention specifies.";
         }
 
         if (job.Mode != "snapshot")
@@ -140,17 +135,50 @@ internal static class BackupJobPlans
                 )),
             ];
 
+    private static Change DescribeChange(
+        string key,
+        BackupJobSettings before,
+        BackupJobSettings after,
+        ClusterView view
+    )
+    {
+        var label = Labels.GetValueOrDefault(key, key);
+        if (key is not ("vmid" or "exclude"))
+        {
+            return new(label, FormatValue(key, before[key]), FormatValue(key, after[key]));
+        }
+
+        var (oldIds, newIds) = key is "vmid" ? (before.Guests, after.Guests) : (before.Exclude, after.Exclude);
+        if (oldIds.Count == 0 || newIds.Count == 0)
+        {
+            return new(label, ListNames(oldIds, view), ListNames(newIds, view));
+        }
+
+        var added = ListNames(newIds.Except(oldIds), view);
+        var removed = ListNames(oldIds.Except(newIds), view);
+        string?[] parts = [added is null ? null : $"Adds {added}.", removed is null ? null : $"Removes {removed}."];
+        return new(label, null, string.Join(' ', parts.OfType<string>()));
+    }
+
+    /// <summary>Returns null for no guests. A job can still list a guest that was deleted.</summary>
+    private static string? ListNames(IEnumerable<int> vmids, ClusterView view)
+    {
+        var known = view.Guests.ToLookup(guest => guest.Vmid, guest => guest.DisplayName);
+        var names = vmids.Select(vmid => known[vmid].FirstOrDefault() ?? ResourceRef.Guest(vmid).Describe()).ToList();
+        return names.Count == 0 ? null : NameList.Format(names, MaxNames);
+    }
+
     private static string? FormatValue(string key, string? value) =>
         (key, value) switch
         {
             ("all" or "enabled", "1") => "yes",
             ("all" or "enabled", "0") => "no",
+            ("prune-backups", not null) => new BackupRetention(value).ToString(),
             _ => value,
         };
 
     private static string ListNames(IReadOnlyList<GuestView> guests) =>
-        string.Join(", ", guests.Take(MaxNames).Select(guest => guest.DisplayName))
-        + (guests.Count > MaxNames ? $" and {guests.Count - MaxNames} more" : "");
+        NameList.Format([.. guests.Select(guest => guest.DisplayName)], MaxNames);
 
     private static string GetFingerprint(IEnumerable<KeyValuePair<string, string>> settings) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', settings))));

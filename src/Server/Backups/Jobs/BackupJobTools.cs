@@ -177,7 +177,10 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
     ) =>
         (await client.GetBackupJobsNowAsync(cancellationToken)).FirstOrDefault(job => job.Id == id) is { } found
             ? BackupJobSettings.FromJob(found)
-            : throw new WrongStateException($"There is no backup job {id}. get_backup_jobs lists the jobs.", "job");
+            : throw new WrongStateException(
+                $"There is no backup job {id}. List the backup jobs to find its ID.",
+                "job"
+            );
 
     private static Task RequireJobAsync(
         ToolRun run,

@@ -67,6 +67,7 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         "run GC on the datastore"
     )]
     [ReadBack("the job's last run on the backup server")]
+    [Destructive(Argument = "type", Values = ["prune", "sync"])]
     public async Task<PbsJobRun> RunPbsJobAsync(
         PbsJobType type,
         [Length(1, 64), Description("job ID from get_pbs_status; for gc, the datastore")] string job,

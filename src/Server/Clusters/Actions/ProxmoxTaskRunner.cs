@@ -504,7 +504,7 @@ internal sealed class ProxmoxTaskRunner(
             return result.Outcome switch
             {
                 TaskOutcome.Unknown => throw new OutcomeUnknownException(
-                    $"{operation}: the outcome of task {upid} is unknown: {result.ExitStatus}"
+                    $"{operation}: the outcome of its task is unknown: {result.ExitStatus}"
                 ),
                 TaskOutcome.Error => throw new TaskFailedException(
                     $"{operation}: {DescribeFailure(result, explainer.Explain(upid, result.ExitStatus, log))}"
@@ -531,7 +531,7 @@ internal sealed class ProxmoxTaskRunner(
             )
         {
             throw new OutcomeUnknownException(
-                $"{operation}: task {upid} was started, but its outcome cannot be read: {e.Message}",
+                $"{operation}: its task was started, but its outcome cannot be read: {e.Message}",
                 e
             );
         }
@@ -575,7 +575,7 @@ internal sealed class ProxmoxTaskRunner(
             throw new OutcomeUnknownException(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"Requested a stop of task {upid}, but it is unknown whether it stopped: {e.Message}"
+                    $"Requested a stop of the task, but it is unknown whether it stopped: {e.Message}"
                 ),
                 e
             );

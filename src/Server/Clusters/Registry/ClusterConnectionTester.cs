@@ -230,7 +230,7 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
                             members.GetValueOrDefault(n.Node)?.Online ?? n.Status == "online"
                         )),
                 ],
-                access.CanSeeGuests ? rows.Count(r => r.Type is "qemu" or "lxc") : null,
+                access.CanSeeGuests ? rows.Count(r => r is { Type: "qemu" or "lxc", Template: not true }) : null,
                 access.CanSeeStorage
                     ? rows.Where(r => r.Type == "storage").DistinctBy(r => r.Shared is true ? r.Storage : r.Id).Count()
                     : null,
@@ -240,7 +240,10 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
                 access.Missing,
                 access.FixCommands,
                 TokenAccess.From(permissions, version.Version, tokenId)
-            ),
+            )
+            {
+                Templates = rows.Count(r => r.Template is true),
+            },
             endpoints,
             [.. client.LearnedFingerprints],
             address

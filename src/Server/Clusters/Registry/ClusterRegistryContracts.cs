@@ -75,7 +75,11 @@ public sealed record ConnectionTestResponse(
     IReadOnlyList<string> Missing,
     [property: JsonPropertyName("cure")] IReadOnlyList<string> FixCommands,
     TokenAccess Access
-);
+)
+{
+    /// <summary>The number of templates, which do not count as guests.</summary>
+    public int Templates { get; init; }
+}
 
 /// <summary>A node as listed in the cluster's membership.</summary>
 public sealed record ConnectionTestNode(string Name, string? Address, string? Fingerprint, bool Online);

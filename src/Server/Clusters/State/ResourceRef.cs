@@ -82,15 +82,22 @@ internal readonly record struct ResourceRef
     /// <summary>The same for the safety gate's targets, whose IDs are text.</summary>
     public static string FormatGuest(string? name, string vmid) => $"{name} ({vmid})";
 
-    /// <summary>For example "guest immich (111)" or "node pve1". A guest that is not in the snapshot has only its VMID.</summary>
+    /// <summary>For example "immich (111)" or "node pve1". A guest that is not in the snapshot has only its VMID.</summary>
     public string Describe(ClusterSnapshot? snapshot = null) =>
         Vmid is { } vmid && snapshot?.Guest(vmid) is { } guest
-            ? $"guest {guest.DisplayName}"
+            ? guest.DisplayName
             : string.Join(' ', ToString().Split('/', 2));
 
-    /// <summary>Like <see cref="Describe"/>, for the start of a sentence.</summary>
-    public string DescribeCapitalized(ClusterSnapshot? snapshot = null) =>
-        Describe(snapshot) is [var first, .. var rest] ? char.ToUpperInvariant(first) + rest : "";
+    /// <summary>Like <see cref="Describe"/>, for the start of a sentence. A guest's name keeps its case.</summary>
+    public string DescribeCapitalized(ClusterSnapshot? snapshot = null)
+    {
+        if (Vmid is { } vmid && snapshot?.Guest(vmid) is { } guest)
+        {
+            return guest.DisplayName;
+        }
+
+        return Describe() is [var first, .. var rest] ? char.ToUpperInvariant(first) + rest : "";
+    }
 
     public override string ToString() => _text ?? "";
 }

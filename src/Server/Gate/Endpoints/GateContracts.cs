@@ -4,6 +4,9 @@ using Jarvis.Safety;
 using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Tools;
+using Jarvis.Server.Search;
+using AccountRole = Jarvis.Server.Auth.Accounts.Role;
 
 namespace Jarvis.Server.Gate.Endpoints;
 
@@ -23,10 +26,16 @@ public sealed record ToolView(
     /// <summary>What the tool reads back after a change, or why it cannot. Null for GREEN and BLACK tools.</summary>
     public ReadBackDeclaration? ReadBack { get; init; }
 
-    /// <summary>Whether only a signed-in user can request the tool. It cannot be scheduled.</summary>
+    /// <summary>The lowest role that can call the tool.</summary>
+    public AccountRole MinRole { get; init; }
+
+    /// <summary>Whether only a signed-in user can request the tool, and no schedule or API key.</summary>
     public bool UserOnly { get; init; }
 
-    internal static ToolView From(Tool tool) =>
+    /// <summary>False if the tool needs Home Assistant, cameras or SSH, and that is not set up.</summary>
+    public bool Connected { get; init; }
+
+    internal static ToolView From(Tool tool, CapabilityFilter filter) =>
         new(
             tool.Name,
             tool.Description,
@@ -40,7 +49,9 @@ public sealed record ToolView(
         )
         {
             ReadBack = tool.ReadBack,
+            MinRole = Enum.Parse<AccountRole>(CapabilitySource.GetMinRole(tool).ToString()),
             UserOnly = tool.UserOnly,
+            Connected = filter.IsConfigured(CapabilitySource.GetIntegration(tool)),
         };
 }
 
@@ -90,6 +101,9 @@ public sealed record ToolCallResponse
 
     /// <summary>The plan of a dry run.</summary>
     public ShownPlan? Plan { get; init; }
+
+    /// <summary>Whether the plan of a dry run deletes or discards data.</summary>
+    public bool Destructive => Plan is not null && DestructiveActions.Includes(Plan);
 
     /// <summary>
     /// Send this back as <c>seen</c> to bind the call to the dry run. The call is then refused if its targets have
@@ -180,6 +194,9 @@ public sealed record ApprovalView(
     string? Run
 )
 {
+    /// <summary>Whether the plan deletes or discards data.</summary>
+    public bool Destructive => DestructiveActions.Includes(Plan);
+
     internal static ApprovalView From(Approval approval) =>
         new(
             approval.Id,

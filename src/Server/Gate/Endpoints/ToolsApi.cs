@@ -9,6 +9,7 @@ using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Tools;
+using Jarvis.Server.Search;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -68,8 +69,12 @@ internal static class ToolsApi
             .WithSummary("Requests cancellation of a run.");
     }
 
-    private static IReadOnlyList<ToolView> List(ToolCatalogue catalog) =>
-        [.. catalog.Tools.Where(tool => tool.Scope.Allows(AmbientScope.Current)).Select(ToolView.From)];
+    private static IReadOnlyList<ToolView> List(ToolCatalogue catalog, CapabilityFilter filter) =>
+        [
+            .. catalog
+                .Tools.Where(tool => tool.Scope.Allows(AmbientScope.Current))
+                .Select(tool => ToolView.From(tool, filter)),
+        ];
 
     private static async Task<
         Results<Ok<ToolCallResponse>, Accepted<ToolCallResponse>, ProblemHttpResult>

@@ -187,6 +187,7 @@ internal sealed class ImpactAnalyzer(
         var fallback = others.Find(b => b.At is not null) is { At: { } at }
             ? $"the next newest is from {at:yyyy-MM-dd HH:mm} UTC"
             : "there is no other backup";
-        return new(ConsequenceKind.DeletesNewestBackup, $"This is the newest backup of guest {vmid}; {fallback}.");
+        var guest = ResourceRef.Guest(vmid).Describe(cluster.Current);
+        return new(ConsequenceKind.DeletesNewestBackup, $"This is the newest backup of {guest}; {fallback}.");
     }
 }

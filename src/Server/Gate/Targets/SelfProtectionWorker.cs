@@ -96,7 +96,8 @@ internal sealed partial class SelfProtectionWorker(
                 Source = Source.System,
                 Cluster = cluster.Key,
                 Target = $"{kindName}/{id}",
-                Summary = $"Jarvis runs on {kindName} {id}, which is now protected.",
+                Summary =
+                    $"Jarvis runs on {ResourceRef.Parse($"{kindName}/{id}").Describe(cluster.Current)}, which is now protected.",
             }
         );
     }

@@ -124,7 +124,7 @@ internal sealed class TargetStateProvider(
         // migrated.
         if (run.Tool == "maintain_node" || run.Targets.Count(t => t.Kind is Kind.Guest) > 1)
         {
-            return new(RunState.Unknown, $"{upid} was one of several tasks.");
+            return new(RunState.Unknown, "The action had several tasks. Check the task list.");
         }
 
         if (run.Targets.Select(t => clusters.Find(t.Cluster)).FirstOrDefault(c => c is not null) is not { } cluster)
@@ -136,7 +136,7 @@ internal sealed class TargetStateProvider(
         {
             return await facts.GetTaskResultAsync(cluster, upid, cancellationToken) is var (ok, text)
                 ? new(ok ? RunState.Completed : RunState.Failed, text)
-                : new(RunState.Unknown, $"{upid} is still running.");
+                : new(RunState.Unknown, "Its task is still running.");
         }
         // This includes cancellation caused by the cluster being edited meanwhile.
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
@@ -186,7 +186,7 @@ internal sealed class TargetStateProvider(
                             + $"itself, such as an upgrade, continues. {node.Id} is {row.Status.ToString().ToLowerInvariant()}.",
                         migrated.Count == 0
                             ? "None of its guests is on another node."
-                            : $"Migrated: {string.Join(", ", migrated)}; use return_guests to move them back.",
+                            : $"Migrated: {string.Join(", ", migrated)}. They stay there until you migrate them back.",
                         .. stopped.Count == 0 ? Array.Empty<string>() : [$"Stopped: {string.Join(", ", stopped)}."],
                     ]
             )

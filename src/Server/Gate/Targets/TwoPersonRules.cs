@@ -6,8 +6,9 @@ namespace Jarvis.Server.Gate.Targets;
 
 /// <summary>
 /// Predicts whether the two-person rule applies to a previewed plan, without a call to Proxmox. The gate reports that only
-/// on a real request, and a preview names its targets only by label: <c>guest 102 (db) in lab</c> or
-/// <c>node pve1 of lab</c>. Stored plans may also have the form <c>guest 102 of lab (db)</c>.
+/// on a real request, and a preview names its targets only by label: <c>db (102) in lab</c> or
+/// <c>node pve1 of lab</c>. Stored plans may also have the forms <c>guest 102 (db) in lab</c> and
+/// <c>guest 102 of lab (db)</c>.
 /// </summary>
 internal sealed partial class TwoPersonRules(SafetyKernel kernel, TargetStateProvider targets)
 {
@@ -27,13 +28,14 @@ internal sealed partial class TwoPersonRules(SafetyKernel kernel, TargetStatePro
 
     private TargetState? Resolve(string label)
     {
-        var match = LabelPattern().Match(label);
+        var guestMatch = GuestPattern().Match(label);
+        var match = guestMatch.Success ? guestMatch : LabelPattern().Match(label);
         if (!match.Success)
         {
             return null;
         }
 
-        var kind = Enum.Parse<Kind>(match.Groups["kind"].Value, ignoreCase: true);
+        var kind = guestMatch.Success ? Kind.Guest : Enum.Parse<Kind>(match.Groups["kind"].Value, ignoreCase: true);
         var id = match.Groups["id"].Value;
         var cluster = match.Groups["cluster"].Value;
         if (kind is Kind.Guest && targets.FindGuest(cluster, int.Parse(id, CultureInfo.InvariantCulture)) is { } guest)
@@ -56,4 +58,11 @@ internal sealed partial class TwoPersonRules(SafetyKernel kernel, TargetStatePro
         matchTimeoutMilliseconds: 1000
     )]
     private static partial Regex LabelPattern();
+
+    [GeneratedRegex(
+        @"^(?!(?:guest|node|service|storage|volume) [^(])(?<name>.+) \((?<id>[0-9]{1,9})\) in (?<cluster>\S+)$",
+        RegexOptions.CultureInvariant,
+        matchTimeoutMilliseconds: 1000
+    )]
+    private static partial Regex GuestPattern();
 }

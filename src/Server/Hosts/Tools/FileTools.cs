@@ -373,6 +373,7 @@ internal sealed class FileTools(
         "erase the empty folder on {node}"
     )]
     [ReadBack("the path on the node")]
+    [Destructive]
     public async Task<FileDeleted> DeleteFileAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         RemotePath path,

@@ -109,8 +109,8 @@ internal sealed class GuestCommandTools(
         if (await IsWindowsAsync(handle, cancellationToken))
         {
             throw new WrongStateException(
-                $"Cannot inspect {handle.DisplayName}: it runs Windows, and inspect_guest supports only Linux "
-                    + $"commands. Use execute_in_guest with a PowerShell command."
+                $"Cannot inspect {handle.DisplayName}: it runs Windows, and the read-only commands are Linux "
+                    + $"commands. Use “Run shell command in guest” with PowerShell."
             );
         }
 

@@ -275,8 +275,7 @@ internal sealed class ServiceTools(NodeShellService shellService)
             .ToDictionary(pair => pair[0], pair => pair[1], StringComparer.Ordinal);
         return states.GetValueOrDefault("LoadState") == "not-found"
             ? throw new WrongStateException(
-                $"{shell.Node} has no service {service}. get_services lists the Proxmox services; "
-                    + $"execute_ssh with systemctl list-units lists all."
+                $"{shell.Node} has no service {service}. The command systemctl list-units lists its services."
             )
             : states;
     }

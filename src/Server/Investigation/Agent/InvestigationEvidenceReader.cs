@@ -3,6 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Investigation.Agent;
 
@@ -97,7 +98,12 @@ internal sealed class InvestigationEvidenceReader(
                 i.OpenedAt,
                 i.ResolvedAt,
                 i.LikelyCause,
-                [.. i.Attempts.Select(a => $"{a.Runbook}: {a.Outcome ?? "running"}")]
+                [
+                    .. i.Attempts.Select(
+                        (attempt, index) =>
+                            DescribeAttempt(attempt, i.ResolvedAt is not null && index == i.Attempts.Count - 1)
+                    ),
+                ]
             ))
             .ToList();
         run.Update(r => r with { EarlierIncidents = earlier });
@@ -126,4 +132,10 @@ internal sealed class InvestigationEvidenceReader(
         };
 
     private string Clean(string text) => kernel.Redacted(PlainText.Stripped(text));
+
+    private static string DescribeAttempt(RemediationAttempt attempt, bool endedProblem)
+    {
+        var verb = endedProblem && attempt.Outcome is RemediationAttempt.Completed ? "Fixed by" : "Tried";
+        return $"{verb} {ToolTitles.QuoteRunbook(attempt.Runbook)}";
+    }
 }

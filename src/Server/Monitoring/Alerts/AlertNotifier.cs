@@ -45,9 +45,11 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
     internal static Severity ParseSeverity(string severity) =>
         severity.Equals("critical", StringComparison.OrdinalIgnoreCase) ? Severity.Critical : Severity.Warning;
 
-    internal static IEnumerable<string> FormatEvidence(IReadOnlyList<Evidence>? evidence) =>
+    /// <summary>Leaves out what the summary already says, and nearby events, which may be unrelated.</summary>
+    internal static IEnumerable<string> FormatEvidence(IReadOnlyList<Evidence>? evidence, string summary) =>
         (evidence ?? [])
-            .Where(item => item.IsFact)
+            .Where(item => item.IsFact && item.Label is not (Evidence.EventLabel or "state"))
+            .Where(item => item.Expected is not "OK" || !summary.Contains(item.Value, StringComparison.Ordinal))
             .Take(MaxEvidence)
             .Select(f => EvidenceText.Format(f.Label, f.Value, f.Expected));
 
@@ -61,7 +63,7 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
             Text = JoinLines([
                 row.Event.Summary == alert.Summary ? "" : row.Event.Summary,
                 row.Event.Type is "alert.cleared" ? "" : FormatCause(alert.Evidence),
-                .. FormatEvidence(alert.Evidence),
+                .. FormatEvidence(alert.Evidence, alert.Summary),
                 row.Event.Type is "alert.cleared" ? "" : FormatAdvice(alert.Kind, alert.Evidence),
             ]),
             IsResolved = alert.ClearedAt is not null || row.Event.Type is "alert.cleared",

@@ -20,6 +20,9 @@ public sealed record Evidence(
     /// <summary>Its value is the cause, from the catalog of known errors.</summary>
     internal const string CauseLabel = "cause";
 
+    /// <summary>Its value is an event of the same target from shortly before the alert.</summary>
+    internal const string EventLabel = "event";
+
     /// <summary>A task's ID is for a link to its log, and is never shown as text.</summary>
     internal bool IsTaskId => Value.StartsWith("UPID:", StringComparison.Ordinal);
 

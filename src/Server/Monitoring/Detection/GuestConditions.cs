@@ -148,12 +148,12 @@ internal static class GuestConditions
             new("state", "stopped", "running", detector.ChangedAtUtc),
             detector.StopInfo switch
             {
-                { Cause: GuestStopCause.Crashed, Evidence: { } proof } => new("proof of a crash", proof),
+                { Cause: GuestStopCause.Crashed, Evidence: { } proof } => new("log entry", proof),
                 { Cause: GuestStopCause.ShutDownFromInside, Evidence: { } line } => new("node journal", line),
                 _ => new("node journal", "no entry, or not readable; the guest may have been shut down from inside"),
             },
             new(
-                "starts with its node",
+                "start at boot",
                 detector.StopInfo?.StartsOnBoot switch
                 {
                     true => "yes",

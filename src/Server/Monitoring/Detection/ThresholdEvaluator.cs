@@ -663,15 +663,9 @@ internal sealed class ThresholdEvaluator(
                     measure
                 )
             ),
-            new(
-                "sustained for",
-                threshold.ForMinutes switch
-                {
-                    null => "2 checks",
-                    0 => "1 check",
-                    var minutes => string.Create(CultureInfo.InvariantCulture, $"{minutes} minutes"),
-                }
-            ),
+            .. threshold.ForMinutes is { } minutes and > 0
+                ? [new Evidence("sustained for", string.Create(CultureInfo.InvariantCulture, $"{minutes} minutes"))]
+                : (Evidence[])[],
         ];
 
     internal static string FormatValue(double value, Measure measure)

@@ -56,7 +56,7 @@ internal sealed class IncidentNotifier() : EventNotifier("incident")
                     ? $"Likely cause: {cause}"
                     : AlertNotifier.FormatCause(incident.Evidence),
                 incident.ModelCause is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
-                .. AlertNotifier.FormatEvidence(incident.Evidence),
+                .. AlertNotifier.FormatEvidence(incident.Evidence, incident.Summary),
                 incident.NeedsOperator
                     ? AlertNotifier.FormatAdvice(incident.Kind, incident.Evidence, incident.NextStep)
                     : "",

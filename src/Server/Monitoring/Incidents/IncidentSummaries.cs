@@ -11,8 +11,8 @@ internal static class IncidentSummaries
 
     public static string Verifying(string name, string tool, string outcome) =>
         outcome is RemediationAttempt.Completed
-            ? $"{name}: ran “{ToolTitles.Format(tool)}”; checking whether it fixed the problem."
-            : $"{name}: it is unknown whether “{ToolTitles.Format(tool)}” took effect; checking whether the problem persists.";
+            ? $"{name}: ran “{ToolTitles.Describe(tool)}”; checking whether it fixed the problem."
+            : $"{name}: it is unknown whether “{ToolTitles.Describe(tool)}” took effect; checking whether the problem persists.";
 
     /// <param name="name">The name of the incident's target.</param>
     /// <param name="resolution">How the incident ended, such as "Recovered".</param>
@@ -28,8 +28,8 @@ internal static class IncidentSummaries
         var fix = lastAttempt switch
         {
             null => "",
-            { Outcome: RemediationAttempt.Completed } => $" after {lastAttempt.Runbook}",
-            _ => $" after attempting {lastAttempt.Runbook}",
+            { Outcome: RemediationAttempt.Completed } => $" after {ToolTitles.QuoteRunbook(lastAttempt.Runbook)}",
+            _ => $" after attempting {ToolTitles.QuoteRunbook(lastAttempt.Runbook)}",
         };
         var exceptions = stillAffected.Count == 0 ? "" : $", except for {string.Join(", ", stillAffected)}";
         return $"{name}: {resolution}{fix}{exceptions}.";

@@ -95,13 +95,14 @@ internal static class ProblemFactory
         };
     }
 
-    /// <summary>Sorts the worst first: by level, then the cluster, then nodes.</summary>
+    /// <summary>Sorts the worst first: by level, then the cluster, nodes and guests.</summary>
     public static List<Problem> Sort(IEnumerable<Problem> problems) =>
         [
             .. problems
                 .OrderByDescending(problem => problem.Level)
                 .ThenByDescending(problem => problem.Target == ResourceRef.Cluster)
                 .ThenByDescending(problem => ResourceRef.Parse(problem.Target).Kind is ResourceKind.Node)
+                .ThenByDescending(problem => ResourceRef.Parse(problem.Target).Kind is ResourceKind.Guest)
                 .ThenBy(problem => problem.Title, StringComparer.Ordinal),
         ];
 

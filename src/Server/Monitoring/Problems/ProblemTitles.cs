@@ -8,6 +8,17 @@ internal static class ProblemTitles
 {
     public static string Create(ClusterSnapshot? snapshot, string kind, string target)
     {
+        var resource = ResourceRef.Parse(target);
+        if (kind is AlertKinds.BackupFailed && resource.NodeName is { } node)
+        {
+            return $"A backup job failed on {node}";
+        }
+
+        if (kind is AlertKinds.BackupFailed && resource.StorageId is { } storage)
+        {
+            return $"Backups to {storage} failed";
+        }
+
         var predicate =
             kind is ProblemKind.PartlyVisible
                 ? "is only partly visible to the API token"

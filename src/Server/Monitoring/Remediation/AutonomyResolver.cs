@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Formatting;
+
 namespace Jarvis.Server.Monitoring.Remediation;
 
 /// <summary>
@@ -54,7 +56,7 @@ internal static class AutonomyResolver
         EffectiveAutonomy? lowestOverride = null;
         if (rules.Runbooks.TryGetValue(runbook, out var runbookLevel))
         {
-            lowestOverride = new((AutonomyLevel)runbookLevel, $"set for the runbook {runbook}");
+            lowestOverride = new((AutonomyLevel)runbookLevel, $"for the runbook {ToolTitles.QuoteRunbook(runbook)}");
         }
 
         foreach (var tag in tags)
@@ -64,14 +66,14 @@ internal static class AutonomyResolver
                 && (lowestOverride is null || level < (int)lowestOverride.Level)
             )
             {
-                lowestOverride = new((AutonomyLevel)level, $"set for the tag {tag}");
+                lowestOverride = new((AutonomyLevel)level, $"for the tag {tag}");
             }
         }
 
         return lowestOverride
             ?? (
                 rules.Level is { } clusterLevel
-                    ? new((AutonomyLevel)clusterLevel, "set for the cluster")
+                    ? new((AutonomyLevel)clusterLevel, "for the cluster")
                     : new(GetDefault(demo), "the default")
             );
     }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Remediation;
 
@@ -114,7 +115,7 @@ internal static class Guardrails
         {
             return new(
                 GuardrailKind.Rate,
-                $"{context.Runbook.Name} did not fix the problem and is only attempted once.",
+                $"{ToolTitles.QuoteRunbook(context.Runbook.Name)} did not fix the problem and is only attempted once.",
                 Escalates: true
             );
         }
@@ -144,7 +145,7 @@ internal static class Guardrails
                 GuardrailKind.CoolDown,
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"{context.Runbook.Name} ran on this target recently. The cooldown ends at {last.At + coolDown:HH:mm:ss} UTC."
+                    $"{ToolTitles.QuoteRunbook(context.Runbook.Name)} ran on this target recently. The cooldown ends at {last.At + coolDown:HH:mm:ss} UTC."
                 )
             )
             : null;
@@ -165,7 +166,10 @@ internal static class Guardrails
     {
         if (context.IsRunbookDisabled)
         {
-            return new(GuardrailKind.Autonomy, $"The runbook {context.Runbook.Name} is disabled.");
+            return new(
+                GuardrailKind.Autonomy,
+                $"The runbook {ToolTitles.QuoteRunbook(context.Runbook.Name)} is disabled."
+            );
         }
 
         if (!context.MayAct)
@@ -177,7 +181,7 @@ internal static class Guardrails
         {
             return new(
                 GuardrailKind.Autonomy,
-                $"No fixes are proposed at autonomy level {(int)context.Autonomy.Level} ({context.Autonomy.Source})."
+                $"Automatic fixes are set to {context.Autonomy.Level.GetName()} ({context.Autonomy.Source})."
             );
         }
 

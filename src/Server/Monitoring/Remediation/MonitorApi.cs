@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using System.Globalization;
 using System.Security.Claims;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
@@ -10,6 +9,7 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -199,7 +199,12 @@ internal static partial class MonitorApi
 
         var userName = callerResolver.ResolveOperator(user)!.User;
         var level = request.Level;
-        var scope = request.Runbook ?? (request.Tag is null ? null : $"guests tagged {request.Tag}");
+        var scope = request switch
+        {
+            { Runbook: { } overridden } => $"the runbook {ToolTitles.QuoteRunbook(overridden)}",
+            { Tag: { } guestTag } => $"guests tagged {guestTag}",
+            _ => cluster.Entry.Name,
+        };
         var updated = await rules.UpdateRulesAsync(
             cluster.Key,
             current =>
@@ -210,8 +215,8 @@ internal static partial class MonitorApi
                     _ => current with { Level = level },
                 },
             userName,
-            $"{userName} set the autonomy level of {scope ?? cluster.Entry.Name} to "
-                + $"{level?.ToString(CultureInfo.InvariantCulture) ?? "the cluster's level"}.",
+            $"{userName} set automatic fixes for {scope} to "
+                + $"{((AutonomyLevel?)level)?.GetName() ?? "the cluster's setting"}.",
             cancellationToken
         );
         remediationEngine.RecheckAll();

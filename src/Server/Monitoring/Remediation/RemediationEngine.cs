@@ -139,7 +139,7 @@ internal sealed class RemediationEngine(
         return incidents.ChangeAsync(
             incident.Id,
             "incident.changed",
-            $"{incident.Name}: {incident.Runbook} continues with its next step.",
+            $"{incident.Name}: {ToolTitles.QuoteRunbook(incident.Runbook)} continues with its next step.",
             i => i.State is IncidentState.Verifying ? i with { State = IncidentState.Diagnosing } : null,
             null,
             cancellationToken
@@ -221,7 +221,7 @@ internal sealed class RemediationEngine(
         var updated = await incidents.ChangeAsync(
             incident.Id,
             "incident.diagnosed",
-            $"{incident.Name}: collected {Plural.Format(evidence.Count, "fact")} for diagnosis.",
+            $"Investigating the problem of {incident.Name}.",
             i =>
                 i with
                 {
@@ -255,7 +255,7 @@ internal sealed class RemediationEngine(
         {
             return await BlockAsync(
                 incident,
-                "The autonomy level is 0, so the problem is only recorded and no notification is sent.",
+                "Automatic fixes are set to Record only, so no notification is sent.",
                 cancellationToken
             );
         }
@@ -519,7 +519,7 @@ internal sealed class RemediationEngine(
         await UpdateAttemptAsync(
             incident,
             "incident.changed",
-            $"{incident.Name}: running “{ToolTitles.Format(incident.Proposal!.Tool)}”.",
+            $"{incident.Name}: running “{ToolTitles.Describe(incident.Proposal!.Tool)}”.",
             attempt,
             attempt with
             {
@@ -563,7 +563,7 @@ internal sealed class RemediationEngine(
         UpdateAttemptAsync(
             incident,
             "incident.changed",
-            $"{incident.Name}: {attempt.Runbook} did not fix the problem. {Truncate(reason)}",
+            $"{incident.Name}: {ToolTitles.QuoteRunbook(attempt.Runbook)} did not fix the problem. {Truncate(reason)}",
             attempt,
             attempt with
             {
@@ -611,7 +611,11 @@ internal sealed class RemediationEngine(
         var attempt = incident.Attempts[^1];
         if (runbookResolver.Runbooks.FirstOrDefault(r => r.Name == attempt.Runbook) is not { } runbook)
         {
-            return await EscalateAsync(incident, $"The runbook {attempt.Runbook} no longer exists.", cancellationToken);
+            return await EscalateAsync(
+                incident,
+                $"The runbook {ToolTitles.QuoteRunbook(attempt.Runbook)} no longer exists.",
+                cancellationToken
+            );
         }
 
         // The problem is fixed, and the alert will clear shortly.

@@ -20,7 +20,7 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
     private static readonly TimeSpan EndedWindowRetention = TimeSpan.FromDays(30);
     private volatile IReadOnlyList<MaintenanceWindow> _cachedWindows = [];
 
-    string IClusterData.Description => "Autonomy level, runbook settings and maintenance windows";
+    string IClusterData.Description => "Settings for automatic fixes and runbooks, and maintenance windows";
 
     bool IClusterData.IsDeletedOnAdd => true;
 

@@ -37,7 +37,9 @@ internal sealed class ReleaseStaleLock : Runbook
                     new() { ["guest"] = guest.Vmid },
                     $"Remove the {lockName} lock from {guest.DisplayName}"
                 )
-                : new RemediationPlan.Blocked($"{context.Resource.DescribeCapitalized()} is not locked.")
+                : new RemediationPlan.Blocked(
+                    $"{context.Resource.DescribeCapitalized(context.Snapshot)} is not locked."
+                )
         );
 
     public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>

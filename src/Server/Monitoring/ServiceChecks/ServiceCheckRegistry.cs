@@ -99,7 +99,7 @@ internal sealed class ServiceCheckRegistry(ServiceCheckStore store) : IDisposabl
         {
             return ApiError.Conflict(
                 "SERVICE_CHECK_EXISTS",
-                $"Guest {check.Vmid} already has a check named '{check.Settings.Name}'. Choose another name."
+                $"This guest already has a check named '{check.Settings.Name}'. Choose another name."
             );
         }
 

@@ -156,7 +156,7 @@ internal static class ServiceChecksApi
             return added.Error!.ToProblem();
         }
 
-        PostEvent(events, check.Definition, caller.User, "added");
+        PostEvent(events, clusters, check.Definition, caller.User, "added");
         return TypedResults.Created((string?)null, reader.Describe(check, includeSettings: true));
     }
 
@@ -165,6 +165,7 @@ internal static class ServiceChecksApi
         ServiceCheckSettings settings,
         ServiceCheckRegistry registry,
         ServiceCheckReader reader,
+        LiveClusters clusters,
         EventLog events,
         ClaimsPrincipal user,
         ICallerResolver callers,
@@ -182,13 +183,14 @@ internal static class ServiceChecksApi
             return updated.Error!.ToProblem();
         }
 
-        PostEvent(events, check.Definition, caller.User, "changed");
+        PostEvent(events, clusters, check.Definition, caller.User, "changed");
         return TypedResults.Ok(reader.Describe(check, includeSettings: true));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(
         string id,
         ServiceCheckRegistry registry,
+        LiveClusters clusters,
         EventLog events,
         ClaimsPrincipal user,
         ICallerResolver callers,
@@ -205,14 +207,20 @@ internal static class ServiceChecksApi
             return ServiceCheckRegistry.NotFound.ToProblem();
         }
 
-        PostEvent(events, deleted, caller.User, "deleted");
+        PostEvent(events, clusters, deleted, caller.User, "deleted");
         return TypedResults.NoContent();
     }
 
     private static bool CanSeeSettings(ClaimsPrincipal user, ICallerResolver callers) =>
         user.IsInRole("admin") && callers.ResolveOperator(user) is not null;
 
-    private static void PostEvent(EventLog events, ServiceCheck check, string user, string verb) =>
+    private static void PostEvent(
+        EventLog events,
+        LiveClusters clusters,
+        ServiceCheck check,
+        string user,
+        string verb
+    ) =>
         events.TryPost(
             new()
             {
@@ -222,7 +230,9 @@ internal static class ServiceChecksApi
                 Actor = user,
                 Cluster = check.Cluster,
                 Target = ResourceRef.Guest(check.Vmid),
-                Summary = $"{user} {verb} the service check '{check.Settings.Name}' of guest {check.Vmid}.",
+                Summary =
+                    $"{user} {verb} the service check '{check.Settings.Name}' of "
+                    + $"{ResourceRef.Guest(check.Vmid).Describe(clusters.Find(check.Cluster)?.Current)}.",
             }
         );
 }

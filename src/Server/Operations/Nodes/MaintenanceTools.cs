@@ -343,7 +343,7 @@ internal sealed class MaintenanceTools(
                     migratedAway.Count == 0
                         ? "None of its guests is on another node."
                         : $"On other nodes: {string.Join(", ", migratedAway.Select(g => $"{FormatGuest(g)} on {g.Node}"))}. "
-                            + $"Use return_guests to migrate them back.",
+                            + "They stay there until you migrate them back.",
                 ]
         );
     }

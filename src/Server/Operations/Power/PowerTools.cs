@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Power;
 
@@ -145,6 +146,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "{guest} hangs, force it off"
     )]
     [ReadBack("the guest's status on its node")]
+    [Destructive]
     public Task<TaskReport> StopVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
@@ -171,6 +173,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "{guest} hangs, force it off"
     )]
     [ReadBack("the guest's status on its node")]
+    [Destructive]
     public Task<TaskReport> StopContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,

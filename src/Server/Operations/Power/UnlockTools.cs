@@ -174,7 +174,7 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
     {
         var taskName = TaskNames.Describe(task.Type ?? "task", task.Id ?? "");
         return task.IsRunning
-            ? $"{taskName} since {FormatTime(task.StartTime)} ({task.Upid})"
+            ? $"{taskName} since {FormatTime(task.StartTime)}"
             : $"{taskName}, from {FormatTime(task.StartTime)} to {FormatTime(task.EndTime)}: {task.Status}";
     }
 

@@ -170,10 +170,10 @@ internal static class GuestCloner
         {
             Summary =
                 $"Create a {(isFullClone ? "full" : "linked")} clone of {handle.DisplayName} as "
-                + $"{vmid.ToString(CultureInfo.InvariantCulture)} ({name}) on {targetNode?.Value ?? handle.Guest.Node}.",
+                + $"{name} ({vmid.ToString(CultureInfo.InvariantCulture)}) on {targetNode?.Value ?? handle.Guest.Node}.",
             Changes =
             [
-                new($"{vmid.ToString(CultureInfo.InvariantCulture)} ({name})", null, "stopped"),
+                new($"{name} ({vmid.ToString(CultureInfo.InvariantCulture)})", null, "stopped"),
                 .. targetStorage is null ? [] : (Change[])[new("storage", null, targetStorage.Name)],
             ],
             Warnings =

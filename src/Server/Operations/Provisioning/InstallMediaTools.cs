@@ -6,6 +6,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 
 namespace Jarvis.Server.Operations.Provisioning;
@@ -36,6 +37,7 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
         "delete the vztmpl I downloaded"
     )]
     [ReadBack("the storage's content")]
+    [Destructive]
     public async Task<TaskReport> DeleteInstallMediaAsync(
         [Target(Kind.Storage, Effect = Effect.Changes)] StorageId storage,
         [Length(1, 255), Description("file name, e.g. debian-….iso")] string file,

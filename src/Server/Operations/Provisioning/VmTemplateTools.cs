@@ -4,6 +4,7 @@ using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Platform.Formatting;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Proxmox.GuestType;
@@ -223,7 +224,8 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
 
         if (settings.TryGetValue("memory", out var memory))
         {
-            yield return new("memory (MiB)", config.MemoryMib?.ToString(CultureInfo.InvariantCulture), memory);
+            var before = config.MemoryMib is { } mib ? SettingText.FormatMib(mib) : null;
+            yield return new("memory", before, SettingText.FormatMib(int.Parse(memory, CultureInfo.InvariantCulture)));
         }
 
         if (overrides.OnBoot is { } onBoot)

@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
 using Snapshot = Jarvis.Proxmox.Wire.Snapshot;
 
 namespace Jarvis.Server.Operations.Snapshots;
@@ -82,6 +83,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         "rollback {guest}"
     )]
     [ReadBack("the guest's current snapshot and uptime")]
+    [Destructive]
     public Task<TaskReport> RollbackSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         SnapshotName name,
@@ -113,6 +115,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         "clean up the snapshots of {guest}"
     )]
     [ReadBack("the guest's snapshots")]
+    [Destructive]
     public async Task<TaskReport> DeleteSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         SnapshotName name,

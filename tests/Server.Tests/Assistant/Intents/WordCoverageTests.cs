@@ -85,7 +85,7 @@ public sealed class WordCoverageTests
     {
         var suggestion = Assert.IsType<Intent.Suggestion>(await MatchLab.ResolveAsync("restart postgres zorblax"));
 
-        Assert.Equal("Restart VM: postgres (121)", suggestion.Offer?.DialogTitle ?? suggestion.Choices[0].Label);
+        Assert.Equal("Reboot VM: postgres (121)", suggestion.Offer?.DialogTitle ?? suggestion.Choices[0].Label);
     }
 
     [Fact]

@@ -136,7 +136,7 @@ public sealed class BackupToolsTests
             StringComparison.Ordinal
         );
         Assert.Contains(
-            "This is the newest backup of guest 102; the next newest is from 2026-",
+            "This is the newest backup of db (102); the next newest is from 2026-",
             (await PlanAsync(rig, new { volume = all[0] })).GetProperty("warnings")[0].GetString(),
             StringComparison.Ordinal
         );

@@ -48,7 +48,7 @@ public sealed class IncidentInvestigationTests
         Assert.Equal("admin", result.GetProperty("startedBy").GetString());
         var listed = Assert.Single(result.GetProperty("earlierIncidents").EnumerateArray());
         Assert.Equal(earlier.Id, listed.GetProperty("id").GetString());
-        Assert.Equal("restart-crashed-vm: done", listed.GetProperty("fixes")[0].GetString());
+        Assert.Equal("Fixed by “Restart crashed VM”", listed.GetProperty("fixes")[0].GetString());
         await rig.SendAsync(HttpMethod.Post, "/api/incidents/none/investigation", expected: HttpStatusCode.NotFound);
     }
 

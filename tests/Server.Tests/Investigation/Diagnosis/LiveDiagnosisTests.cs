@@ -154,7 +154,7 @@ public sealed class LiveDiagnosisTests
             incident.LikelyCause,
             StringComparison.Ordinal
         );
-        Assert.Matches("^Open problem: .*Runner.* Jarvis recently ran “Run a shell command”", answer);
+        Assert.Matches("^Open problem: .*Runner.* Jarvis recently ran “Run shell command in guest”", answer);
         Assert.Contains(incident.LikelyCause!, answer, StringComparison.Ordinal);
     }
 

@@ -24,7 +24,7 @@ public sealed class ClusterMonitorTests
         await rig.Simulators[0].AddFaultAsync("guest-crash", $"{guest.Vmid}", null, Cancellation);
         var alert = await WaitForAlertAsync(rig, a => a.Kind == AlertKinds.GuestCrashed);
         Assert.Equal(("lab1", $"guest/{guest.Vmid}"), (alert.Cluster, alert.Target));
-        Assert.Contains(alert.Evidence, w => w.Label == "proof of a crash");
+        Assert.Contains(alert.Evidence, w => w.Label == "log entry");
         Assert.Single(GetAlertStore(rig).Active);
 
         using var proxmox = ClusterConnectionTesterTests.CreateAdminClient(rig.Simulators[0]);

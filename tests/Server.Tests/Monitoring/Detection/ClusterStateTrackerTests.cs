@@ -19,7 +19,7 @@ public sealed class ClusterStateTrackerTests
         harness.Tracker.CompleteProbe(101, new GuestStopAnalysis(GuestStopCause.Crashed, "kvm[1]: segfault", true));
         var condition = Assert.Single(harness.EvaluateConditions(0));
         Assert.Equal((AlertKinds.GuestCrashed, AlertSeverity.Critical), (condition.Kind, condition.Severity));
-        Assert.Contains(condition.Evidence, w => w is { Label: "proof of a crash", Value: "kvm[1]: segfault" });
+        Assert.Contains(condition.Evidence, w => w is { Label: "log entry", Value: "kvm[1]: segfault" });
         Assert.Equal([Crashed], harness.Evaluate());
         harness.Set(101, GuestStatus.Running);
         Assert.Empty(harness.Evaluate());

@@ -102,9 +102,9 @@ public sealed class HealthEvaluatorTests
 
         Assert.Equal(
             [
-                (HealthLevel.Critical, "Guest guest-101 (101) is halted by an I/O error"),
+                (HealthLevel.Critical, "guest-101 (101) is halted by an I/O error"),
                 (HealthLevel.Warning, "Node pve2 is no longer listed by Proxmox"),
-                (HealthLevel.Warning, "Guest guest-103 (103) is in an unknown state"),
+                (HealthLevel.Warning, "guest-103 (103) is in an unknown state"),
                 (HealthLevel.Warning, "Storage nas could not be checked completely"),
             ],
             HealthEvaluator.Evaluate(Inputs(view)).Problems.Select(problem => (problem.Level, problem.Title))
@@ -123,7 +123,7 @@ public sealed class HealthEvaluatorTests
         var health = HealthEvaluator.Evaluate(Inputs(Healthy) with { Alerts = [alert] });
 
         Assert.Equal(HealthLevel.Warning, health.State.Level);
-        Assert.Equal("Guest guest-101 (101) has a failed backup.", health.State.Summary);
+        Assert.Equal("guest-101 (101) has a failed backup.", health.State.Summary);
         Assert.Equal(alert.Summary, Assert.Single(health.Problems).Detail);
     }
 

@@ -18,7 +18,7 @@ public sealed class HealthStateTests
             rig.SendAsync(HttpMethod.Post, "/api/chat", new { message = "Is everything all right?" })
         );
 
-        const string problem = "Guest db (102) stopped unexpectedly.";
+        const string problem = "db (102) stopped unexpectedly.";
         Assert.All([health.GetProperty("state"), status.GetProperty("health")], state =>
         {
             Assert.Equal(incident.Severity.ToString(), state.GetProperty("level").GetString(), ignoreCase: true);

@@ -14,8 +14,8 @@ public sealed class IncidentSummariesTests
         Assert.Equal(expected, IncidentSummaries.Verifying("db", "start_vm", outcome));
 
     [Theory]
-    [InlineData("done", "pve1: Recovered after wake, except for db, web.")]
-    [InlineData("No response.", "pve1: Recovered after attempting wake, except for db, web.")]
+    [InlineData("done", "pve1: Recovered after “Wake”, except for db, web.")]
+    [InlineData("No response.", "pve1: Recovered after attempting “Wake”, except for db, web.")]
     public void A_resolution_credits_a_fix_only_if_its_call_completed(string outcome, string expected)
     {
         var attempt = new RemediationAttempt(DateTimeOffset.UnixEpoch, "wake", null, outcome);

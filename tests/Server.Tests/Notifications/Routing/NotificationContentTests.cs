@@ -59,7 +59,7 @@ public sealed class NotificationContentTests
 
         var events = rig.Cluster.Server.Services.GetRequiredService<EventLog>();
         var asked = Assert.Single((await events.ReadAsync(new() { Type = "approval.asked" }, Cancellation)).Items);
-        Assert.Equal("Change settings: db (102).", $"{message["title"]}");
+        Assert.Equal("Change guest settings: db (102).", $"{message["title"]}");
         Assert.DoesNotContain("hunter2", $"{message} {asked.Event}", StringComparison.Ordinal);
         Assert.DoesNotContain("laptop", $"{EventAudience.Everyone.Filter(asked)!.Event}", StringComparison.Ordinal);
     }

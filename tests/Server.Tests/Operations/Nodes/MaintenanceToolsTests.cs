@@ -90,7 +90,7 @@ public sealed class MaintenanceToolsTests
             StringComparison.Ordinal
         );
         Assert.Matches(
-            @"pve1 is online\. On other nodes: \w+ \(10[01]\) on pve[23], \w+ \(10[01]\) on pve[23]\. Use return_guests to migrate them back\.",
+            @"pve1 is online\. On other nodes: \w+ \(10[01]\) on pve[23], \w+ \(10[01]\) on pve[23]\. They stay there until you migrate them back\.",
             reason
         );
         Assert.InRange(await GetBootTimeAsync(rig.Tools), bootTime - 1, bootTime + 1);
@@ -120,7 +120,7 @@ public sealed class MaintenanceToolsTests
         });
 
         Assert.Matches(
-            @"^The server stopped during maintenance\. .* pve1 is online\. Migrated: \w+ \(10[01]\) on pve[23], \w+ \(10[01]\) on pve[23]; use return_guests to move them back\.$",
+            @"^The server stopped during maintenance\. .* pve1 is online\. Migrated: \w+ \(10[01]\) on pve[23], \w+ \(10[01]\) on pve[23]\. They stay there until you migrate them back\.$",
             reason
         );
         Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
@@ -231,7 +231,7 @@ public sealed class MaintenanceToolsTests
         if (cancel)
         {
             Assert.Matches(
-                @"^Bring guests back: cancelled\. .* On other nodes: \w+ \(100\) on pve[23]\. Use return_guests",
+                @"^Bring guests back: cancelled\. .* On other nodes: \w+ \(100\) on pve[23]\. They stay there",
                 answer.GetProperty("why").GetString()
             );
         }

@@ -169,7 +169,7 @@ it('opens the dialog of a tool for the guest that the query names', async () => 
   })
   render(<CommandPalette />)
   type('give web more RAM')
-  const title = await screen.findByText('Update guest…')
+  const title = await screen.findByText('Change guest settings…')
   expect(options()).toEqual([expect.stringContaining('web (100)')])
   fireEvent.click(title)
   expect(openActionDialog).toHaveBeenLastCalledWith({ kind: 'edit', cluster: 'east', vmid: 100 })

@@ -146,11 +146,25 @@ function findGuests(cluster: Cluster, words: readonly string[]): readonly GuestV
   )
 }
 
+const IPV4_ADDRESS = /^(\d{1,3}\.){2,3}\d{0,3}$/
+
+/** Addresses are not part of the live state. The guest table loads them. */
+const createAddressEntry = (address: string): PaletteEntry =>
+  createEntry({
+    kind: 'page',
+    title: `Find guests with the address ${address}`,
+    detail: '',
+    action: `${scopedPath('', 'guests')}?q=${address}`,
+  })
+
 /** Creates a search over a fixed state, so that the results do not move while the palette is open. */
 export function createPaletteSearch(clusters: readonly Cluster[], role: Role | null) {
   let entries: readonly PaletteEntry[] | undefined
   return (query: string, limit: number): readonly PaletteEntry[] => {
     entries ??= buildPaletteEntries(clusters, role)
+    if (IPV4_ADDRESS.test(query.trim())) {
+      return [createAddressEntry(query.trim())]
+    }
     const words = tokenizeQuery(query)
     // A name or ID alone finds only the guest. Its commands appear once the query names one.
     const guestCommands =

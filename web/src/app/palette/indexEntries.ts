@@ -1,12 +1,14 @@
 import type { GuestView } from '../../contract/hubs.gen.ts'
 import type { SearchResultView } from '../../contract/rest.gen.ts'
 import { type ActionDialog, openActionDialog } from '../../features/actions/dialogStore.ts'
+import { formatToolName } from '../../features/actions/formatTool.ts'
 import type {
   EditLocation,
   GuestDialog,
   NodeDialog,
   ProvisioningDialog,
 } from '../../features/actions/store.ts'
+import { getToolGuestType } from '../../features/actions/toolGuestType.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { tokenizeQuery } from '../../lib/fuzzy.ts'
 import { createLogsEntry } from './logsEntry.ts'
@@ -113,7 +115,7 @@ function findDialog(tool: string, { cluster, guest, node }: IndexQuery): ActionD
 }
 
 /** A tool without a dialog of its own opens its generated form, which is filled in but not submitted. */
-function createToolEntry({ id, title, summary, link }: SearchResultView, query: IndexQuery): PaletteEntry {
+function createToolEntry({ id, summary, link }: SearchResultView, query: IndexQuery): PaletteEntry {
   const { cluster, guest, node } = query
   if (id === 'get_journal' && cluster && node) {
     return createLogsEntry(cluster, node, '')
@@ -127,7 +129,7 @@ function createToolEntry({ id, title, summary, link }: SearchResultView, query: 
   }).toString()
   return createEntry({
     kind: 'command',
-    title: `${title}…`,
+    title: `${formatToolName(id)}…`,
     // Only a dialog is known to apply to the named target.
     detail: dialog && target ? target : summary,
     action: dialog ? () => openActionDialog(dialog) : `${link}${values && `?${values}`}`,
@@ -136,7 +138,7 @@ function createToolEntry({ id, title, summary, link }: SearchResultView, query: 
 
 /** The tools for VMs do not apply to a container, and the other way round. */
 const fitsGuest = ({ id }: SearchResultView, guest: GuestView | undefined) =>
-  !guest || !id.endsWith(guest.type === 'vm' ? '_container' : '_vm')
+  !guest || (getToolGuestType(id) ?? guest.type) === guest.type
 
 /** Turns the server's results into entries, except for those that the palette has found by itself. */
 export function createIndexEntries(

@@ -20,6 +20,7 @@ export default function DialogSwitch({ dialog }: { readonly dialog: ActionDialog
           request={dialog.request}
           plan={dialog.plan}
           planDigest={dialog.planDigest}
+          destructive={dialog.destructive}
           onClose={onClose}
         />
       )

@@ -1,8 +1,6 @@
 import { Link } from '@tanstack/react-router'
 import { Ellipsis } from 'lucide-react'
-import { Clock } from '../../components/Clock.tsx'
 import { Popover } from '../../components/Popover.tsx'
-import { PollingStats } from '../../features/clusters/PollingStats.tsx'
 import { SpendingChip } from '../../features/spending/SpendingChip.tsx'
 import { type NavigationItem, useNavigationItems } from './useNavigationItems.ts'
 
@@ -45,8 +43,6 @@ export function Navigation() {
       </ul>
       <div className="rail-footer">
         <SpendingChip />
-        <PollingStats />
-        <Clock />
       </div>
     </nav>
   )

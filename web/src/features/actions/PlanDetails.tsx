@@ -1,6 +1,8 @@
 import { TriangleAlert } from 'lucide-react'
 import type { ShownPlan } from '../../contract/rest.gen.ts'
 import { capitalize } from '../../lib/format.ts'
+import { useClusterStore } from '../clusters/store.ts'
+import { formatPlanTargets, formatUntrustedSource, parsePlanTarget } from './planTargets.ts'
 import './plan.css'
 
 interface Props {
@@ -12,6 +14,11 @@ interface Props {
 /** The gate's plan for a call. Only the row "Assistant's reason" contains text from a language model. */
 export function PlanDetails({ plan, title }: Props) {
   const { changes, targets, warnings, undo } = plan
+  const clusterNames = useClusterStore(({ clusters }) => {
+    const keys = new Set(targets.flatMap(({ text }) => parsePlanTarget(text).cluster ?? []))
+    const isAmbiguous = Object.keys(clusters).length > 1
+    return isAmbiguous ? [...keys].map((key) => clusters[key]?.header.name ?? key).join(', ') : null
+  })
   return (
     <div className="plan">
       {plan.summary.replace(/\.$/, '?') !== title && <p className="plan-summary">{plan.summary}</p>}
@@ -42,12 +49,16 @@ export function PlanDetails({ plan, title }: Props) {
         </p>
       ))}
       <dl className="plan-facts">
-        <Fact name="Affects" text={targets.map(({ text }) => text).join(', ')} />
-        <Fact name="Dependent guests" text={targets.flatMap(({ holds }) => holds).join(', ')} />
+        <Fact name="Affects" text={formatPlanTargets(targets.map(({ text }) => text))} />
+        <Fact name="Cluster" text={clusterNames} />
+        <Fact name="Dependent guests" text={formatPlanTargets(targets.flatMap(({ holds }) => holds))} />
         <Fact name="Duration" text={plan.duration} />
         <Fact name="How to undo" text={undo && capitalize(undo)} />
-        <Fact name="Escalated because" text={plan.raisedBecause} />
-        <Fact name="Requested after reading" text={plan.askedAfterReading.join(', ')} />
+        <Fact name="Needs approval because" text={plan.raisedBecause} />
+        <Fact
+          name="Requested after reading"
+          text={plan.askedAfterReading.map(formatUntrustedSource).join(', ')}
+        />
         <Fact name="Assistant’s reason" text={plan.modelSays} />
       </dl>
     </div>

@@ -1,8 +1,13 @@
+import { toolTitles } from '../../contract/toolTitles.gen.ts'
 import { capitalize } from '../../lib/format.ts'
 
-/** A tool's name in words, such as "Create snapshot". */
-export const formatToolName = (name: string): string =>
-  capitalize(name.replaceAll('_', ' ').replace(/\bvm\b/g, 'VM'))
+const ABBREVIATIONS = /\b(vm(?=s?\b)|(ssh|pbs|zfs|ha|nvr|url|iso)\b)/g
+
+/** A tool's title for users, such as "Create snapshot". */
+export function formatToolName(name: string): string {
+  const words = name.replaceAll('_', ' ').replace(ABBREVIATIONS, (word) => word.toUpperCase())
+  return (Object.hasOwn(toolTitles, name) && toolTitles[name]) || capitalize(words.replace('ceph', 'Ceph'))
+}
 
 /** A call's arguments in words, such as "guest 104, name before-upgrade". */
 export const formatToolArguments = (args: unknown): string =>

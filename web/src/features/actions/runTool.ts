@@ -217,7 +217,7 @@ export async function runTool(request: ToolRequest): Promise<void> {
   }
   const { verdict, plan, seen: planDigest, why: reason } = preview
   if (verdict.startsWith('NEEDS') && plan) {
-    setActionDialog({ kind: 'confirm', request, plan, planDigest })
+    setActionDialog({ kind: 'confirm', request, plan, planDigest, destructive: preview.destructive })
   } else if (verdict.startsWith('ALLOW')) {
     await sendAndFollow(request, null)
   } else {

@@ -153,6 +153,7 @@ export type ActionDialogState =
       readonly request: ToolRequest
       readonly plan: ShownPlan
       readonly planDigest: string | null
+      readonly destructive: boolean
     }
   | { readonly kind: 'approval'; readonly approval: ApprovalView }
   | { readonly kind: 'privileges'; readonly denials: readonly DeniedAction[] }

@@ -71,7 +71,7 @@ it('creates a key with a grant, shows its secret once and revokes it', async () 
     grants: key.grants,
   })
   expect((await screen.findByRole('list', { name: 'API keys' })).textContent).toContain(
-    'Stop VM on guest 100',
+    'Stop VM on guest-100 (100) in Lab',
   )
   clickButton('Done')
   expect(screen.queryByText('jarvis_very-secret')).toBeNull()

@@ -55,7 +55,7 @@ it('formats grants and keys', () => {
     { cluster: 'lab', kind: 'guest' as const, id: '102' },
   ]
   expect(formatGrant({ tool: 'stop_vm', targets }, (key) => key.toUpperCase())).toBe(
-    'Stop VM on guest 101, guest 102 (LAB); node pve1 (FAR)',
+    'Stop VM on guest 101, guest 102 in LAB; node pve1 in FAR',
   )
   const key = {
     id: '1',

@@ -9,6 +9,7 @@ import type {
 import { formatTimestamp } from '../../lib/format.ts'
 import { formatTokenLifetime } from '../../lib/tokenLifetime.ts'
 import { formatToolName } from '../actions/formatTool.ts'
+import { formatTarget, useClusterStore } from '../clusters/store.ts'
 
 export type ApiKeyRole = 'viewer' | 'operator'
 export type MaxTier = 'green' | 'yellow'
@@ -72,14 +73,20 @@ export const withGrant = (draft: ApiKeyDraft, tool: string, cluster: string): Ap
 
 /** Read-only tools need no grant, and tools that control a host cannot be granted. */
 export const filterGrantableTools = (tools: readonly ToolView[]): readonly ToolView[] =>
-  tools.filter(({ tier }) => tier === 'yellow' || tier === 'red')
+  tools.filter(
+    ({ tier, connected, userOnly }) => connected && !userOnly && (tier === 'yellow' || tier === 'red'),
+  )
 
-/** "Stop VM on guest 101, guest 102 (Lab)" */
+/** "Stop VM on web (101), db (102) in Lab" */
 export function formatGrant({ tool, targets }: Grant, getClusterName: (cluster: string) => string): string {
   const formatTargets = (cluster: string) =>
-    targets.filter((target) => target.cluster === cluster).map(({ kind, id }) => `${kind} ${id}`)
+    targets
+      .filter((target) => target.cluster === cluster)
+      .map(({ kind, id }) => formatTarget(useClusterStore.getState().clusters[cluster], `${kind}/${id}`))
   const clusters = [...new Set(targets.map(({ cluster }) => cluster))]
-  const parts = clusters.map((cluster) => `${formatTargets(cluster).join(', ')} (${getClusterName(cluster)})`)
+  const parts = clusters.map(
+    (cluster) => `${formatTargets(cluster).join(', ')} in ${getClusterName(cluster)}`,
+  )
   return `${formatToolName(tool)} on ${parts.join('; ')}`
 }
 

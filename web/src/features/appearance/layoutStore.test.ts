@@ -2,9 +2,9 @@ import { expect, it } from 'vitest'
 import { parseStoredLayout, useLayoutStore } from './layoutStore.ts'
 
 it('replaces unknown stored values with the defaults', () => {
-  expect(parseStoredLayout({ mode: 'disco', accent: 'cyan', columns: 7 })).toMatchObject({
+  expect(parseStoredLayout({ mode: 'disco', accent: 'purple', columns: 7 })).toMatchObject({
     mode: 'jarvis',
-    accent: 'cyan',
+    accent: 'purple',
     scheme: 'dark',
   })
   expect(parseStoredLayout(null).mode).toBe('jarvis')

@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import { persist } from 'zustand/middleware'
 
 export const THEME_MODES = ['jarvis', 'ops', 'minimal'] as const
-export const ACCENT_COLORS = ['amber', 'cyan', 'green', 'purple', 'red'] as const
+export const ACCENT_COLORS = ['cyan', 'amber', 'green', 'purple', 'red'] as const
 /** `auto` follows the operating system. */
 export const COLOR_SCHEMES = ['dark', 'light', 'auto'] as const
 export const DENSITIES = ['comfortable', 'compact'] as const
@@ -19,7 +19,7 @@ export interface Layout {
 
 const DEFAULT_LAYOUT: Layout = {
   mode: 'jarvis',
-  accent: 'amber',
+  accent: 'cyan',
   scheme: 'dark',
   density: 'comfortable',
   keys: true,

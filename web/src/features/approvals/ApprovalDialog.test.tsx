@@ -69,6 +69,16 @@ it('clears a wrong passphrase, allows a retry and sends the plan’s digest', as
   expect([...useToolRunStore.getState().runs.values()]).toMatchObject([{ outcome: 'completed' }])
 })
 
+it.each([
+  [false, 'btn btn-strong'],
+  [true, 'btn btn-danger'],
+])('makes Approve red only for a destructive request: %s', async (destructive, className) => {
+  await open(buildApproval({ destructive, why: 'This action requires approval.' }))
+  expect(screen.getByRole('button', { name: 'Approve' }).className).toBe(className)
+  expect(screen.getByRole('dialog').textContent).toContain('Expires in 5 min')
+  expect(screen.getByRole('dialog').textContent).not.toContain('requires approval')
+})
+
 it('cannot approve a request that expires while open', async () => {
   const approval = buildApproval()
   await open(approval)

@@ -11,6 +11,7 @@ import { submitApprovalDecision } from '../actions/runTool.ts'
 import { PasskeyApproval } from '../auth/second-factors/PasskeyApproval.tsx'
 import { formatRequester } from '../safety/formatActor.ts'
 import { useGateStore, useKillSwitchActive } from '../safety/store.ts'
+import { ApprovalReason } from './ApprovalReason.tsx'
 import { formatApprovalTitle, formatExpiry } from './approvalText.ts'
 import { useSecondsLeft } from './useSecondsLeft.ts'
 
@@ -42,7 +43,7 @@ export function ApprovalDialog({ approval, onClose }: Props) {
         <p className="dim">
           {formatRequester(approval)} · {formatExpiry(secondsLeft)}
         </p>
-        <p>{approval.why}</p>
+        <ApprovalReason approval={approval} />
         <PlanDetails plan={approval.plan} title={title} />
         {approval.twoPersons && (
           <p className="dim">Two-person approval: the requester cannot approve this request.</p>
@@ -93,7 +94,7 @@ interface DecisionFormProps {
 }
 
 function ApproveForm({
-  approval: { id, seen: planDigest, keywordRequired: needsPassphrase, plan },
+  approval: { id, seen: planDigest, keywordRequired: needsPassphrase, destructive },
   busy,
   onDecide,
   onMode,
@@ -135,9 +136,7 @@ function ApproveForm({
         </button>
         <button
           type="submit"
-          className={
-            plan.targets.some(({ effect }) => effect === 'removes') ? 'btn btn-danger' : 'btn btn-strong'
-          }
+          className={destructive ? 'btn btn-danger' : 'btn btn-strong'}
           disabled={busy || (needsPassphrase && passphrase === '')}
         >
           {busy ? 'Approving…' : 'Approve'}

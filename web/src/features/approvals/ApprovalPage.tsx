@@ -17,6 +17,7 @@ import { useRunStatus } from '../actions/useRunStatus.ts'
 import { formatRequester } from '../safety/formatActor.ts'
 import { useGateStore } from '../safety/store.ts'
 import { formatCompletion } from '../safety/verification.ts'
+import { ApprovalReason } from './ApprovalReason.tsx'
 import { formatExpiry } from './approvalText.ts'
 import { useSecondsLeft } from './useSecondsLeft.ts'
 import './approvals.css'
@@ -54,9 +55,8 @@ function ApprovalDetails({ approval }: { readonly approval: ApprovalView }) {
   return (
     <Panel title="Request" className="approval-details">
       <div className="stack">
-        <p>
-          {formatRequester(approval)}. {approval.why}
-        </p>
+        <p className="dim">{formatRequester(approval)}</p>
+        <ApprovalReason approval={approval} />
         <PlanDetails plan={approval.plan} />
         {approval.state === 'requested' && secondsLeft > 0 ? (
           <p className="inline">

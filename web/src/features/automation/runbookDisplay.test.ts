@@ -3,7 +3,7 @@ import { getRunbookMode } from './runbookDisplay.ts'
 
 it.each([
   [false, 3, 3, 'Disabled'],
-  [true, 3, 1, 'Inactive at this autonomy level'],
+  [true, 3, 1, 'Automatic fixes are off'],
   [true, 3, 2, 'Needs approval'],
   [true, 3, 3, 'Runs automatically'],
   [true, 2, 4, 'Needs approval'],

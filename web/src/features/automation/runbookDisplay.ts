@@ -17,7 +17,7 @@ export function getRunbookMode({ enabled, needs, level }: Pick<RunbookView, 'ena
     return { label: 'Disabled', tone: 'neutral' }
   }
   if (level < ASK_FIRST_LEVEL) {
-    return { label: 'Inactive at this autonomy level', tone: 'neutral' }
+    return { label: 'Automatic fixes are off', tone: 'neutral' }
   }
   if (needs > ASK_FIRST_LEVEL && level >= needs) {
     return { label: 'Runs automatically', tone: 'ok' }

@@ -33,8 +33,8 @@ export const BACKUP_TABS: readonly BackupTab[] = [
   },
   {
     id: 'drills',
-    title: 'Restore drills',
-    examples: ['open the restore drill results'],
+    title: 'Restore tests',
+    examples: ['open the restore test results', 'open the restore drill results'],
     component: lazy(() => import('./drills/DrillsTab.tsx')),
   },
   {

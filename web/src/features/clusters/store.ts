@@ -87,3 +87,9 @@ export function useCluster<T>(select: (cluster: Cluster) => T): T | null {
     return cluster ? select(cluster) : null
   })
 }
+
+/** Names `guest/100` as "web (100)", and other targets by their type, such as "node pve1". */
+export function formatTarget(cluster: Cluster | undefined, target: string): string {
+  const guest = target.startsWith('guest/') && cluster?.guests.get(Number(target.slice('guest/'.length)))
+  return guest ? `${guest.name} (${guest.vmid})` : target.replace('/', ' ')
+}

@@ -60,7 +60,8 @@ export function RunbookEditorDialog({ name, initialYaml, onClose }: Props) {
         onCancel={close}
       >
         <p className="dim">
-          A saved runbook is active at once, at the cluster’s autonomy level. Placeholders: {PLACEHOLDERS}.
+          A saved runbook is active at once, and follows the setting for automatic fixes. Placeholders:{' '}
+          {PLACEHOLDERS}.
         </p>
         <YamlEditor
           value={yaml}

@@ -37,6 +37,9 @@ export function NodeLayout({ cluster, name, tab, subtitle, children }: Props) {
   const isOperator = useHasRole('operator')
   const isScoped = useIsScopedUser()
   const hasWholeClusters = useHasWholeClusters()
+  const hasCeph = useClusterStore(({ clusters }) =>
+    [...(clusters[cluster]?.storages.values() ?? [])].some(({ type }) => type === 'rbd' || type === 'cephfs'),
+  )
   const isTabInScope = (id: NodeTab) =>
     id === 'shell' || id === 'files' ? !isScoped : hasWholeClusters || id === 'summary' || id === 'guests'
   const breadcrumb = [{ label: 'Nodes', to: scopedPath(cluster, 'nodes') }]
@@ -81,6 +84,7 @@ export function NodeLayout({ cluster, name, tab, subtitle, children }: Props) {
         label="Node sections"
         tabs={nodeTabs
           .filter(({ id }) => isTabInScope(id) && (id !== 'shell' || isOperator))
+          .filter(({ id }) => id !== 'ceph' || id === tab || hasCeph)
           .map(({ id, title }) => ({ title, href: nodeTabPath(cluster, name, id), current: id === tab }))}
       />
       {children(node)}

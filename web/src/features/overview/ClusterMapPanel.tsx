@@ -1,31 +1,36 @@
-import { lazy, Suspense, useState } from 'react'
+import { lazy, Suspense } from 'react'
 import { Loading } from '../../components/Notice.tsx'
 import { Panel } from '../../components/Panel.tsx'
 import { ViewSwitch } from '../../components/ViewSwitch.tsx'
-import { GlobeLegend, GlobeView } from './globe/GlobeView.tsx'
+import { GuestMapView } from './guestMap/GuestMapView.tsx'
+import { MAP_VIEWS, useMapViewStore } from './mapViewStore.ts'
 import type { PanelProps } from './panelProps.ts'
 
-const HeatMapView = lazy(() => import('./heatmap/HeatMapView.tsx'))
+const views = {
+  Guests: GuestMapView,
+  'Heat map': lazy(() => import('./heatmap/HeatMapView.tsx')),
+  Globe: lazy(() => import('./globe/OverviewGlobe.tsx')),
+} as const
 
-const VIEWS = ['Globe', 'Heat map'] as const
-
-export function ClusterMapPanel({ clusters }: PanelProps) {
-  const [view, setView] = useState<(typeof VIEWS)[number]>('Globe')
+export function ClusterMapPanel({ scope, clusters }: PanelProps) {
+  const { view } = useMapViewStore()
+  const View = views[view]
   return (
     <Panel
       title="Cluster map"
       className="overview-map"
-      actions={<ViewSwitch label="Map view" options={VIEWS} value={view} onChange={setView} />}
+      actions={
+        <ViewSwitch
+          label="Map view"
+          options={MAP_VIEWS}
+          value={view}
+          onChange={(next) => useMapViewStore.setState({ view: next })}
+        />
+      }
     >
-      {view === 'Globe' ? (
-        <GlobeView clusters={clusters}>
-          <GlobeLegend />
-        </GlobeView>
-      ) : (
-        <Suspense fallback={<Loading subject="the heat map" />}>
-          <HeatMapView clusters={clusters} />
-        </Suspense>
-      )}
+      <Suspense fallback={<Loading subject="the map" />}>
+        <View scope={scope} clusters={clusters} />
+      </Suspense>
     </Panel>
   )
 }

@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { buildClusterView, buildGuest, clusterHeader } from '../../../tests/support/clusterFixtures.ts'
-import { healthDetails } from '../../../tests/support/health.ts'
+import { healthDetails, healthProblem } from '../../../tests/support/health.ts'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { buildFix, buildProblem, problemsReply } from '../../../tests/support/problems.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
@@ -14,6 +14,7 @@ import { useClusterListStore } from '../clusters/clusterListStore.ts'
 import { clusterFromView } from '../clusters/clusterState.ts'
 import { useHealthStore } from '../clusters/healthStore.ts'
 import { markClusterUpdated, setCluster, useClusterStore } from '../clusters/store.ts'
+import { useMapViewStore } from './mapViewStore.ts'
 import OverviewPage from './OverviewPage.tsx'
 
 const runTool = vi.hoisted(() => vi.fn())
@@ -57,6 +58,7 @@ beforeEach(() => {
   useClusterStore.setState({ clusters: {} })
   useClusterListStore.setState({ list: null })
   useHealthStore.setState({ all: { a: healthDetails() }, failed: false })
+  useMapViewStore.setState({ view: 'Guests' })
   addCluster('a')
 })
 afterEach(() => vi.unstubAllGlobals())
@@ -75,6 +77,32 @@ it('has six panels, health first, and does not count templates as guests', () =>
   expect(panel('Nodes').getByText('2 of 3 guests running')).toBeTruthy()
   expect(panel('Cluster map').getByText('2/3')).toBeTruthy()
   expect(panel('Cluster map').getByText('plus 1 template')).toBeTruthy()
+})
+
+it('shows the guests by name, and remembers the choice of the globe', async () => {
+  renderOverview('a')
+  const link = panel('Cluster map').getByRole('link', { name: /^busy \(101\) ?, running$/ })
+  expect(link.getAttribute('href')).toBe('/c/a/guest/101')
+
+  fireEvent.click(panel('Cluster map').getByRole('radio', { name: 'Globe' }))
+  expect(await screen.findByRole('img', { name: /2 of 3 guests running/ })).toBeTruthy()
+  expect(localStorage.getItem('jarvis-map-view')).toContain('Globe')
+})
+
+it('keeps the map short with 1,000 guests, and shows the one with a problem', () => {
+  const many = Array.from({ length: 1_000 }, (_, i) => buildGuest(100 + i, { node: `pve${i % 20}` }))
+  setCluster(clusterFromView(buildClusterView('a', many), 2))
+  useHealthStore.setState({
+    all: { a: healthDetails({}, { problems: [healthProblem({ target: 'guest/1099' })] }) },
+  })
+  renderOverview('a')
+  const map = panel('Cluster map')
+  expect(map.getAllByRole('listitem')).toHaveLength(48)
+  expect(map.getByRole('link', { name: /\(1099\) ?, problem$/ })).toBeTruthy()
+  expect(map.getByRole('link', { name: 'All 50 guests on pve19' }).getAttribute('href')).toBe(
+    '/c/a/guests?node=pve19',
+  )
+  expect(map.getByRole('link', { name: 'Guests of 12 more nodes' })).toBeTruthy()
 })
 
 it('ranks running guests by the selected metric', () => {
@@ -131,7 +159,8 @@ it('shows nothing as healthy once the cluster is unreachable', async () => {
   expect(screen.getByTestId('health').dataset.level).toBe('critical')
   expect(screen.getByTestId('health').textContent).toContain('Unreachable')
   expect(screen.getByRole('link', { name: 'pve1, unknown' })).toBeTruthy()
-  expect(screen.getByRole('img', { name: 'No current data' })).toBeTruthy()
+  expect(panel('Cluster map').getByRole('link', { name: /^busy.*unknown$/ })).toBeTruthy()
+  expect(panel('Cluster map').queryByRole('link', { name: /running$/ })).toBeNull()
   expect(screen.queryByText(/Backed up/)).toBeNull()
 })
 

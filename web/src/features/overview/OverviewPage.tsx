@@ -1,9 +1,10 @@
 import { Link } from '@tanstack/react-router'
-import { History } from 'lucide-react'
+import { ChartLine, FileText, History } from 'lucide-react'
 import { Page } from '../../components/Page.tsx'
 import type { PageProps } from '../../lib/pageProps.ts'
+import { scopedPath } from '../../lib/paths.ts'
 import { buildPath } from '../../lib/urlPath.ts'
-import { useHasWholeClusters } from '../auth/store.ts'
+import { useHasWholeClusters, useIsScopedUser } from '../auth/store.ts'
 import { useClusterStatuses } from '../clusters/useClusterStatuses.ts'
 import { BackupCoveragePanel } from './BackupCoveragePanel.tsx'
 import { ClusterMapPanel } from './ClusterMapPanel.tsx'
@@ -20,6 +21,7 @@ export default function OverviewPage({ cluster }: PageProps) {
 function Overview({ scope }: { readonly scope: string }) {
   const clusters = useClusterStatuses(scope)
   const hasWholeClusters = useHasWholeClusters()
+  const isScoped = useIsScopedUser()
   const [first] = clusters
   const single = clusters.length === 1 ? first : undefined
   return (
@@ -27,11 +29,22 @@ function Overview({ scope }: { readonly scope: string }) {
       title="Overview"
       status={<span className="dim">{scope === '' ? 'All clusters' : first?.name}</span>}
       actions={
-        single &&
         hasWholeClusters && (
-          <Link className="btn btn-bare" to={buildPath('c', single.key, 'past')}>
-            <History size={14} /> Cluster history
-          </Link>
+          <>
+            <Link className="btn btn-bare" to={scopedPath(scope, 'capacity')}>
+              <ChartLine size={14} /> Capacity
+            </Link>
+            {!isScoped && (
+              <Link className="btn btn-bare" to="/report">
+                <FileText size={14} /> Weekly report
+              </Link>
+            )}
+            {single && (
+              <Link className="btn btn-bare" to={buildPath('c', single.key, 'past')}>
+                <History size={14} /> Cluster history
+              </Link>
+            )}
+          </>
         )
       }
     >

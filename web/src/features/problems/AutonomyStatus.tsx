@@ -52,7 +52,7 @@ function ClusterAutonomy({
   return (
     <>
       <Link className="link problem-autonomy" to="/settings/monitoring" title={level?.description}>
-        {clusterLabel ? `Autonomy in ${clusterLabel}` : 'Autonomy'}: {level?.name}
+        {clusterLabel ? `Automatic fixes in ${clusterLabel}` : 'Automatic fixes'}: {level?.name}
       </Link>
       {monitored.mayAct === false && <span>Monitor only: the API token cannot apply fixes.</span>}
     </>

@@ -13,7 +13,7 @@ export const EvidenceList = ({ items }: { readonly items: readonly Evidence[] })
         <dt>{capitalize(label)}</dt>
         <dd>
           {value}
-          {limit !== null && <span className="dim"> ({describeLimit(limit)})</span>}
+          {limit !== null && limit !== 'OK' && <span className="dim"> ({describeLimit(limit)})</span>}
           {at !== null && (
             <time className="dim" dateTime={at}>
               {' · '}

@@ -7,6 +7,7 @@ import { useQueryParams } from '../../hooks/useQueryParams.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { scopedPath } from '../../lib/paths.ts'
 import { useIsScopedUser } from '../auth/store.ts'
+import { useHealthStore } from '../clusters/healthStore.ts'
 import { useClusterStatuses } from '../clusters/useClusterStatuses.ts'
 import { AutonomyStatus } from './AutonomyStatus.tsx'
 import { CollapsedSection } from './CollapsedSection.tsx'
@@ -27,6 +28,11 @@ function Lists({ scope }: { readonly scope: string }) {
   const problems = useProblems(scope)
   const isScoped = useIsScopedUser()
   const [{ show }] = useQueryParams()
+  const hasUnchecked = useHealthStore(({ all }) =>
+    Object.entries(all).some(
+      ([key, { state }]) => (scope === '' || key === scope) && state.uncheckedCount > 0,
+    ),
+  )
   const count = problems.data?.count ?? 0
   return (
     <Page
@@ -51,9 +57,11 @@ function Lists({ scope }: { readonly scope: string }) {
         <CollapsedSection title="Resolved problems">
           <ResolvedProblems scope={scope} />
         </CollapsedSection>
-        <CollapsedSection title="Not checked" defaultOpen={show === 'unchecked'}>
-          <UncheckedList cluster={scope} />
-        </CollapsedSection>
+        {(hasUnchecked || show === 'unchecked') && (
+          <CollapsedSection title="Not checked" defaultOpen={show === 'unchecked'}>
+            <UncheckedList cluster={scope} />
+          </CollapsedSection>
+        )}
         <DailyDigest />
       </div>
     </Page>

@@ -1,5 +1,7 @@
+import { Link } from '@tanstack/react-router'
 import type { WeeklyAvailability, WeeklyClusterReport } from '../../contract/rest.gen.ts'
 import { formatDate, formatPercent } from '../../lib/format.ts'
+import { scopedPath } from '../../lib/paths.ts'
 import { formatAvailability, formatMeasured, formatTrend } from './reportText.ts'
 
 const toAvailabilityRow = (item: WeeklyAvailability) => [
@@ -45,6 +47,9 @@ export function WeekSummary({ report }: { readonly report: WeeklyClusterReport }
         {backups && backups.unprotected.length > 0 && (
           <p>Without a good, recent backup: {backups.unprotected.join(', ')}.</p>
         )}
+        <Link className="link report-controls" to={scopedPath(report.cluster, 'backups')}>
+          Open Backups
+        </Link>
       </div>
       <TableSection
         title="Fullest storages"
@@ -55,11 +60,9 @@ export function WeekSummary({ report }: { readonly report: WeeklyClusterReport }
           formatTrend(item),
         ])}
       />
-      <div className="report-section">
-        <h3>Fixed by Jarvis</h3>
-        {fixes.length === 0 ? (
-          <p>No fixes</p>
-        ) : (
+      {fixes.length > 0 && (
+        <div className="report-section">
+          <h3>Fixed by Jarvis</h3>
           <ul>
             {fixes.map(({ incident, at, problem, action }) => (
               <li key={incident}>
@@ -68,8 +71,8 @@ export function WeekSummary({ report }: { readonly report: WeeklyClusterReport }
             ))}
             {fixCount > fixes.length && <li>and {fixCount - fixes.length} more</li>}
           </ul>
-        )}
-      </div>
+        </div>
+      )}
     </>
   )
 }

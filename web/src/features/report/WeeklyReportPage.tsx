@@ -16,8 +16,8 @@ export default function WeeklyReportPage() {
   const send = useMutation({ mutationFn: sendWeeklyReport })
   const actions = (
     <div className="inline report-controls">
-      <Link className="btn" to="/problems">
-        Back to problems
+      <Link className="btn" to="/">
+        Back to overview
       </Link>
       {isAdmin && (
         <button type="button" className="btn" disabled={send.isPending} onClick={() => send.mutate()}>

@@ -11,7 +11,7 @@ export function formatRequester({
 }: Pick<ApprovalView, 'actor' | 'person' | 'channel'>): string {
   const [kind, name = ''] = actor.split(':')
   if (kind === 'runbook') {
-    return `Requested by runbook “${capitalize(name.replaceAll('-', ' '))}”`
+    return `Requested by runbook “${capitalize(name.replaceAll('-', ' ').replace(/\bvm\b/, 'VM'))}”`
   }
   return `Requested by ${user ?? actor} via ${channelNames[channel] ?? channel}`
 }

@@ -13,6 +13,7 @@ import { buildPath } from '../../lib/urlPath.ts'
 import { formatToolName } from '../actions/formatTool.ts'
 import { TierBadge, tierMeanings } from '../actions/TierBadge.tsx'
 import { useTools } from '../actions/useTools.ts'
+import { hasRole, useSessionStore } from '../auth/store.ts'
 import { ToolDetail } from './ToolDetail.tsx'
 
 const breadcrumb = [{ label: 'Settings', to: '/settings' }]
@@ -22,7 +23,7 @@ const columns: readonly Column<ToolView>[] = [
   {
     id: 'name',
     header: 'Tool',
-    value: ({ name }) => name,
+    value: ({ name }) => formatToolName(name),
     cell: ({ name }) => (
       <Link className="link" to={buildPath('tools', name)}>
         {formatToolName(name)}
@@ -47,9 +48,10 @@ const columns: readonly Column<ToolView>[] = [
   },
 ]
 
-/** The developer page that lists every tool and runs it with a generated form. */
+/** The developer page that lists the tools that the user can use, and runs them with a generated form. */
 export default function ToolsPage({ params }: PageProps) {
   const query = useTools()
+  const role = useSessionStore((session) => session.role)
   const tool = query.data?.find(({ name }) => name === params.tool)
   if (tool) {
     return <ToolDetail key={tool.name} tool={tool} />
@@ -74,7 +76,9 @@ export default function ToolsPage({ params }: PageProps) {
               This server has no tool “{params.tool}”.
             </EmptyState>
           ) : (
-            <ToolTable tools={tools} />
+            <ToolTable
+              tools={tools.filter(({ connected, minRole }) => connected && hasRole(role, minRole))}
+            />
           )
         }
       </QueryBoundary>
@@ -91,7 +95,10 @@ function ToolTable({ tools }: { readonly tools: readonly ToolView[] }) {
         tools.filter((tool) => tier === '' || tool.tier === tier),
         search,
         tools.length,
-        ({ name, description }) => [name.replaceAll('_', ' '), description.toLowerCase()],
+        ({ name, description }) => [
+          `${formatToolName(name).toLowerCase()} ${name.replaceAll('_', ' ')}`,
+          description.toLowerCase(),
+        ],
       ),
     [tools, search, tier],
   )

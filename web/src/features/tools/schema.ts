@@ -95,6 +95,11 @@ export const formatFieldLabel = (name: string): string => {
   return capitalize(label.replace(abbreviations, (word) => word.toUpperCase()))
 }
 
-/** A description for users: the names of lookups in it become their titles. */
+/** A description for users: the names of tools in it become their titles. */
 export const formatDescription = (text: string): string =>
-  capitalize(text.replace(/\b(get|list|find)(_[a-z]+)+\b/g, (name) => `“${formatToolName(name)}”`))
+  capitalize(
+    text.replace(
+      /\b(get|list|find|query|create|read|analyze|fetch|close)(_[a-z]+)+\b|\bshutdown_[a-z]+/g,
+      (name) => `“${formatToolName(name)}”`,
+    ),
+  )

@@ -214,7 +214,7 @@ internal static class ActionRequestParser
         var hasDuplicateNames =
             candidates.Select(m => m.Called).Distinct(StringComparer.Ordinal).Count() < candidates.Count;
         var names = candidates.Select(m =>
-            hasDuplicateNames && m.Guest is { } guest ? $"{guest.Name} ({guest.Vmid} on {guest.Node})" : m.Called
+            hasDuplicateNames && m.Guest is { } guest ? $"{guest.DisplayName} on {guest.Node}" : m.Called
         );
         return $"Which one do you mean: {string.Join(" or ", names)}?";
     }

@@ -26,7 +26,7 @@ internal static class ScheduleFormatter
     }
 
     public static string Describe(string tool, string targets, string timing) =>
-        $"“{ToolTitles.Format(tool.Replace("_scheduled", "", StringComparison.Ordinal))}”{(targets.Length == 0 ? "" : $" for {targets}")} {timing}";
+        $"“{ToolTitles.Describe(tool.Replace("_scheduled", "", StringComparison.Ordinal))}”{(targets.Length == 0 ? "" : $" for {targets}")} {timing}";
 
     /// <summary>Whether a schedule lists the guest or node among its targets.</summary>
     public static bool Covers(Mention? target, string? cluster, string targets) =>

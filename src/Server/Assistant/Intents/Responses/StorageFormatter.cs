@@ -70,9 +70,7 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
 
     public string DescribeTemplates()
     {
-        var templates = intent
-            .Focus.Templates.Select(t => $"{t.Guest.Name} ({t.Guest.Vmid} on {t.Guest.Node})")
-            .ToList();
+        var templates = intent.Focus.Templates.Select(t => $"{t.Guest.DisplayName} on {t.Guest.Node}").ToList();
         return templates.Count == 0
             ? ""
             : $" Guest templates: {DisplayFormat.List(templates, DisplayFormat.MaxListed)}.";

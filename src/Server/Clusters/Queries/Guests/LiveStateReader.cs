@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Proxmox;
@@ -85,7 +84,7 @@ internal sealed class LiveStateReader(ClusterClients clients)
             ? null
             : (
                 TaskResult.OutcomeOf(state.ExitStatus) is TaskOutcome.Ok or TaskOutcome.Warnings,
-                string.Create(CultureInfo.InvariantCulture, $"{upid} ended: {state.ExitStatus ?? "no exit status"}")
+                $"The task ended: {state.ExitStatus ?? "no exit status"}"
             );
     }
 

@@ -165,9 +165,12 @@ internal static partial class SpaceRules
             return new(
                 Causes.StorageFull,
                 name is null ? "A storage ran out of space." : $"Storage {name} ran out of space.",
-                fault.Failure is null && fault.Guest is null
-                    ? advice
-                    : $"{advice} Then retry the task or resume the guest.",
+                fault switch
+                {
+                    { Failure: not null } => $"{advice} Then retry the task.",
+                    { Guest: not null, Symptom: Symptom.Frozen } => $"{advice} Then resume the guest.",
+                    _ => advice,
+                },
                 evidence
             );
         }

@@ -57,7 +57,7 @@ export const sections: readonly SettingsSection[] = [
     title: 'Monitoring',
     settings: [
       'Thresholds',
-      'Autonomy',
+      'Automatic fixes',
       'Maintenance windows',
       'Overrides by guest tag',
       'Overrides by runbook',

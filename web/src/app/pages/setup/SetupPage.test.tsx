@@ -111,7 +111,7 @@ it('can keep the demo and skip every optional step', async () => {
   fireEvent.click(screen.getByText('Keep the demo'))
   fireEvent.click(await screen.findByRole('button', { name: 'Skip notifications' }))
   fireEvent.click(await screen.findByText('Continue without a model'))
-  expect(await screen.findByText(/are denied until one is set/)).toBeTruthy()
+  expect(await screen.findByText(/equired for updates, node reboots/)).toBeTruthy()
   fireEvent.click(screen.getByRole('button', { name: 'Skip passphrase' }))
   fireEvent.click(await screen.findByRole('button', { name: 'Next' }))
   await screen.findByText(/This step is optional/)
@@ -131,7 +131,7 @@ it('sets the autonomy level for every cluster except the demo', async () => {
   })
   openPath('/setup/autonomy')
   renderWithProviders(<Routed />)
-  fireEvent.click(await screen.findByRole('button', { name: /^Fix automatically and notify me/ }))
+  fireEvent.click(await screen.findByRole('button', { name: /^Fix and notify/ }))
   await vi.waitFor(() => expect(usePathname.getState().path).toBe('/setup/ssh'))
   expect(requests.filter(({ method }) => method === 'PUT').map(({ body }) => body)).toEqual([
     { level: 3, cluster: 'lab1' },

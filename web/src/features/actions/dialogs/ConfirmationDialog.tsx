@@ -12,21 +12,23 @@ interface Props {
   readonly request: ToolRequest
   readonly plan: ShownPlan
   readonly planDigest: string | null
+  readonly destructive: boolean
   readonly onClose: () => void
 }
 
 /** Shows the plan of an action that has no dialog of its own. */
-export function ConfirmationDialog({ request, plan, planDigest, onClose }: Props) {
+export function ConfirmationDialog({ request, plan, planDigest, destructive, onClose }: Props) {
   const killSwitchActive = useKillSwitchActive()
   const needsPassphrase = plan.tier === 'orange'
   const isPassphraseMissing = usePassphraseMissing(needsPassphrase)
   const isBlocked = killSwitchActive || isPassphraseMissing
+  const title = `${request.title.replace(/[.?]$/, '')}?`
   const confirm = () => {
     onClose()
     void runConfirmedTool(request, planDigest)
   }
   return (
-    <TitledDialog title={`${request.title.replace(/[.?]$/, '')}?`} onClose={onClose}>
+    <TitledDialog title={title} onClose={onClose}>
       <div className="stack">
         <PlanDetails plan={plan} />
         {needsPassphrase && !isPassphraseMissing && (
@@ -38,7 +40,12 @@ export function ConfirmationDialog({ request, plan, planDigest, onClose }: Props
           <button type="button" className="btn" onClick={onClose}>
             Cancel
           </button>
-          <button type="button" className="btn btn-danger" disabled={isBlocked} onClick={confirm}>
+          <button
+            type="button"
+            className={destructive ? 'btn btn-danger' : 'btn btn-strong'}
+            disabled={isBlocked}
+            onClick={confirm}
+          >
             {request.confirmLabel ?? formatToolName(request.tool)}
           </button>
         </div>

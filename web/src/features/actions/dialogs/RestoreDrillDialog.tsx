@@ -44,8 +44,8 @@ export function RestoreDrillDialog({ dialog, onClose }: Props) {
     },
   }
   return (
-    <TitledDialog title="Test a restore" wide onClose={onClose}>
-      <ActionForm form={form} request={request} submitLabel="Start drill" onClose={onClose}>
+    <TitledDialog title="Restore test" wide onClose={onClose}>
+      <ActionForm form={form} request={request} submitLabel="Run restore test" onClose={onClose}>
         <SelectInput
           name="guest"
           label="Guest"

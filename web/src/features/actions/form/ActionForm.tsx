@@ -12,7 +12,6 @@ import { submitToolCall } from '../runTool.ts'
 import { mentionsMissingSsh } from '../ssh/availability.ts'
 import { SshSetupButton } from '../ssh/SshRequired.tsx'
 import type { ToolRequest } from '../store.ts'
-import { TierBadge } from '../TierBadge.tsx'
 import { useActionsBlocked } from '../useActionsBlocked.ts'
 import { useDenial } from '../useDeniedActions.ts'
 import { NO_PASSPHRASE, usePassphraseMissing } from '../usePassphraseMissing.ts'
@@ -122,7 +121,7 @@ export function ActionForm({
       busyLabel="Sending…"
       busy={submit.isPending}
       canSubmit={isCurrent && plan !== null && !isPassphraseMissing && isConfirmed}
-      danger={danger}
+      danger={danger || preview?.destructive}
       onSubmit={() => preview && submit.mutate({ call: request, plan: preview })}
       onCancel={onClose}
     >
@@ -131,7 +130,7 @@ export function ActionForm({
           <FormContext value={{ form, serverError, setErrorShownAtField }}>{children}</FormContext>
         </div>
         <section className="action-plan stack" aria-label="Plan" aria-busy={isPlannable && !isCurrent}>
-          <h3 className="inline">Plan {plan && <TierBadge tier={plan.tier} />}</h3>
+          <h3>Plan</h3>
           <ErrorMessage error={obstacle} />
           <ErrorMessage error={isPassphraseMissing && NO_PASSPHRASE} />
           <p className="dim action-plan-status" role="status">

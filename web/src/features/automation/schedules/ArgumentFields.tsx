@@ -4,12 +4,14 @@ import { formatGuest } from '../../actions/resourceActions.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 import { SchemaFields } from '../../tools/SchemaFields.tsx'
 import type { FormValues, JsonSchema } from '../../tools/schema.ts'
+import { fitsGuest } from './scheduleActions.ts'
 
 /** Optional arguments that most users set. */
 const COMMON_ARGUMENTS = ['guest', 'keep', 'delete_snapshot', 'prune']
 
 interface Props {
   readonly cluster: string
+  readonly tool: string
   readonly schema: JsonSchema
   readonly values: FormValues
   readonly onChange: (values: FormValues) => void
@@ -21,7 +23,7 @@ function pickArguments(schema: JsonSchema, isIncluded: (name: string) => boolean
 }
 
 /** The arguments of a scheduled action: a guest list, the main fields, and the rest under "More options". */
-export function ArgumentFields({ cluster, schema, values, onChange }: Props) {
+export function ArgumentFields({ cluster, tool, schema, values, onChange }: Props) {
   const guests = useClusterStore(({ clusters }) => clusters[cluster]?.guests)
   const isRequired = (name: string) => schema.required?.includes(name) ?? false
   const isMain = (name: string) => isRequired(name) || COMMON_ARGUMENTS.includes(name)
@@ -29,7 +31,7 @@ export function ArgumentFields({ cluster, schema, values, onChange }: Props) {
   const optionalNames = Object.keys(optional.properties ?? {})
   const [isOpen, setIsOpen] = useState(optionalNames.some((name) => values[name] !== undefined))
   const guestOptions = [...(guests?.values() ?? [])]
-    .filter(({ missing }) => !missing)
+    .filter((guest) => !guest.missing && fitsGuest(tool, guest))
     .map((guest) => ({ value: String(guest.vmid), label: formatGuest(guest) }))
     .sort((a, b) => a.label.localeCompare(b.label))
   return (

@@ -12,28 +12,16 @@ import { planToolCall } from '../../actions/api.ts'
 import { formatDenial } from '../../actions/denialMessages.ts'
 import { setActionDialog, type ToolRequest } from '../../actions/store.ts'
 import { useTools } from '../../actions/useTools.ts'
+import { useSessionStore } from '../../auth/store.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 import { asSchema, type JsonSchema, toFormValues, toToolArguments } from '../../tools/schema.ts'
 import { ArgumentFields } from './ArgumentFields.tsx'
 import { BackupJobOffer } from './BackupJobOffer.tsx'
+import { getActionOptions, getToolFor, isSchedulable } from './scheduleActions.ts'
 import { formatAction, SNAPSHOT_TOOL } from './scheduleDisplay.tsx'
 import { TimingFields } from './TimingFields.tsx'
 import { DEFAULT_TIMING, toSchedule } from './timing.ts'
 import '../../tools/tools.css'
-
-/** The tools that the server refuses to schedule, and create_snapshot, which has a scheduled variant. */
-const HIDDEN_TOOLS = new Set([
-  'create_schedule',
-  'create_snapshot',
-  'delete_schedule',
-  'forget',
-  'pause_schedule',
-  'remember',
-  'resume_schedule',
-  'transfer_file',
-  'upload_file',
-  'upload_iso',
-])
 
 /** The initial action and arguments. */
 export interface ScheduleDraft {
@@ -47,9 +35,6 @@ interface Props {
   readonly draft: ScheduleDraft
   readonly onClose: () => void
 }
-
-const isSchedulable = ({ name, tier, userOnly }: ToolView) =>
-  tier !== 'green' && tier !== 'black' && !userOnly && !HIDDEN_TOOLS.has(name)
 
 /** The cluster has its own field, and a schedule cannot store a password. */
 function getVisibleSchema(schema: JsonSchema): JsonSchema {
@@ -68,19 +53,20 @@ function withOneTarget(schema: JsonSchema, usesSelector: boolean): JsonSchema {
 
 /** Throws a refusal, so that the form can show it. Otherwise opens the plan for confirmation. */
 async function showPlan(request: ToolRequest): Promise<void> {
-  const { verdict, plan, seen: planDigest, why: reason } = await planToolCall(request)
+  const { verdict, plan, seen: planDigest, why: reason, destructive } = await planToolCall(request)
   if (!verdict.startsWith('NEEDS') || !plan) {
     throw new Error(formatDenial(verdict, reason ?? ''))
   }
-  setActionDialog({ kind: 'confirm', request, plan, planDigest })
+  setActionDialog({ kind: 'confirm', request, plan, planDigest, destructive })
 }
 
 export function CreateScheduleDialog(props: Props) {
   const tools = useTools()
+  const role = useSessionStore((session) => session.role)
   return (
     <TitledDialog title="Create schedule" onClose={props.onClose}>
       <QueryBoundary subject="actions" query={tools}>
-        {(items) => <ScheduleForm {...props} tools={items.filter(isSchedulable)} />}
+        {(items) => <ScheduleForm {...props} tools={items.filter((tool) => isSchedulable(tool, role))} />}
       </QueryBoundary>
     </TitledDialog>
   )
@@ -89,19 +75,26 @@ export function CreateScheduleDialog(props: Props) {
 function ScheduleForm({ cluster, draft, tools, onClose }: Props & { readonly tools: readonly ToolView[] }) {
   const getSchema = (name: string) => asSchema(tools.find((tool) => tool.name === name)?.schema)
   const clusterKeys = useClusterStore(useShallow(({ clusters }) => Object.keys(clusters).sort()))
-  const [tool, setTool] = useState(tools.some(({ name }) => name === draft.tool) ? draft.tool : SNAPSHOT_TOOL)
-  const [values, setValues] = useState(() => toFormValues(getSchema(tool), draft.args))
+  const [action, setAction] = useState(
+    tools.some(({ name }) => name === draft.tool) ? draft.tool : SNAPSHOT_TOOL,
+  )
+  const [values, setValues] = useState(() => toFormValues(getSchema(action), draft.args))
   const [usesSelector, setUsesSelector] = useState('selector' in draft.args)
   const [chosenCluster, setChosenCluster] = useState(cluster)
   const [timing, setTiming] = useState(DEFAULT_TIMING)
   const [timeZone, setTimeZone] = useState(getTimeZone)
   const review = useMutation({ mutationFn: showPlan, onSuccess: onClose })
 
+  const clusterKey = chosenCluster || (clusterKeys[0] ?? '')
+  const takesGuest = getSchema(action).properties?.guest !== undefined
+  const guest = useClusterStore(({ clusters }) =>
+    takesGuest ? clusters[clusterKey]?.guests.get(Number(values.guest)) : undefined,
+  )
+  const tool = getToolFor(action, guest?.type)
   const fullSchema = getSchema(tool)
   const has = (name: string) => fullSchema.properties?.[name] !== undefined
   const hasTargetChoice = has('guest') && has('selector')
   const schema = getVisibleSchema(hasTargetChoice ? withOneTarget(fullSchema, usesSelector) : fullSchema)
-  const clusterKey = chosenCluster || (clusterKeys[0] ?? '')
 
   const isBackup = tool === 'backup_guest' || (tool === 'bulk_guests' && values.action === 'backup')
 
@@ -126,14 +119,12 @@ function ScheduleForm({ cluster, draft, tools, onClose }: Props & { readonly too
       <Select
         label="Action"
         value={tool}
-        options={tools
-          .map(({ name }) => ({ value: name, label: formatAction(name) }))
-          .sort((a, b) => a.label.localeCompare(b.label))}
+        options={getActionOptions(tools, guest)}
         onChange={(name) => {
-          setTool(name)
+          setAction(name)
           // Without pruning, a recurring backup is refused once the storage's retention is full.
           setValues({
-            guest: values.guest,
+            guest: guest && values.guest,
             ...(name === 'backup_guest' && timing.frequency !== 'once' ? { prune: true } : {}),
             // Today's package lists are out of date when the run is due.
             ...(name === 'upgrade_node' || name === 'upgrade_container' ? { refresh: true } : {}),
@@ -162,7 +153,7 @@ function ScheduleForm({ cluster, draft, tools, onClose }: Props & { readonly too
           onChange={(value) => setUsesSelector(value === 'selector')}
         />
       )}
-      <ArgumentFields cluster={clusterKey} schema={schema} values={values} onChange={setValues} />
+      <ArgumentFields cluster={clusterKey} tool={tool} schema={schema} values={values} onChange={setValues} />
       <TimingFields timing={timing} timeZone={timeZone.trim()} onChange={setTiming} />
       {isBackup && timing.frequency !== 'once' && (
         <BackupJobOffer cluster={clusterKey} guest={values.guest} schedule={toSchedule(timing)} />

@@ -11,7 +11,6 @@ import type { ScheduleView } from '../../../contract/rest.gen.ts'
 import { capitalize, formatTimestamp } from '../../../lib/format.ts'
 import { navigate } from '../../../lib/navigation.ts'
 import type { PageProps } from '../../../lib/pageProps.ts'
-import { formatToolArguments } from '../../actions/formatTool.ts'
 import { useOnToolRunFinished } from '../../actions/useOnToolRunFinished.ts'
 import { useTools } from '../../actions/useTools.ts'
 import { useHasRole } from '../../auth/store.ts'
@@ -19,6 +18,7 @@ import { asSchema } from '../../tools/schema.ts'
 import { deleteSchedule, setSchedulePaused, useSchedules } from './api.ts'
 import { CreateScheduleDialog, type ScheduleDraft } from './CreateScheduleDialog.tsx'
 import {
+  describeArguments,
   describeRunState,
   EXPIRY_TOOL,
   formatCall,
@@ -71,7 +71,7 @@ function ScheduleArguments({ schedule }: { readonly schedule: ScheduleView }) {
   const args = Object.entries(schedule.args ?? {}).filter(
     ([name, value]) => value !== properties?.[name]?.default,
   )
-  return <div className="dim">{formatToolArguments(Object.fromEntries(args))}</div>
+  return <div className="dim">{describeArguments(Object.fromEntries(args))}</div>
 }
 
 /** Says why the schedule was stopped, what its run waits for, or which guests the last run left out. */

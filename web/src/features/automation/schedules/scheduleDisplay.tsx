@@ -1,7 +1,8 @@
 import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
 import type { ScheduleRunStatus, ScheduleRunView } from '../../../contract/rest.gen.ts'
-import { capitalize } from '../../../lib/format.ts'
+import { capitalize, formatCount } from '../../../lib/format.ts'
 import { formatToolName } from '../../actions/formatTool.ts'
+import { formatFieldLabel } from '../../tools/schema.ts'
 
 export const SNAPSHOT_TOOL = 'create_scheduled_snapshot'
 export const EXPIRY_TOOL = 'expire_safety_snapshots'
@@ -18,9 +19,30 @@ const TONES: Record<ScheduleRunStatus, BadgeTone> = {
 export const formatAction = (tool: string): string =>
   tool === SNAPSHOT_TOOL ? 'Create snapshot' : formatToolName(tool)
 
-/** Such as "Restart VM: web (101)". */
+/** Such as "Reboot VM: web (101)". */
 export const formatCall = ({ tool, targets }: { readonly tool: string; readonly targets: string }): string =>
   targets === '' ? formatAction(tool) : `${formatAction(tool)}: ${targets}`
+
+function describeArgument([name, value]: readonly [string, unknown]): string[] {
+  if (value === null || name === 'cluster' || name === 'guest') {
+    return []
+  }
+  if (name === 'keep' && typeof value === 'number') {
+    return [`Keeps ${formatCount(value, 'snapshot')}`]
+  }
+  if (typeof value === 'object' && !Array.isArray(value)) {
+    return Object.entries(value).flatMap(describeArgument)
+  }
+  const label = formatFieldLabel(name)
+  if (typeof value === 'boolean') {
+    return [value ? label : `${label}: no`]
+  }
+  return [`${label}: ${[value].flat().join(', ')}`]
+}
+
+/** A schedule's arguments in words. Its row names the cluster and the guest already. */
+export const describeArguments = (args: Readonly<Record<string, unknown>>): string =>
+  Object.entries(args).flatMap(describeArgument).join(' · ')
 
 type RunState = Pick<ScheduleRunView, 'status' | 'waitingUntil' | 'warning'>
 

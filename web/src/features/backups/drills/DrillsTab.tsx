@@ -46,7 +46,7 @@ function ScheduleLink({ cluster }: { readonly cluster: string }) {
   const url = `${buildPath('c', cluster, 'automation', 'schedules')}?new=test_restore`
   return (
     <Link className="btn" to={url} href={url}>
-      Schedule drill…
+      Schedule restore test…
     </Link>
   )
 }
@@ -126,17 +126,18 @@ export default function DrillsTab({ cluster }: PageProps) {
   const canSchedule = useHasWholeClusters() && isOperator
   const target = cluster || onlyCluster
   return (
-    <QueryBoundary query={drills} subject="restore drills">
+    <QueryBoundary query={drills} subject="restore tests">
       {({ items }) => (
         <DataTable
-          label="Restore drills"
+          label="Restore tests"
           rows={items}
           columns={columns}
           getRowId={getRowId}
           defaultSort={NEWEST_FIRST}
           empty={
-            <EmptyState title="No restore drills">
-              A drill restores a backup to an isolated temporary guest, checks that it boots, and deletes it.
+            <EmptyState title="No restore tests">
+              A restore test restores a backup to an isolated temporary guest, checks that it boots, and
+              deletes it.
             </EmptyState>
           }
           toolbarEnd={
@@ -144,11 +145,11 @@ export default function DrillsTab({ cluster }: PageProps) {
               <>
                 {canSchedule && <ScheduleLink cluster={target} />}
                 <ActionButton cluster={target} dialog={{ kind: 'drill', cluster: target }}>
-                  Test restore…
+                  Run restore test…
                 </ActionButton>
               </>
             ) : (
-              <span className="dim">Select a cluster to start a drill.</span>
+              <span className="dim">Select a cluster to run a restore test.</span>
             )
           }
         />

@@ -6,6 +6,7 @@ import { type FormModel, type FormValues, useFormModel } from '../../actions/for
 import { CheckboxInput, SelectInput, TextInput } from '../../actions/form/inputs.tsx'
 import { SchedulePreview } from '../../automation/schedules/SchedulePreview.tsx'
 import { GuestPicker } from './GuestPicker.tsx'
+import { isRetentionChanged, RetentionFields, readRetention, toRetentionValues } from './RetentionFields.tsx'
 import { useBackupStorages } from './useBackupStorages.ts'
 
 const SELECTIONS = [
@@ -28,7 +29,7 @@ const NEW_JOB: FormValues = {
   pool: '',
   node: '',
   mode: 'snapshot',
-  retention: '',
+  ...toRetentionValues(null),
   comment: '',
   enabled: true,
 }
@@ -49,7 +50,7 @@ const toFormValues = (job: BackupJobView): FormValues => ({
   pool: job.pool ?? '',
   node: job.node ?? '',
   mode: job.mode,
-  retention: job.retention ?? '',
+  ...toRetentionValues(job.retention),
   comment: job.comment ?? '',
   enabled: job.enabled,
 })
@@ -75,13 +76,14 @@ function readArguments(form: FormModel, isEdit: boolean): Record<string, unknown
     schedule: form.required(form.text('schedule'), 'Enter a schedule.'),
     node: form.raw('node'),
     mode: form.raw('mode'),
-    retention: form.raw('retention').replaceAll(' ', ''),
+    retention: readRetention(form),
     comment: form.raw('comment').trim(),
     enabled: form.flag('enabled'),
     ...readSelection(form),
   })
   const isChanged = (name: string) =>
-    form.isChanged(name) || (name === form.raw('selection') && form.isChanged('selection'))
+    (name === 'retention' ? isRetentionChanged(form) : form.isChanged(name)) ||
+    (name === form.raw('selection') && form.isChanged('selection'))
   const sent = settings.filter(([name, value]) => (isEdit ? isChanged(name) : value !== ''))
   form.required(sent[0], 'Change a setting.')
   return Object.fromEntries(sent)
@@ -152,11 +154,7 @@ export function JobForm({ cluster, job, guests = [], schedule, onClose }: Props)
           onChange={(vmids) => form.set(selection, [...vmids].sort((a, b) => a - b).join())}
         />
       )}
-      <TextInput
-        name="retention"
-        label="Retention"
-        hint="Such as keep-daily=7,keep-weekly=4. If empty, the storage’s retention applies."
-      />
+      <RetentionFields form={form} />
       <TextInput name="comment" label="Comment" maxLength={512} />
       <CheckboxInput name="enabled" label="Enabled" />
     </ActionForm>

@@ -4,6 +4,7 @@ import type { BackupJobView } from '../../../contract/rest.gen.ts'
 import { formatCount, UNKNOWN } from '../../../lib/format.ts'
 import { ActionButton } from '../../actions/ActionButton.tsx'
 import { formatBackupTime } from '../formatBackupTime.ts'
+import { formatRetention } from '../formatRetention.ts'
 import '../coverage.css'
 
 function describeSelection({ all, pool, exclude, node, guestCount }: BackupJobView): string {
@@ -96,7 +97,7 @@ export function getJobColumns(
     {
       id: 'retention',
       header: 'Retention',
-      value: ({ retention }) => retention?.replaceAll(',', ', ') ?? 'Storage default',
+      value: ({ retention }) => (retention ? `Keeps ${formatRetention(retention)}` : 'Storage default'),
       width: 180,
       wrap: true,
       hideBelow: 'lg',

@@ -4,6 +4,7 @@ import { type Column, DataTable } from '../../../components/DataTable.tsx'
 import type { PbsJobStatus, PbsJobType, PbsJobView, PbsServerView } from '../../../contract/rest.gen.ts'
 import { capitalize, formatTimestamp, UNKNOWN } from '../../../lib/format.ts'
 import { ActionButton } from '../../actions/ActionButton.tsx'
+import { formatRetention } from '../formatRetention.ts'
 
 const titlePrefixes: Readonly<Record<PbsJobType, string>> = {
   verify: 'verify job',
@@ -54,7 +55,12 @@ const getColumns = (server: string): readonly Column<PbsJobView>[] => [
     id: 'details',
     header: 'Datastore',
     value: ({ datastore, namespace, details }) =>
-      [namespace ? `${datastore}/${namespace}` : datastore, details].filter(Boolean).join(': '),
+      [
+        namespace ? `${datastore}/${namespace}` : datastore,
+        details?.startsWith('keep-') ? `keeps ${formatRetention(details)}` : details,
+      ]
+        .filter(Boolean)
+        .join(': '),
     wrap: true,
     width: 240,
     hideBelow: 'md',

@@ -3,6 +3,7 @@ import { DescriptionList } from '../../../components/DescriptionList.tsx'
 import { StatusIcon } from '../../../components/StatusIcon.tsx'
 import type { ConnectionTestResponse } from '../../../contract/rest.gen.ts'
 import { formatCount } from '../../../lib/format.ts'
+import { formatGuestTotal } from '../formatResourceCounts.ts'
 import { hasMissingPrivileges } from './connectionDraft.ts'
 
 const getHiddenResources = (test: ConnectionTestResponse): string[] =>
@@ -56,7 +57,7 @@ export function ConnectionTestResult({ test }: { test: ConnectionTestResponse })
           [
             'Guests',
             test.canSeeGuests && test.guests !== null
-              ? formatCount(test.guests, 'guest')
+              ? formatGuestTotal(test.guests, test.templates)
               : 'Not visible to this token',
           ],
           [

@@ -6,6 +6,9 @@ import { StatusIcon } from '../../../components/StatusIcon.tsx'
 import type { TokenExtra } from '../../../contract/rest.gen.ts'
 import type { ConnectionDraft, UpdateDraft } from './connectionDraft.ts'
 
+/** Starts the part of an access level's description that says what else its privileges allow. */
+const RISK_PREFIX = ' Risk: '
+
 interface Props {
   readonly draft: ConnectionDraft
   readonly change: UpdateDraft
@@ -45,6 +48,7 @@ export function TokenCommands({ draft, change, disabled }: Props) {
     (candidate) => candidate.majorVersion === majorVersion && candidate.access === draft.access,
   )
   const extras = profile?.extras.filter(({ id }) => draft.extras.includes(id)) ?? []
+  const risk = levels.find(({ access }) => access === draft.access)?.description.split(RISK_PREFIX)[1]
   const commands = [profile, ...extras].flatMap((part) => part?.commands ?? [])
   return (
     <>
@@ -55,11 +59,17 @@ export function TokenCommands({ draft, change, disabled }: Props) {
           options={levels.map(({ access, title, description }) => ({
             value: access,
             label: title,
-            detail: description,
+            detail: description.split(RISK_PREFIX)[0],
           }))}
           onChange={(access) => change({ access })}
         />
       </fieldset>
+      {risk && (
+        <details className="token-extras">
+          <summary>What this allows</summary>
+          <p>{risk}</p>
+        </details>
+      )}
       {tokenSetup.majorVersion === null && (
         <>
           <p>

@@ -111,7 +111,7 @@ export function GuestBackupsTab({ cluster, guest }: GuestProps) {
       )}
       {items.length > 0 && !guest.template && !guest.missing && (
         <ActionButton cluster={cluster} dialog={{ kind: 'drill', cluster, vmid }}>
-          Test restore…
+          Run restore test…
         </ActionButton>
       )}
       {!guest.template && !guest.missing && <BackUpButton cluster={cluster} vmid={vmid} />}

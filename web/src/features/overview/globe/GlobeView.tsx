@@ -1,38 +1,15 @@
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { prefersReducedMotion } from '../../../lib/animate.ts'
 import { onResize } from '../../../lib/canvas.ts'
-import { formatCount, formatPercent, UNKNOWN } from '../../../lib/format.ts'
 import { useLayoutStore } from '../../appearance/layoutStore.ts'
 import { useThemeKey } from '../../appearance/theme.ts'
-import { countGuests } from '../../clusters/countGuests.ts'
-import { clusterUsage } from '../../clusters/trendStore.ts'
 import type { ClusterStatus } from '../../clusters/useClusterStatuses.ts'
+import { ClusterTotals, getTotals } from '../ClusterTotals.tsx'
 import { readGlobePalette } from './geometry.ts'
 import { createGlobeRenderer, type GlobeRenderer } from './globeRenderer.ts'
 import { buildSectors, type NodeSector } from './model.ts'
 import { drawRing } from './ring.ts'
 import './globe.css'
-
-/** Only clusters with current data count as online, running or in use. */
-function getTotals(clusters: readonly ClusterStatus[], sectors: readonly NodeSector[]) {
-  const states = clusters.flatMap(({ state }) => state ?? [])
-  const liveStates = clusters.flatMap(({ state, live }) => (state && live === 'live' ? [state] : []))
-  const { total, templates } = countGuests(states.flatMap(({ guests }) => [...guests.values()]))
-  const { running } = countGuests(liveStates.flatMap(({ guests }) => [...guests.values()]))
-  const online = sectors.filter(({ state }) => state === 'online').length
-  const formatShare = (part: number, total: number) =>
-    liveStates.length === 0 || total === 0 ? UNKNOWN : `${part}/${total}`
-  return {
-    nodes: formatShare(online, sectors.length),
-    guests: formatShare(running, total),
-    templates,
-    ...clusterUsage(...liveStates),
-    description:
-      liveStates.length === 0
-        ? 'No current data'
-        : `${online} of ${formatCount(sectors.length, 'node')} online, ${running} of ${formatCount(total, 'guest')} running`,
-  }
-}
 
 interface Props {
   readonly clusters: readonly ClusterStatus[]
@@ -42,19 +19,12 @@ interface Props {
 /** The globe with the totals of its clusters. It fills its container. */
 export function GlobeView({ clusters, children }: Props) {
   const sectors = useMemo(() => buildSectors(clusters), [clusters])
-  const { nodes, guests, templates, cpu, memory, description } = getTotals(clusters, sectors)
+  const totals = getTotals(clusters)
   return (
     <div className="globe">
-      <GlobeCanvas sectors={sectors} label={description} />
+      <GlobeCanvas sectors={sectors} label={totals.description} />
       {children}
-      <dl className="globe-totals">
-        <Total label="Nodes online" value={nodes} />
-        <Total label="Guests running" value={guests}>
-          {templates > 0 && <small>plus {formatCount(templates, 'template')}</small>}
-        </Total>
-        <Total label="CPU" value={formatPercent(cpu)} />
-        <Total label="Memory" value={formatPercent(memory)} />
-      </dl>
+      <ClusterTotals totals={totals} />
     </div>
   )
 }
@@ -69,16 +39,6 @@ export const GlobeLegend = () => (
     </span>
     <span>Rings: CPU (inner), memory (outer)</span>
   </p>
-)
-
-const Total = ({ label, value, children }: { label: string; value: string; children?: ReactNode }) => (
-  <div>
-    <dt>{label}</dt>
-    <dd>
-      <span className="figure">{value}</span>
-      {children}
-    </dd>
-  </div>
 )
 
 function GlobeCanvas({

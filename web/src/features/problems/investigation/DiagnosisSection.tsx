@@ -33,7 +33,12 @@ export function DiagnosisSection({ diagnosis }: { readonly diagnosis: DiagnosisR
           <b>Next step:</b> {nextStep}
         </p>
       )}
-      {read.length > 0 && <p className="dim">Checked: {read.join(', ')}</p>}
+      {read.length > 0 && (
+        <details className="dim">
+          <summary>What was checked</summary>
+          <p>{read.join(', ')}</p>
+        </details>
+      )}
       {failedChecks.map(({ name, error }) => (
         <p key={name} className="text-warn">
           Not checked: {name}. {error}

@@ -20,8 +20,8 @@ export function EarlierProblems({ cluster, incidents }: Props) {
             </Link>
             {cause !== null && <p>{cause}</p>}
             <p className="dim">
-              {formatTimestamp(openedAt)} · {resolvedAt === null ? 'Still open' : 'Resolved'} · Fixes:{' '}
-              {fixes.join(', ') || 'none'}
+              {formatTimestamp(openedAt)} · {resolvedAt === null ? 'Still open' : 'Resolved'}
+              {[...new Set(fixes)].map((fix) => ` · ${fix}`).join('')}
             </p>
           </li>
         ))}

@@ -38,7 +38,7 @@ it('starts an investigation and shows its steps while it runs', async () => {
   await screen.findByText('Not investigated yet')
   fireEvent.click(screen.getByRole('button', { name: 'Investigate' }))
   expect((await screen.findByRole('list', { name: 'Steps' })).textContent).toBe(
-    'Running get_journal (node: pve2)',
+    'Running Get journal (node: pve2)',
   )
   expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Investigating…' }).disabled).toBe(true)
 })

@@ -109,7 +109,7 @@ function Findings({ incident, result }: Props & { readonly result: Investigation
       {earlierIncidents.length > 0 && (
         <EarlierProblems cluster={incident.cluster} incidents={earlierIncidents} />
       )}
-      {steps.length > 0 && <StepList steps={steps} />}
+      {steps.length > 0 && <StepList steps={steps} isRunning={state === 'running'} />}
       <p className="dim" aria-live="polite">
         {describeRun(result)}
       </p>

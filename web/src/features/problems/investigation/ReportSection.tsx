@@ -7,6 +7,7 @@ import type {
 } from '../../../contract/rest.gen.ts'
 import { useHasRole } from '../../auth/store.ts'
 import { ProposedFixButton } from '../ProposedFixButton.tsx'
+import { formatStepName } from './StepList.tsx'
 
 const CLAIM_BADGES: Readonly<Record<ClaimStatus, { readonly label: string; readonly tone: BadgeTone }>> = {
   verified: { label: 'Quote verified', tone: 'ok' },
@@ -71,11 +72,7 @@ function Claim({ claim, steps }: { readonly claim: InvestigationClaim } & Pick<P
       {quote !== null && (
         <blockquote className="mono">{status === 'verified' ? quote : <s>{quote}</s>}</blockquote>
       )}
-      {step && (
-        <span className="dim">
-          Source {source}: {step.name}
-        </span>
-      )}
+      {step && <span className="dim">Source: {formatStepName(step)}</span>}
     </li>
   )
 }

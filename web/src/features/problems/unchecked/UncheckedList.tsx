@@ -9,6 +9,7 @@ import { statusAppearance } from '../../../components/statusAppearance.ts'
 import { formatTimestamp } from '../../../lib/format.ts'
 import { targetHref } from '../../../lib/paths.ts'
 import { useHealthStore } from '../../clusters/healthStore.ts'
+import { formatTarget, useClusterStore } from '../../clusters/store.ts'
 import { getUncheckedItems } from '../api.ts'
 import { useClusterLabel } from '../useClusterLabel.ts'
 import { groupUnchecked, type UncheckedGroup } from './groupUnchecked.ts'
@@ -41,10 +42,7 @@ export function UncheckedList({ cluster }: { readonly cluster: string }) {
         {({ items }) => {
           const groups = groupUnchecked(items.filter((item) => cluster === '' || item.cluster === cluster))
           if (groups.length === 0) {
-            return (
-              states.length > 0 &&
-              !isStarting && <p className="dim">Monitoring reports no failed or skipped checks</p>
-            )
+            return states.length > 0 && !isStarting && <p className="dim">Everything was checked</p>
           }
           return (
             <ul>
@@ -62,6 +60,7 @@ export function UncheckedList({ cluster }: { readonly cluster: string }) {
 function GroupRow({ scope, group }: { readonly scope: string; readonly group: UncheckedGroup }) {
   const { cluster, targets, check, reason, commands, since, isError } = group
   const clusterLabel = useClusterLabel(scope, cluster)
+  const clusterState = useClusterStore(({ clusters }) => clusters[cluster])
   const [showAll, setShowAll] = useState(false)
   const shown = showAll ? targets : targets.slice(0, INITIAL_TARGETS)
   return (
@@ -80,7 +79,7 @@ function GroupRow({ scope, group }: { readonly scope: string; readonly group: Un
             <Fragment key={target}>
               {index > 0 && ', '}
               <Link className="link" to={targetHref(cluster, target)}>
-                {target.replace('/', ' ')}
+                {formatTarget(clusterState, target)}
               </Link>
             </Fragment>
           ))}{' '}

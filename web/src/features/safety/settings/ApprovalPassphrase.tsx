@@ -63,13 +63,13 @@ const PassphraseStatus = ({ status }: { status: PassphraseView }) => (
   <>
     {status.set ? (
       <p>
-        <StatusIcon shape="disc" tone="good" /> <b>A passphrase is set.</b> Users enter it to approve each
-        action that controls a host, such as a shell command.
+        <StatusIcon shape="disc" tone="good" /> <b>A passphrase is set.</b> Users enter it to approve updates,
+        node reboots, shell commands and the deletion of guests.
       </p>
     ) : (
       <p>
-        <StatusIcon shape="ring" tone="warn" /> <b>No passphrase is set.</b> Actions that control a host, such
-        as shell commands, are denied until one is set. Other actions are not affected.
+        <StatusIcon shape="ring" tone="warn" /> <b>No passphrase is set.</b> It is required for updates, node
+        reboots, shell commands and deleting guests.
       </p>
     )}
     {status.lockedUntil !== null && (

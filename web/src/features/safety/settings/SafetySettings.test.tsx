@@ -56,7 +56,7 @@ it('explains a missing passphrase and shows each error at its field', async () =
     ],
   })
   renderWithProviders(<SafetySettings />)
-  expect(await screen.findByText(/are denied until one is set/)).toBeTruthy()
+  expect(await screen.findByText(/equired for updates, node reboots/)).toBeTruthy()
   fill('New passphrase', 'swordfish')
   fill('Your password', 'mine')
   clickButton('Set passphrase')

@@ -52,7 +52,7 @@ describe('toTargetRule', () => {
 it.each([
   [rule({ id: '101' }), 'guest 101'],
   [rule({ name: 'router' }), 'guest router'],
-  [rule({ id: '101', name: 'router' }), 'guest 101 (router)'],
+  [rule({ id: '101', name: 'router' }), 'router (101)'],
   [rule({ tag: 'infra', cluster: 'lab' }), 'guests with tag infra on The lab'],
   [rule({ pool: 'prod' }), 'guests in pool prod'],
   [rule({ kind: 'node', id: 'pve1' }), 'node pve1'],

@@ -42,9 +42,7 @@ export function formatRule(rule: TargetRule, getClusterName: (cluster: string) =
   const { kind, id, name, tag, pool, cluster } = rule
   const isSingle = id !== null || name !== null
   const parts = [
-    isSingle ? kind : `${kind}s`,
-    id,
-    name !== null && (id === null ? name : `(${name})`),
+    ...(id !== null && name !== null ? [`${name} (${id})`] : [isSingle ? kind : `${kind}s`, id, name]),
     tag !== null && `with tag ${tag}`,
     pool !== null && `in pool ${pool}`,
   ].filter(Boolean)

@@ -23,7 +23,7 @@ const OVERRIDE_OPTIONS = [{ value: '', label: 'Same as cluster' }, ...LEVEL_OPTI
 export function AutonomyLevels() {
   const status = useQuery({ queryKey: ['monitorStatus'], queryFn: getMonitorStatus })
   return (
-    <QueryBoundary subject="autonomy levels" query={status}>
+    <QueryBoundary subject="the settings for automatic fixes" query={status}>
       {({ clusters }) =>
         clusters.map((monitored) => <ClusterAutonomy key={monitored.cluster} monitored={monitored} />)
       }
@@ -54,7 +54,7 @@ function ClusterAutonomy({
     <div className="stack">
       <fieldset className="autonomy-levels" disabled={!isAdmin || update.isPending}>
         <OptionList
-          label={`Autonomy level in ${clusterName}`}
+          label={`Automatic fixes in ${clusterName}`}
           value={String(level)}
           options={LEVEL_OPTIONS}
           onChange={(value) => update.mutate({ level: Number(value) })}

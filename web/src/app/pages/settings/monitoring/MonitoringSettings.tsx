@@ -6,7 +6,7 @@ import { ThresholdList } from './ThresholdList.tsx'
 export default function MonitoringSettings() {
   return (
     <>
-      <Panel title="Autonomy">
+      <Panel title="Automatic fixes">
         <AutonomyLevels />
       </Panel>
       <MaintenanceWindows />

@@ -7,31 +7,12 @@ import { OptionButton } from '../../OptionButton.tsx'
 import { StepButtons } from '../../StepButtons.tsx'
 import type { StepProps } from '../../step.ts'
 
-const levels = [
-  {
-    level: 2,
-    title: 'Ask me first',
-    description: 'Jarvis reports the problem and proposes a fix, which runs when you approve it.',
-  },
-  {
-    level: 3,
-    title: 'Fix automatically and notify me',
-    description:
-      'Jarvis restarts crashed guests, wakes nodes after a power loss and retries failed backups. Disruptive actions still need approval.',
-  },
-  { level: 1, title: 'Notify me only', description: 'Jarvis neither proposes nor applies fixes.' },
-]
-
 /** Sets the autonomy level of every cluster except the demo. */
 export default function AutonomyStep({ onDone, onBack }: StepProps) {
   const query = useQuery({ queryKey: ['monitorStatus'], queryFn: () => getMonitorStatus() })
   const realClusters = query.data?.clusters.filter(({ demo }) => !demo) ?? []
   const hasRealClusters = realClusters.length > 0
-  const currentLevels = new Set(
-    realClusters.map(
-      ({ level }) => levels.find((option) => option.level === level)?.title ?? AUTONOMY_LEVELS[level]?.name,
-    ),
-  )
+  const currentLevels = new Set(realClusters.map(({ level }) => AUTONOMY_LEVELS[level]?.name))
   const save = useMutation({
     mutationFn: async (level: number) => {
       for (const { cluster } of realClusters) {
@@ -49,17 +30,17 @@ export default function AutonomyStep({ onDone, onBack }: StepProps) {
         <div className="stack">
           <p>
             {hasRealClusters
-              ? 'What should Jarvis do when a guest crashes or a node goes offline? You can change this later, also per guest.'
+              ? 'What should Jarvis do when a guest crashes or a node goes offline? You can change this later, also per guest tag.'
               : 'In the demo, Jarvis fixes problems automatically. For a real cluster, it asks first by default.'}
           </p>
           {clusters.some(({ mayAct }) => mayAct === false) && (
             <p className="dim">With a monitor-only API token, Jarvis only sends alerts at any level.</p>
           )}
           {hasRealClusters &&
-            levels.map(({ level, title, description }) => (
+            AUTONOMY_LEVELS.map(({ name, description }, level) => (
               <OptionButton
-                key={level}
-                title={title}
+                key={name}
+                title={name}
                 description={description}
                 disabled={save.isPending}
                 onClick={() => save.mutate(level)}

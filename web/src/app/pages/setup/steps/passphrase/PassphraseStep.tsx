@@ -18,10 +18,7 @@ export default function PassphraseStep({ onDone, onBack }: StepProps) {
               Settings → Safety.
             </p>
           ) : (
-            <p>
-              A passphrase is required to run shell commands on a node. Such actions are denied until one is
-              set. Other actions are not affected.
-            </p>
+            <p>Required for updates, node reboots, shell commands and deleting guests.</p>
           )}
           <PassphraseForm
             isSet={status.set}

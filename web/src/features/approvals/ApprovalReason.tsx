@@ -1,0 +1,8 @@
+import type { ApprovalView } from '../../contract/rest.gen.ts'
+import { capitalize } from '../../lib/format.ts'
+
+/** Why the request needs approval. That it does is evident here, so those words are left out. */
+export function ApprovalReason({ approval }: { readonly approval: ApprovalView }) {
+  const reason = approval.why.replace(/^This action requires approval(: |\.$)/, '')
+  return reason !== '' && <p>{capitalize(reason)}</p>
+}

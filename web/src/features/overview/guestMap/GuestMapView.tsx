@@ -1,0 +1,74 @@
+import { Link } from '@tanstack/react-router'
+import { memo, useMemo } from 'react'
+import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import { statusAppearance } from '../../../components/statusAppearance.ts'
+import { formatCount } from '../../../lib/format.ts'
+import { guestPath, scopedPath } from '../../../lib/paths.ts'
+import { ClusterTotals, getTotals } from '../ClusterTotals.tsx'
+import { DataNotices } from '../DataNotices.tsx'
+import type { PanelProps } from '../panelProps.ts'
+import { buildGuestMap, type MapGroup, type MapGuest } from './guestMap.ts'
+import './guest-map.css'
+
+/** Each node with its guests by name. */
+export function GuestMapView({ scope, clusters }: PanelProps) {
+  const { groups, hiddenNodes } = useMemo(() => buildGuestMap(clusters), [clusters])
+  return (
+    <div className="guest-map">
+      <div className="guest-map-groups">
+        <DataNotices
+          clusters={clusters}
+          subject="guests"
+          emptyTitle="No guests"
+          isEmpty={groups.length === 0}
+        />
+        {groups.map((group) => (
+          <NodeGroup
+            key={`${group.cluster.key} ${group.node}`}
+            group={group}
+            showCluster={clusters.length > 1}
+          />
+        ))}
+        {hiddenNodes > 0 && (
+          <Link className="link" to={scopedPath(scope, 'guests')}>
+            Guests of {formatCount(hiddenNodes, 'more node')}
+          </Link>
+        )}
+      </div>
+      <ClusterTotals totals={getTotals(clusters)} />
+    </div>
+  )
+}
+
+function NodeGroup({ group, showCluster }: { readonly group: MapGroup; readonly showCluster: boolean }) {
+  const { cluster, node, guests, total } = group
+  const allUrl = `${scopedPath(cluster.key, 'guests')}?${new URLSearchParams({ node })}`
+  return (
+    <div>
+      <div className="guest-map-node">
+        <h3>{showCluster ? `${node} · ${cluster.name}` : node}</h3>
+        {total > guests.length && (
+          <Link className="link" to={allUrl} href={allUrl}>
+            All {formatCount(total, 'guest')}
+            <span className="sr-only"> on {node}</span>
+          </Link>
+        )}
+      </div>
+      <ul className="guest-map-guests">
+        {guests.map((guest) => (
+          <GuestTile key={guest.vmid} cluster={cluster.key} {...guest} />
+        ))}
+      </ul>
+    </div>
+  )
+}
+
+const GuestTile = memo(({ cluster, vmid, name, state }: MapGuest & { readonly cluster: string }) => (
+  <li data-state={state}>
+    <Link to={guestPath(cluster, vmid)} title={`${name} (${vmid}): ${state}`}>
+      <StatusIcon {...statusAppearance(state === 'problem' ? 'critical' : state)} />
+      <span className="truncate">{name}</span> <span className="dim">({vmid})</span>
+      <span className="sr-only">, {state}</span>
+    </Link>
+  </li>
+))
