@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Parsing;
 
 namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
@@ -37,14 +38,19 @@ internal sealed class StorageMatcher(QueryContext context)
 
         if (context.Storage is { } storage)
         {
-            return QueryContext.BuildRead(
-                kind is null ? ChooseListing(context) : "get_storage_content",
-                Topic.Content,
-                storage,
-                kind is null
-                    ? new() { ["storage"] = storage.Storage!.Name }
-                    : new() { ["storage"] = storage.Storage!.Name, ["content"] = kind }
-            );
+            var arguments = new JsonObject { ["storage"] = storage.Storage!.Name };
+            if (kind is not null)
+            {
+                arguments["content"] = kind;
+            }
+
+            if (context.Node is { Node: { } node, Exact: true })
+            {
+                arguments["node"] = node.Name;
+            }
+
+            var tool = kind is null ? ChooseListing(context) : "get_storage_content";
+            return QueryContext.BuildRead(tool, Topic.Content, storage, arguments);
         }
 
         if (kind is null)
