@@ -66,7 +66,7 @@ public sealed class SelfProtectionTests
         }
 
         Assert.Equal(
-            $"Jarvis runs on guest {vmid}, which is now protected.",
+            $"Jarvis runs on {(vmid == 104 ? "ci" : "cache")} ({vmid}), which is now protected.",
             Assert.Single(events.EnumerateArray()).GetProperty("summary").GetString()
         );
     }

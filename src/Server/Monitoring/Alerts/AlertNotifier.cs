@@ -48,10 +48,12 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
     /// <summary>Leaves out what the summary already says, and nearby events, which may be unrelated.</summary>
     internal static IEnumerable<string> FormatEvidence(IReadOnlyList<Evidence>? evidence, string summary) =>
         (evidence ?? [])
-            .Where(item => item.IsFact && item.Label is not (Evidence.EventLabel or "state"))
-            .Where(item => item.Expected is not "OK" || !summary.Contains(item.Value, StringComparison.Ordinal))
+            .Where(item => item.IsFact && item.Label is not Evidence.EventLabel)
+            .Where(item => !IsOutcome(item) || !summary.Contains(item.Value, StringComparison.Ordinal))
             .Take(MaxEvidence)
             .Select(f => EvidenceText.Format(f.Label, f.Value, f.Expected));
+
+    private static bool IsOutcome(Evidence item) => item.Expected is "OK" || item.Label is "state";
 
     private static Notification Create(EventRow row, AlertEventData alert) =>
         CreateBasic(row, alert.ProblemId ?? alert.Id, NotificationKind.Problem, DashboardLinks.Alert(alert.Id)) with

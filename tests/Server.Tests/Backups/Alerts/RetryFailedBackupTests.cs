@@ -25,7 +25,7 @@ public sealed class RetryFailedBackupTests
 
         var prune = Assert.IsType<RemediationPlan.Call>(await PrepareAsync(lab, 102));
         Assert.Equal("Back up db (102) again, then prune 1 old backup", prune.Description);
-        Assert.Contains("keep-last=2", prune.ApprovalReason, StringComparison.Ordinal);
+        Assert.Contains("the last 2 backups", prune.ApprovalReason, StringComparison.Ordinal);
         await AssertNeedsApprovalAsync(lab, prune, AutonomyLevel.ActQuietly);
 
         var suspend = Assert.IsType<RemediationPlan.Call>(await PrepareAsync(lab, 106));
