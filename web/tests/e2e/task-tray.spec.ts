@@ -89,7 +89,7 @@ for (const [size, viewport] of [
     await page.reload()
     await expect(actionEntry(page, 'Could not back up ci (104)')).toBeVisible()
 
-    await server.api('/api/tools/execute', { tool: 'expire_safety_snapshots', args: { older_than_days: 7 } })
+    await server.api('/api/tools/execute', { tool: 'stop_vm', args: { guest: 104 } })
     await lab.injectFault('guest-crash', '102')
     await expect(trayNotices(page).filter({ hasText: 'Approval needed' }).first()).toBeAttached()
     await expect(trayNotices(page).filter({ hasText: /\(102\) stopped/ })).toBeAttached({ timeout: 30_000 })
