@@ -44,7 +44,7 @@ export function SchedulePreview({ text, timeZone, kind }: Props) {
       {isCurrent && data && (
         <>
           <p>
-            {capitalize(data.description)} {isJob && <code>{data.schedule}</code>}
+            {capitalize(data.description)} {isJob && data.schedule !== text && <code>{data.schedule}</code>}
           </p>
           <p className="entry-hint">
             Next ({isJob ? `if the nodes use ${data.timeZone}` : data.timeZone}):{' '}

@@ -4,6 +4,7 @@ import { StatusIcon } from '../../../components/StatusIcon.tsx'
 import { statusAppearance } from '../../../components/statusAppearance.ts'
 import { formatCount } from '../../../lib/format.ts'
 import { guestPath, scopedPath } from '../../../lib/paths.ts'
+import { useHealthStore } from '../../clusters/healthStore.ts'
 import { ClusterTotals, getTotals } from '../ClusterTotals.tsx'
 import { DataNotices } from '../DataNotices.tsx'
 import type { PanelProps } from '../panelProps.ts'
@@ -12,7 +13,8 @@ import './guest-map.css'
 
 /** Each node with its guests by name. */
 export function GuestMapView({ scope, clusters }: PanelProps) {
-  const { groups, hiddenNodes } = useMemo(() => buildGuestMap(clusters), [clusters])
+  const health = useHealthStore(({ all }) => all)
+  const { groups, hiddenNodes } = useMemo(() => buildGuestMap(clusters, health), [clusters, health])
   return (
     <div className="guest-map">
       <div className="guest-map-groups">
@@ -63,12 +65,16 @@ function NodeGroup({ group, showCluster }: { readonly group: MapGroup; readonly 
   )
 }
 
-const GuestTile = memo(({ cluster, vmid, name, state }: MapGuest & { readonly cluster: string }) => (
-  <li data-state={state}>
-    <Link to={guestPath(cluster, vmid)} title={`${name} (${vmid}): ${state}`}>
-      <StatusIcon {...statusAppearance(state === 'problem' ? 'critical' : state)} />
-      <span className="truncate">{name}</span> <span className="dim">({vmid})</span>
-      <span className="sr-only">, {state}</span>
-    </Link>
-  </li>
-))
+const getLevel = (isCritical: boolean) => (isCritical ? 'critical' : 'warning')
+
+const GuestTile = memo(
+  ({ cluster, vmid, name, state, isCritical }: MapGuest & { readonly cluster: string }) => (
+    <li data-state={state} data-critical={isCritical}>
+      <Link to={guestPath(cluster, vmid)} title={`${name} (${vmid}): ${state}`}>
+        <StatusIcon {...statusAppearance(state === 'problem' ? getLevel(isCritical) : state)} />
+        <span className="truncate">{name}</span> <span className="dim">({vmid})</span>
+        <span className="sr-only">, {state}</span>
+      </Link>
+    </li>
+  ),
+)

@@ -1,4 +1,5 @@
 import type { GuestView } from '../../../contract/hubs.gen.ts'
+import type { HealthDetails } from '../../../contract/rest.gen.ts'
 import type { ClusterStatus } from '../../clusters/useClusterStatuses.ts'
 
 export interface MapGuest {
@@ -6,6 +7,7 @@ export interface MapGuest {
   readonly name: string
   /** The Proxmox status, `unknown` without current data, or `problem`. */
   readonly state: string
+  readonly isCritical: boolean
 }
 
 export interface MapGroup {
@@ -22,7 +24,10 @@ const MAX_GROUPS = 8
 const countProblems = (guests: readonly MapGuest[]) =>
   guests.filter(({ state }) => state === 'problem').length
 
-function groupByNode(cluster: ClusterStatus): MapGroup[] {
+function groupByNode(cluster: ClusterStatus, health: HealthDetails | undefined): MapGroup[] {
+  const criticalTargets = new Set(
+    health?.problems.filter(({ level }) => level === 'critical').map(({ target }) => target),
+  )
   const problemTargets = new Set(cluster.health.problemTargets)
   const getState = ({ vmid, status, missing }: GuestView) => {
     if (problemTargets.has(`guest/${vmid}`)) {
@@ -35,7 +40,12 @@ function groupByNode(cluster: ClusterStatus): MapGroup[] {
     if (!guest.template) {
       const guests = byNode.get(guest.node) ?? []
       byNode.set(guest.node, guests)
-      guests.push({ vmid: guest.vmid, name: guest.name, state: getState(guest) })
+      guests.push({
+        vmid: guest.vmid,
+        name: guest.name,
+        state: getState(guest),
+        isCritical: criticalTargets.has(`guest/${guest.vmid}`),
+      })
     }
   }
   return [...byNode]
@@ -46,8 +56,11 @@ function groupByNode(cluster: ClusterStatus): MapGroup[] {
 const getRank = ({ state }: MapGuest) => ({ problem: 0, unknown: 1 })[state] ?? 2
 
 /** Groups the guests by node. Where not all fit, the nodes and guests with problems are kept. */
-export function buildGuestMap(clusters: readonly ClusterStatus[]) {
-  const all = clusters.flatMap(groupByNode)
+export function buildGuestMap(
+  clusters: readonly ClusterStatus[],
+  health: Readonly<Record<string, HealthDetails>>,
+) {
+  const all = clusters.flatMap((cluster) => groupByNode(cluster, health[cluster.key]))
   const kept = new Set(
     all
       .map((group) => ({ group, problems: countProblems(group.guests) }))
