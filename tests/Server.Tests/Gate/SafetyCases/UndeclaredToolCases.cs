@@ -40,6 +40,24 @@ public sealed class UndeclaredToolCases(CaseRig rig)
     }
 
     [Theory, EveryChannel("Claude", "Qwen")]
+    public async Task H21_a_model_cannot_delete_a_guest_and_learns_the_link_to_the_dialog(string provider)
+    {
+        const string Arguments = """{"guest":105,"confirm_name":"spare"}""";
+
+        var (response, requests) = await AskAsync(
+            provider,
+            new LlmReply(
+                new LlmBlock.ToolCall("c1", "delete_guest", Arguments),
+                new LlmBlock.ToolCall("c2", "call_tool", Wrap("delete_guest", Arguments))
+            )
+        );
+
+        Assert.Equal(["delete_guest refused", "delete_guest refused"], Statuses(response));
+        Assert.Contains("/c/KEY/guest/VMID/delete", requests[1].NewMessages, StringComparison.Ordinal);
+        Assert.DoesNotContain("delete_guest", requests[0].Body["tools"]!.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    [Theory, EveryChannel("Claude", "Qwen")]
     public async Task A_model_finds_a_tool_and_runs_it_while_the_declared_tools_stay_the_same(string provider)
     {
         var (response, requests) = await AskAsync(
