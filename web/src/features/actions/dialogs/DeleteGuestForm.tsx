@@ -32,7 +32,7 @@ export function DeleteGuestForm({ cluster, guest, onClose }: GuestFormProps) {
       danger
       onClose={onClose}
     >
-      <TextInput name="confirm_name" label={`Type ${guest.name} to confirm`} />
+      <TextInput name="confirm_name" label={`Type “${guest.name}” to confirm`} />
       <CheckboxInput
         name="final_backup"
         label="Take a final backup"
