@@ -72,6 +72,13 @@ test('create a Windows 11 VM and eject its ISO', async ({ page }) => {
     ide0: expect.stringContaining('virtio-win'),
     ide2: expect.stringContaining('Win11'),
   })
+
+  await page.goto(`${server.url}/c/lab/guest/950/config`)
+  await page.getByRole('button', { name: /^Eject.*ide2/ }).click()
+  await button(page, 'Eject ISO').click()
+  await expect
+    .poll(() => readConfig(950))
+    .toMatchObject({ ide2: 'none,media=cdrom', ide0: expect.stringContaining('virtio-win') })
 })
 
 test('an ISO is uploaded from the storage page, and is not replaced', async ({ page }) => {
