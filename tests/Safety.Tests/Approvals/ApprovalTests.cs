@@ -506,7 +506,7 @@ public sealed class ApprovalTests : IDisposable
     public async Task Several_targets_are_one_plan_and_one_approval()
     {
         var approval = await _rig.RequestApproval("stop_many", """{"selector":{"tag":"prod"}}""", Rig.Model);
-        Assert.Equal(["web (101) in lab", "db (102) in lab"], approval.Plan.Targets.Select(t => t.Text).Order());
+        Assert.Equal(["db (102) in lab", "web (101) in lab"], approval.Plan.Targets.Select(t => t.Text).Order());
         _rig.Cluster.Guests[103] = _rig.Cluster.Guests[103] with { Tags = ["prod"] };
         Assert.Equal("DENY_STATE", Rig.Code(await _rig.Approve(approval)));
         await _rig.AssertRefused(
