@@ -7,7 +7,7 @@ public sealed partial class ProxmoxClient
     private static readonly TimeSpan UploadIdleTimeout = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// Streams a file to <c>/var/tmp</c> on the node that serves the API, and returns the task that checks it and copies
+    /// Streams a file to <c>/var/tmp</c> on the node, or on another one if it is not reachable, and returns the task that checks it and copies
     /// it to the storage. Times out only after two minutes without progress. An exception of the source is rethrown.
     /// </summary>
     /// <exception cref="InvalidDataException">The source is shorter or longer than declared.</exception>
@@ -30,7 +30,7 @@ public sealed partial class ProxmoxClient
 
         var path = ApiPath.Create("/nodes/{node}/storage/{storage}/upload", node, storage);
         var failures = new List<ProxmoxException>();
-        foreach (var endpoint in endpoints.InFailoverOrder())
+        foreach (var endpoint in await GetUploadEndpointsAsync(node, cancellationToken))
         {
             using var timeout = new TimeoutSource(UploadIdleTimeout, TimeoutClock, cancellationToken, disposed.Token);
             using var body = new UploadContent(request, TimeoutClock, () => timeout.CancelAfter(UploadIdleTimeout));
@@ -80,5 +80,19 @@ public sealed partial class ProxmoxClient
         }
 
         throw CombineFailures(failures);
+    }
+
+    /// <summary>
+    /// Prefers the node's own endpoint. Another node would copy the file a second time, and discards it if its two SSH
+    /// logins take more than 5 s.
+    /// </summary>
+    private async Task<IEnumerable<Endpoint>> GetUploadEndpointsAsync(string node, CancellationToken cancellationToken)
+    {
+        var rows = await GetClusterStatusAsync(cancellationToken);
+        var address = rows.FirstOrDefault(row => row.Type == "node" && row.Name == node)?.Ip;
+        var now = time.GetUtcNow();
+        return endpoints
+            .InFailoverOrder()
+            .OrderByDescending(endpoint => endpoint.Address.DnsSafeHost == address && endpoint.CooldownEnd <= now);
     }
 }

@@ -103,10 +103,10 @@ internal sealed class IsoUploadTools(TargetResolver resolver, IsoUploader upload
         return new()
         {
             Summary = $"Upload {fileName} ({Sizes.Format(size)}) to {storage} on {node}.",
-            Changes = [new(fileName, null, algorithm is null ? "uploaded" : $"uploaded and verified ({algorithm})")],
+            Changes = [new("ISO image", null, algorithm is null ? "uploaded" : $"uploaded and verified ({algorithm})")],
             Warnings =
             [
-                .. CheckTemporarySpace(liveCluster, size),
+                .. CheckTemporarySpace(liveCluster.Current.Node(node.Value), size),
                 .. status is { Type: "dir", Shared: not true } && status.Avail < 2 * size
                     ? (string[])
                         [
@@ -136,19 +136,11 @@ internal sealed class IsoUploadTools(TargetResolver resolver, IsoUploader upload
         }
     }
 
-    /// <summary>The file goes to whichever node serves the API, which can change by failover.</summary>
-    private static IReadOnlyList<string> CheckTemporarySpace(LiveCluster cluster, long size)
-    {
-        var tooSmall = cluster
-            .Current.View.Nodes.Where(n => n.Status is NodeStatus.Online && n.RootTotal - n.RootUsed < size)
-            .Select(n => n.Name)
-            .ToList();
-        return tooSmall.Count == 0
-            ? []
-            :
+    private static IReadOnlyList<string> CheckTemporarySpace(NodeView? node, long size) =>
+        node?.RootTotal - node?.RootUsed is { } free && free < size
+            ?
             [
-                "Proxmox first stores the file in /var/tmp on the node that Jarvis is connected to. "
-                    + $"The root disk has too little free space on {PlanText.FormatList(tooSmall)}.",
-            ];
-    }
+                $"Proxmox first stores the file in /var/tmp, and the node's root disk has only {Sizes.Format(free)} free.",
+            ]
+            : [];
 }

@@ -123,7 +123,15 @@ internal sealed class IsoUploader(UploadBroker broker, ProxmoxTaskRunner taskRun
         {
             throw new TaskFailedException(
                 $"The upload of {upload.FileName} stalled or Proxmox closed the connection, so nothing was saved. "
-                    + "Check the network, and the free space in /var/tmp on the node that Jarvis is connected to."
+                    + "Check the network, and the free space in /var/tmp on the node."
+            );
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.OutcomeUnknown)
+        {
+            throw new OutcomeUnknownException(
+                $"{upload.FileName} was sent, but Proxmox did not confirm it. "
+                    + $"If {upload.Storage} does not list it in a few minutes, upload it again.",
+                e
             );
         }
     }
