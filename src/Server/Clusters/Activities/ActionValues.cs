@@ -47,6 +47,9 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
     [GeneratedRegex("[\"“](?<name>[^\"”]+)[\"”]")]
     private static partial Regex QuotedName { get; }
 
+    [GeneratedRegex(@"[\w.-]+ \([0-9]+\)")]
+    private static partial Regex GuestName { get; }
+
     /// <summary>
     /// Returns the value of a placeholder, or null if there is none. Besides the names below, a placeholder is an
     /// argument (<c>node</c>), an argument with a format (<c>memory_mib:mib</c>) or a condition (<c>action=start</c>).
@@ -55,13 +58,15 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
         placeholder switch
         {
             "guest" => FindGuest()?.DisplayName,
+            // The first guest that the plan names, for a guest that need not exist anymore.
+            "planned_guest" => GuestName.Match(GetPlanSummary() ?? "") is { Success: true } name ? name.Value : null,
             "guests" => ListTargets("guest"),
             "nodes" => ListTargets("node"),
             "entity" => ListTargets("entity"),
             "targets" => ListTargets("guest") ?? ListTargets("node") ?? ListTargets("storage"),
             "new_id" => GetArgument("new_vmid") ?? ResultVmid,
-            "new_guest" => Get("new_id") is { } vmid && GetArgument("name") is { } name
-                ? ResourceRef.FormatGuest(name, vmid)
+            "new_guest" => Get("new_id") is { } vmid && GetArgument("name") is { } newName
+                ? ResourceRef.FormatGuest(newName, vmid)
                 : GetArgument("name"),
             "settings" => Join(ListSettings(), "settings") ?? "settings",
             "one_setting" => ListSettings().Count == 1 ? "" : null,

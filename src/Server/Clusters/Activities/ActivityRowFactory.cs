@@ -24,6 +24,9 @@ internal sealed partial class ActivityRowFactory(
     [GeneratedRegex(@"\((?:VM|container) (?<vmid>[0-9]+)\)")]
     private static partial Regex GuestWithType { get; }
 
+    [GeneratedRegex(@" by \S+![\w.-]+(?=\.$)")]
+    private static partial Regex ByToken { get; }
+
     [GeneratedRegex(@"(?:task )?UPID:\S+:")]
     private static partial Regex TaskId { get; }
 
@@ -45,8 +48,12 @@ internal sealed partial class ActivityRowFactory(
         {
             Text = Reword(row.Text),
             Note = row.Note is null ? null : PlainText.Shown(Reword(row.Note), MaxNoteLength),
-            Events = [.. rows.Select(e => new ActivityEvent(e.Id, e.At, e.Event.Type, Reword(e.Event.Summary)))],
+            Events = [.. rows.Select(e => new ActivityEvent(e.Id, e.At, e.Event.Type, GetSummary(e.Event)))],
         };
+
+        // The row names the user behind the API token.
+        string GetSummary(NewEvent part) =>
+            Reword(cause.Action is null ? part.Summary : ByToken.Replace(part.Summary, ""));
     }
 
     /// <summary>The names of keys are for operators who see the requests of all users.</summary>

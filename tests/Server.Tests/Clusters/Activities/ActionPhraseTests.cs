@@ -16,6 +16,7 @@ public sealed class ActionPhraseTests
         "new_id",
         "nodes",
         "one_setting",
+        "planned_guest",
         "quoted",
         "settings",
     ];
@@ -45,11 +46,12 @@ public sealed class ActionPhraseTests
     public void Sentences_use_only_existing_arguments_and_no_free_text()
     {
         var errors =
-            from template in ActionTemplates.ByTool
-            let arguments = ProductCatalogue.Instance.Find(template.Key)?.Schema.GetProperty("properties")
+            from tool in ProductCatalogue.Instance.Tools
+            join template in ActionTemplates.ByTool on tool.Name equals template.Key
+            let arguments = tool.Schema.GetProperty("properties")
             from match in ActionPhrases.Placeholder.Matches(template.Value)
             let name = match.Groups["name"].Value.Split(':', '=')[0]
-            let exists = ComputedValues.Contains(name) || arguments?.TryGetProperty(name, out _) is true
+            let exists = ComputedValues.Contains(name) || arguments.TryGetProperty(name, out _)
             where !exists || FreeText.Contains(name)
             select $"{template.Key}: {name}";
 
@@ -67,6 +69,8 @@ public sealed class ActionPhraseTests
     [InlineData("bulk_guests", """{"action":"restart"}""", "rebooted db (102)")]
     [InlineData("clone_guest", """{"name":"copy","new_vmid":120}""", "cloned db (102) as copy (120)")]
     [InlineData("run_backup_job", """{"job":"backup-8d0f"}""", "ran the backup job “nightly”")]
+    [InlineData("delete_guest", """{"final_backup":false}""", "deleted db (102) without a final backup")]
+    [InlineData("delete_final_backup", "{}", "deleted the final backup of old (107)")]
     [InlineData("tool_of_another_release", "{}", "ran “Tool of another release” for db (102)")]
     public void A_call_becomes_a_sentence(string tool, string arguments, string expected)
     {
@@ -75,7 +79,7 @@ public sealed class ActionPhraseTests
             [ActionTarget.Parse("guest 102 (db) in lab")!]
         )
         {
-            GetPlanSummary = () => "Run backup job \"nightly\" now.",
+            GetPlanSummary = () => "Run backup job \"nightly\" for old (107) now.",
         };
 
         var sentence = ActionPhrases.CreateSentence("ann", ActionPhrases.Create(tool, values), ActivityStatus.Done);

@@ -49,6 +49,7 @@ public sealed class ActivityFeedTests
             },
             stop.GetProperty("events").EnumerateArray().Select(e => e.GetText("type")).ToHashSet()
         );
+        Assert.DoesNotContain("!", stop.GetProperty("events").GetRawText(), StringComparison.Ordinal);
         Assert.Equal(["admin stopped ci (104)."], GetTexts(await ListAsync(rig, "target=guest/104")));
         Assert.Equal(3, (await ListAsync(rig, "target=guest/105")).Count);
 
