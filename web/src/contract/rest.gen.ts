@@ -449,7 +449,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** Lists restore drills, newest first, up to 500 per cluster. */
+        /** Lists restore tests, newest first, up to 500 per cluster. */
         readonly get: {
             readonly parameters: {
                 readonly query?: {
@@ -13448,7 +13448,7 @@ export interface components {
             /** @description The resident's face name in Frigate; null to use the resident's name. */
             readonly face?: null | string;
         };
-        /** @description A restore drill. `Vmid` and `Name` are those of the guest whose backup was tested. */
+        /** @description A restore test. `Vmid` and `Name` are those of the guest whose backup was tested. */
         readonly RestoreDrill: {
             readonly id: string;
             readonly cluster: string;
@@ -13478,7 +13478,7 @@ export interface components {
         };
         /** @enum {string} */
         readonly RestoreDrillCleanup: "pending" | "removed" | "skipped";
-        /** @description Restore drills, newest first. */
+        /** @description Restore tests, newest first. */
         readonly RestoreDrillList: {
             readonly items: readonly components["schemas"]["RestoreDrill"][];
         };
@@ -14512,6 +14512,7 @@ export interface components {
             readonly timeoutSeconds: number;
             readonly schema: components["schemas"]["JsonElement"];
             readonly readBack: null | components["schemas"]["ReadBackDeclaration"];
+            /** @description The lowest role that can call the tool. */
             readonly minRole: components["schemas"]["Role"];
             /** @description Whether only a signed-in user can request the tool, and no schedule or API key. */
             readonly userOnly: boolean;

@@ -131,6 +131,6 @@ public sealed class JournalApiTests(SharedServers shared) : IClassFixture<Shared
     private static List<string?> GetLines(JsonElement page) =>
         [.. page.GetProperty("lines").EnumerateArray().Select(line => line.GetProperty("text").GetString())];
 
-    private static Task WriteAsync(ToolRig rig, string node, string program, string text) =>
+    private static Task<string> WriteAsync(ToolRig rig, string node, string program, string text) =>
         rig.FaultAsync("journal-line", node, ("program", program), ("text", text));
 }

@@ -27,8 +27,8 @@ internal static partial class DriverCdFinder
                     )
                 )
         );
-        return Sort(listings.SelectMany(listing => listing.Value ?? []).Select(volume => volume.VolId))
-            .FirstOrDefault();
+        var found = Sort(listings.SelectMany(listing => listing.Value ?? []).Select(volume => volume.VolId));
+        return found is [var newest, ..] ? newest : null;
     }
 
     /// <summary>Returns the driver CDs among the volume IDs, highest version first.</summary>
