@@ -46,7 +46,12 @@ public sealed class TypeConventionTests
     ];
 
     // None shares state between servers: each belongs to a single request, run or immutable snapshot.
-    private static readonly string[] IsolatedStaticState = ["AmbientScope.Value", "ScopedState.Cache", "TaskProgressText.CurrentItem"];
+    private static readonly string[] IsolatedStaticState =
+    [
+        "AmbientScope.Value",
+        "ScopedState.Cache",
+        "TaskProgressText.CurrentItem",
+    ];
 
     [Fact]
     public void The_rules_cover_every_assembly() =>

@@ -198,7 +198,11 @@ public sealed class ActivityFeedTests
         var actions = await services.GetRequiredService<ActionHistory>().ListAsync(since, null, Cancellation);
         Assert.Equal("admin started spare (105).", Assert.Single(actions).Record.Describe(showKeyName: true));
         Assert.Equal(
-            ["immich (111) was restarted.", "The “Change guest settings” action completed.", "admin started spare (105)."],
+            [
+                "immich (111) was restarted.",
+                "The “Change guest settings” action completed.",
+                "admin started spare (105).",
+            ],
             GetTexts(await ListAsync(rig, "")).Take(3)
         );
 

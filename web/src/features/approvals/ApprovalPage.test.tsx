@@ -59,7 +59,7 @@ it('polls a running call until it ends', async () => {
   // The approval loads first, and then its run.
   await act(() => vi.advanceTimersByTimeAsync(10))
   await act(() => vi.advanceTimersByTimeAsync(10))
-  expect(screen.getByRole('status').textContent).toContain('Running: 40%: reading')
+  expect(screen.getByRole('status').textContent).toContain('Running: reading: 40%')
   await act(() => vi.advanceTimersByTimeAsync(10_000))
   expect(screen.getByRole('status').textContent).toContain('The result is unknown: The node')
   expect(requests.filter(({ url }) => url.endsWith('/runs/run'))).toHaveLength(3)
