@@ -119,6 +119,20 @@ internal static partial class DeviceChanges
             settings[device] = state.Value;
         }
 
+        List<Change> bootChanges = [];
+        if (request.BootPosition is { } position)
+        {
+            var order = (before is null ? BootOrder.Read(config) : null)
+                ?? throw new WrongStateException(
+                    "A boot position needs a new interface, and a VM that has a boot order.",
+                    "boot_position"
+                );
+            var others = order.FindAll(entry => entry != device);
+            string[] newOrder = [.. others.Take(position - 1), device, .. others.Skip(position - 1)];
+            settings["boot"] = BootOrder.Format(newOrder);
+            bootChanges.Add(new("Boot order", PlanText.FormatList(order), PlanText.FormatList(newOrder)));
+        }
+
         if (settings.Count == 0)
         {
             throw new WrongStateException($"Nothing to change: {device} of {handle.DisplayName} has these settings.");
@@ -128,7 +142,7 @@ internal static partial class DeviceChanges
         var plan = new Plan
         {
             Summary = $"Add the network interface {device} to {handle.DisplayName}: {after}.",
-            Changes = [new(device, null, after)],
+            Changes = [new(device, null, after), .. bootChanges],
             Warnings = warnings,
             Undo = $"remove {device}",
             Binds = [$"{device}: {before}"],
@@ -142,7 +156,7 @@ internal static partial class DeviceChanges
         }
 
         var current = Describe(new(before, config[ipKey]));
-        var undo = CreateUndo(handle, device, state, new(before, config[ipKey]), isRemoved: false);
+        var undo = CreateUndo(handle, device, state, new(before, config[ipKey]), isRemoved: false, bootPosition: null);
         return new(
             device,
             settings,
@@ -174,7 +188,9 @@ internal static partial class DeviceChanges
         var before = GetInterface(handle, config, device);
         var ipKey = GetIpConfigKey(device);
         var added = new InterfaceState(CreateInterface(handle, config, without: device), null);
-        var undo = CreateUndo(handle, device, added, new(before, config[ipKey]), isRemoved: true);
+        var bootIndex = BootOrder.Read(config)?.IndexOf(device) ?? -1;
+        int? bootPosition = bootIndex < 0 ? null : bootIndex + 1;
+        var undo = CreateUndo(handle, device, added, new(before, config[ipKey]), isRemoved: true, bootPosition);
         return new(
             device,
             new Dictionary<string, string>(StringComparer.Ordinal)
@@ -190,7 +206,7 @@ internal static partial class DeviceChanges
                     config.Networks.Count == 1
                         ? "This is the guest's only network interface."
                         : "Connections through this interface will be interrupted.",
-                    .. BootOrder.Read(config)?.Contains(device) is true
+                    .. bootPosition is not null
                         ? (string[])[$"Proxmox also takes {device} out of the boot order."]
                         : [],
                 ],
@@ -223,10 +239,15 @@ internal static partial class DeviceChanges
         string device,
         InterfaceState from,
         InterfaceState to,
-        bool isRemoved
+        bool isRemoved,
+        int? bootPosition
     ) =>
         InterfaceRequest.FindTransition(handle.Type, device, from, to, isRemoved) is { } request
-            ? UndoCall.Create("set_network_interface", handle, request.ToArguments())
+            ? UndoCall.Create(
+                "set_network_interface",
+                handle,
+                (request with { BootPosition = bootPosition }).ToArguments()
+            )
             : null;
 
     public static void ValidateMountPath(GuestConfig config, string? path, bool isVm)

@@ -78,6 +78,7 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
         bool? firewall = null,
         bool? connected = null,
         [Description("with an unused device, adds that interface"), Length(17, 17)] string? macAddress = null,
+        [Description("of a new interface in a VM's boot order"), Range(1, 100)] int? bootPosition = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -86,6 +87,7 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
         var request = new InterfaceRequest(device, new(bridge, vlan, ipAddress, gateway), firewall, connected)
         {
             MacAddress = macAddress,
+            BootPosition = bootPosition,
         };
         return await runner.ApplyAsync(
             edited,
@@ -153,6 +155,7 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
         bool? firewall,
         bool? connected,
         string? macAddress,
+        int? bootPosition,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -160,7 +163,11 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var network = new NetworkSettings(bridge, vlan, ipAddress, gateway) { AllowsNoAddress = true };
         var warnings = await network.ValidateAsync(edited.Handle.Client, edited.Node, cancellationToken);
-        var request = new InterfaceRequest(device, network, firewall, connected) { MacAddress = macAddress };
+        var request = new InterfaceRequest(device, network, firewall, connected)
+        {
+            MacAddress = macAddress,
+            BootPosition = bootPosition,
+        };
         var plan = DeviceChanges.SetInterface(edited.Handle, edited.Config, request).Plan;
         return plan with { Warnings = [.. plan.Warnings, .. warnings] };
     }

@@ -22,6 +22,9 @@ internal sealed partial record InterfaceRequest(
 
     public string? MacAddress { get; init; }
 
+    /// <summary>The place of a new interface in a VM's boot order, from 1.</summary>
+    public int? BootPosition { get; init; }
+
     /// <summary>Returns the request that turns one state into exactly the other, or null if there is none.</summary>
     /// <param name="type">The guest's type.</param>
     /// <param name="device">The interface's key.</param>
@@ -105,6 +108,7 @@ internal sealed partial record InterfaceRequest(
             ["firewall"] = Firewall,
             ["connected"] = Connected,
             ["mac_address"] = MacAddress,
+            ["boot_position"] = BootPosition,
         };
         return new(arguments.Where(argument => argument.Value is not null));
     }

@@ -77,10 +77,10 @@ public sealed class UndoTests
     {
         await using var rig = await ToolRig.StartAsync();
         await rig.PutToProxmoxAsync($"{Container}/config", ("net1", "name=eth1,bridge=vmbr0,tag=5,type=veth"));
-        // Proxmox takes a removed interface out of the boot order, which the undo does not restore.
+        // Proxmox takes a removed interface out of the boot order, so the undo has to put it back.
         var removal = await rig.PlanTextAsync("remove_network_interface", new { guest = 104, device = "net0" });
         Assert.Contains("out of the boot order", removal, StringComparison.Ordinal);
-        await rig.PutToProxmoxAsync($"{Vm}/config", ("ide0", "nfs:cloudinit"), ("boot", "order=scsi0"));
+        await rig.PutToProxmoxAsync($"{Vm}/config", ("ide0", "nfs:cloudinit"));
         (string Guest, string Tool, string Args)[] cases =
         [
             (
@@ -133,6 +133,8 @@ public sealed class UndoTests
         [
             ("update_guest", """{"guest":104,"cores":3,"unset":["cores"]}""", "Cannot both set and unset cores"),
             ("update_guest", """{"guest":103,"unset":["memory_mib"]}""", "cannot be unset"),
+            ("set_network_interface", """{"guest":104,"device":"net0","boot_position":1}""", "needs a new interface"),
+            ("set_network_interface", """{"guest":103,"bridge":"vmbr0","boot_position":1}""", "has a boot order"),
             ("update_guest", """{"guest":103,"unset":["sockets"]}""", "Nothing to change"),
             ("set_network_interface", """{"guest":104,"device":"net0","mac_address":"a,tag=1,mtu=14000"}""", "unicast"),
             (
