@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
@@ -16,7 +14,7 @@ using GuestType = Jarvis.Proxmox.GuestType;
 namespace Jarvis.Server.Backups.Deletion;
 
 /// <summary>Checks that a guest can be deleted, and lists what goes with it.</summary>
-internal sealed partial class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData)
+internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData)
 {
     private const string Deleted = "deleted";
     private const int MaxNamedSnapshots = 20;
@@ -132,14 +130,9 @@ internal sealed partial class DeletionPlanner(Lazy<IEnumerable<IGuestData>> gues
         return new(
             $"Disk {volume.Slot}",
             $"{volume.Source}{size}",
-            IsOwned(volume, vmid) ? Deleted : "kept: it does not belong to this guest"
+            volume.IsOwnedBy(vmid) ? Deleted : "kept: it does not belong to this guest"
         );
     }
-
-    /// <summary>Proxmox deletes only the volumes whose name or folder has the guest's ID.</summary>
-    private static bool IsOwned(GuestVolume volume, int vmid) =>
-        !volume.IsHostPath
-        && Owner().Match(volume.Source).Groups["vmid"].Value == vmid.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Proxmox deletes a job whose list of guests becomes empty, even if the job also names a pool.</summary>
     private static async Task<List<Change>> DescribeBackupJobsAsync(
@@ -214,7 +207,7 @@ internal sealed partial class DeletionPlanner(Lazy<IEnumerable<IGuestData>> gues
         List<string> lost =
         [
             .. volumes
-                .Where(volume => IsOwned(volume, handle.Vmid) && volume is { IsBackedUp: false, IsCloudInit: false })
+                .Where(volume => volume.IsOwnedBy(handle.Vmid) && volume is { IsBackedUp: false, IsCloudInit: false })
                 .Select(volume => $"{volume.Slot} ({(volume.IsUnused ? "unused disk" : "excluded from backups")})"),
         ];
         if (guest.Snapshots.Count > 0)
@@ -267,7 +260,4 @@ internal sealed partial class DeletionPlanner(Lazy<IEnumerable<IGuestData>> gues
                     )
                 ),
         ];
-
-    [GeneratedRegex(@"[:/](?:(?<vmid>[0-9]+)/|(?:vm|base|subvol|basevol)-(?<vmid>[0-9]+)-)[^/]+\z")]
-    private static partial Regex Owner();
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.State;
@@ -67,11 +68,18 @@ internal sealed partial record GuestVolume(string Slot, PropertyString Options)
     public bool? GetFlag(string name) =>
         Options[name] is { } value ? value.ToUpperInvariant() is "1" or "ON" or "YES" or "TRUE" : null;
 
+    /// <summary>Whether the volume's name or folder has the guest's ID. Proxmox deletes only such volumes with a guest.</summary>
+    public bool IsOwnedBy(int vmid) =>
+        !IsHostPath && Owner().Match(Source).Groups["vmid"].Value == vmid.ToString(CultureInfo.InvariantCulture);
+
     /// <summary>Whether a replication job of the guest copies this volume, which is on <paramref name="storage"/>.</summary>
     public bool CanBeReplicated(StorageView storage) => storage.Type == "zfspool" && !SkipsReplication;
 
     [GeneratedRegex(@"\A(?:rootfs|(?:scsi|virtio|sata|ide|efidisk|tpmstate|mp|unused)[0-9]+)\z")]
     private static partial Regex SlotName();
+
+    [GeneratedRegex(@"[:/](?:(?<vmid>[0-9]+)/|(?:vm|base|subvol|basevol)-(?<vmid>[0-9]+)-)[^/]+\z")]
+    private static partial Regex Owner();
 
     [GeneratedRegex(@"vm-\d+-cloudinit")]
     private static partial Regex CloudInitName();

@@ -86,6 +86,16 @@ internal sealed class MoveDiskTools(DeviceChangeRunner runner, ProxmoxTaskRunner
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var (volume, target) = await CheckAsync(edited, disk, storage, cancellationToken);
+        // Proxmox would free the volume without checking its owner.
+        if (deleteSource && !volume.IsOwnedBy(edited.Handle.Vmid))
+        {
+            throw new WrongStateException(
+                $"Cannot delete the source of {disk} of {edited.Name}: {volume.Source} does not belong to this guest, "
+                    + "so another guest may use it. Keep the source.",
+                "delete_source"
+            );
+        }
+
         var snapshots = await FindSnapshotsAsync(edited.Handle, volume, cancellationToken);
         if (deleteSource && snapshots.Count > 0)
         {

@@ -80,6 +80,13 @@ public sealed class HardwareToolsTests
         config = await ReadAsync(rig, StoppedContainer);
         Assert.StartsWith("local-lvm:", config["rootfs"], StringComparison.Ordinal);
         Assert.DoesNotContain("unused0", config.Keys);
+
+        rig.ConfigureAsRoot(105, ("scsi1", "local-lvm:vm-104-disk-0"));
+        await rig.AssertRefusedAsync(
+            "move_disk",
+            JsonElement.Parse("""{"guest":105,"disk":"scsi1","storage":"nfs","delete_source":true}"""),
+            "does not belong to this guest"
+        );
     }
 
     [Fact]
@@ -217,6 +224,9 @@ public sealed class HardwareToolsTests
                 (target.GetProperty("available").GetBoolean(), target.GetProperty("suggestedStorage").GetString())
             )
         );
+
+        // Two copies of the disk take longer than an access token lasts.
+        rig.Cluster.Signed = await rig.Cluster.Server.SignInAsync();
         await RunAsync(rig, "migrate_guest", """{"guest":104,"target_node":"pve2","target_storage":"local-lvm"}""");
         Assert.StartsWith(
             "local-lvm:",
