@@ -53,6 +53,8 @@ public sealed class ToolRun
     /// <summary>The standing approval for the call in <see cref="Jarvis.Safety.Plan.Schedules"/>, or null.</summary>
     public ScheduleApproval? ScheduleApproval { get; internal init; }
 
+    internal RunRechecker? Rechecker { private get; init; }
+
     /// <summary>The name of the snapshot taken before the run, if any.</summary>
     public string? Snapshot { get; internal set; }
 
@@ -68,6 +70,13 @@ public sealed class ToolRun
     /// </summary>
     public Task<Verification> VerifyAsync(Func<CancellationToken, Task<Verification>> read) =>
         _verifier.VerifyAsync(read);
+
+    /// <summary>
+    /// Checks the protected targets, the kill switch and the caller's account again, and returns the reason why the run
+    /// must not continue, or null. Call it before a step that cannot be undone and that starts long after the approval.
+    /// </summary>
+    public Task<string?> FindRefusalAsync(CancellationToken cancellationToken) =>
+        Rechecker!.FindRefusalAsync(cancellationToken);
 
     /// <summary>Records a read-back that the tool has made itself while it waited for the change.</summary>
     public void Report(Verification result) => _verifier.Report(result);

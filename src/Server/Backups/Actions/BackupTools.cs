@@ -517,7 +517,10 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         }
 
         var id = PlanText.FormatNumber(vmid);
-        var guest = FindOriginalGuest(liveCluster, backup) is { } original ? original.DisplayName : $"guest {id}";
+        var guest =
+            !backup.IsOfDeletedGuest && FindOriginalGuest(liveCluster, backup) is { } original
+                ? original.DisplayName
+                : $"guest {id}";
         return $"the backup of {guest} from {PlanText.FormatTime(createdAt)} (storage {backup.Storage.Name})";
     }
 }

@@ -130,7 +130,8 @@ internal sealed class BackupListTools(
             }
 
             GuestView? FindOwner(BackupFile file) =>
-                guests.TryGetValue(file.Volume.VmId!.Value, out var owner) && BackupOwner.BelongsTo(file.Volume, owner)
+                guests.TryGetValue(file.Volume.VmId!.Value, out var owner)
+                && BackupOwner.BelongsTo(file.Volume, owner, liveCluster.FormerGuests)
                     ? owner
                     : null;
         }

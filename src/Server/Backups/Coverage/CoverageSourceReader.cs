@@ -1,3 +1,4 @@
+using Jarvis.Server.Backups.Deletion;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Backups.Pbs;
 using Jarvis.Server.Clusters.State;
@@ -22,6 +23,7 @@ internal sealed class CoverageSourceReader(
     BackupTaskHistory history,
     SharedNamespaceDetector sharedNamespaces,
     IPbsStateSource backupServers,
+    FormerGuestLoader formerGuests,
     IEnumerable<IRestoreTestHistory> testHistories
 )
 {
@@ -50,6 +52,7 @@ internal sealed class CoverageSourceReader(
         CancellationToken cancellationToken
     )
     {
+        await formerGuests.EnsureLoadedAsync(cancellationToken);
         List<RestoreTestResult> tests = [];
         foreach (var testHistory in testHistories)
         {

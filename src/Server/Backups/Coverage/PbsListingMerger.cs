@@ -111,7 +111,10 @@ internal sealed class PbsListingMerger
         return status with
         {
             Error = null,
-            Inventory = new(distinct, storages.FindAll(s => unreadable.Exists(u => u.Storage == s.Id))),
+            Inventory = new(distinct, storages.FindAll(s => unreadable.Exists(u => u.Storage == s.Id)))
+            {
+                FormerGuests = status.Inventory.FormerGuests,
+            },
             UnreadableStorages = unreadable,
             SometimesOffStorages = BackupLocation.FindSometimesOff(locations, servers),
         };

@@ -29,8 +29,10 @@ internal sealed class DeletedGuestEntity : IClusterOwned
     /// <summary>Set until the guest is known to be gone and Jarvis's own data about it is deleted.</summary>
     public bool IsPending { get; set; }
 
-    /// <summary>The final backup. Null if none was taken.</summary>
+    /// <summary>The final backup. Null if none was taken, or once a user has deleted it.</summary>
     public string? Volume { get; set; }
+
+    /// <summary>Stays set when the final backup is deleted, which tells that case from a deletion without one.</summary>
     public long? BackupBytes { get; set; }
 
     /// <summary>The VMID of the latest attempt to restore the guest.</summary>
@@ -42,6 +44,8 @@ internal sealed class DeletedGuestEntity : IClusterOwned
     /// <summary>Whether the caller's scope would contain the guest if it still existed.</summary>
     public bool IsVisible() =>
         AmbientScope.Current is not { } scope || scope.IncludesGuest(Cluster, Node, Pool, Tags.Split(';'));
+
+    public FormerGuest ToFormerGuest() => new(Vmid, DeletedAt, Volume, RestoredVmid == Vmid ? RestoredAt : null);
 
     public DeletedGuest ToContract() =>
         new(

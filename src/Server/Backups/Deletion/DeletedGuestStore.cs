@@ -7,20 +7,21 @@ namespace Jarvis.Server.Backups.Deletion;
 /// <summary>Stores deleted guests. Every method throws <see cref="DbException"/> while the database is unavailable.</summary>
 internal sealed class DeletedGuestStore(AppDb db, TimeProvider time)
 {
-    /// <summary>An entry with a final backup stays until a user deletes that backup.</summary>
+    /// <summary>
+    /// An entry with a final backup is listed until a user deletes that backup. Every row outlives its entry, because it
+    /// tells the guest's backups from those of a later guest with its VMID.
+    /// </summary>
     private static readonly TimeSpan RetentionWithoutBackup = TimeSpan.FromDays(30);
 
-    public Task SaveAsync(DeletedGuestEntity guest)
+    public Task SaveAsync(DeletedGuestEntity guest) =>
+        db.WriteAsync(context => context.Upsert(guest), CancellationToken.None);
+
+    /// <summary>Records that the final backup is gone, which ends the entry.</summary>
+    public Task RemoveBackupAsync(DeletedGuestEntity guest)
     {
-        var cutoff = time.GetUtcNow() - RetentionWithoutBackup;
-        return db.WriteAsync(
-            context =>
-            {
-                context.Set<DeletedGuestEntity>().Where(e => e.Volume == null && e.DeletedAt < cutoff).ExecuteDelete();
-                context.Upsert(guest);
-            },
-            CancellationToken.None
-        );
+        guest.Volume = null;
+        guest.BackupBytes ??= 0;
+        return SaveAsync(guest);
     }
 
     public Task DeleteAsync(string id) =>
@@ -32,6 +33,10 @@ internal sealed class DeletedGuestStore(AppDb db, TimeProvider time)
     /// <summary>Also returns a pending deletion, and does not apply the caller's scope.</summary>
     public Task<DeletedGuestEntity?> FindAsync(string id, CancellationToken cancellationToken) =>
         db.ReadAsync(context => context.Set<DeletedGuestEntity>().FirstOrDefault(e => e.Id == id), cancellationToken);
+
+    /// <summary>Also returns deletions that are no longer listed, and does not apply the caller's scope.</summary>
+    public Task<List<DeletedGuestEntity>> ListCompletedAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync(context => context.Set<DeletedGuestEntity>().Where(e => !e.IsPending).ToList(), cancellationToken);
 
     /// <summary>Returns the completed deletions in the caller's scope, newest first.</summary>
     public async Task<List<DeletedGuestEntity>> ListVisibleAsync(
@@ -45,7 +50,8 @@ internal sealed class DeletedGuestStore(AppDb db, TimeProvider time)
             context =>
                 context
                     .Set<DeletedGuestEntity>()
-                    .Where(e => keys.Contains(e.Cluster) && !e.IsPending && (e.Volume != null || e.DeletedAt >= cutoff))
+                    .Where(e => keys.Contains(e.Cluster) && !e.IsPending)
+                    .Where(e => e.Volume != null || (e.BackupBytes == null && e.DeletedAt >= cutoff))
                     .OrderByDescending(e => e.DeletedAt)
                     .ToList(),
             cancellationToken

@@ -17,6 +17,7 @@ namespace Jarvis.Server.Backups.Deletion;
 internal sealed class DeletedGuestTools(
     TargetResolver resolver,
     DeletedGuestStore store,
+    FormerGuestLoader formerGuests,
     BackupVolumeReader backups,
     ProxmoxTaskRunner taskRunner,
     TimeProvider time
@@ -80,6 +81,7 @@ internal sealed class DeletedGuestTools(
         await run.RequireNewGuestAsync(client, restore.Node, vmid);
         guest.RestoredAt = time.GetUtcNow();
         await store.SaveAsync(guest);
+        await formerGuests.ReloadAsync(CancellationToken.None);
         return new(vmid, report);
     }
 
@@ -130,11 +132,21 @@ internal sealed class DeletedGuestTools(
             run.Report(Verification.Verified("the storage does not list the backup"));
         }
 
-        await store.DeleteAsync(guest.Id);
-        return guest.ToContract();
+        var entry = guest.ToContract();
+        await store.RemoveBackupAsync(guest);
+        return entry;
     }
 
     private static string GetStorageName(string volume) => volume.Split(':')[0];
+
+    /// <summary>Proxmox does not list a disabled storage, but the backups on it still exist.</summary>
+    private static string DescribeAbsence(LiveCluster cluster, DeletedGuestEntity guest, string volume)
+    {
+        var storage = GetStorageName(volume);
+        return NodeStorages.Find(cluster, guest.Node, storage) is null
+            ? $"may still be on {storage}, which is disabled, removed or not configured on {guest.Node}"
+            : $"is no longer on {storage}";
+    }
 
     private async Task<Plan> PlanRestoreDeletedGuestAsync(
         string id,
@@ -174,7 +186,8 @@ internal sealed class DeletedGuestTools(
         {
             return new()
             {
-                Summary = $"Remove {guest.GetDisplayName()} from Recently deleted. Its final backup no longer exists.",
+                Summary =
+                    $"Remove {guest.GetDisplayName()} from Recently deleted. Its final backup {DescribeAbsence(liveCluster, guest, volume)}.",
             };
         }
 
@@ -212,7 +225,7 @@ internal sealed class DeletedGuestTools(
         }
 
         var backup = await FindBackupAsync(cluster, guest, volume, cancellationToken)
-            ?? throw new WrongStateException($"The final backup of {name} is no longer on {GetStorageName(volume)}.");
+            ?? throw new WrongStateException($"The final backup of {name} {DescribeAbsence(cluster, guest, volume)}.");
         if (backup.Storage.StatusOn(nodeName) is not StorageStatus.Available)
         {
             throw new WrongStateException(

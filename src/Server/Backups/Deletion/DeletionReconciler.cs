@@ -31,7 +31,8 @@ internal sealed class DeletionReconciler(
             {
                 return new(
                     RunState.Failed,
-                    "The guest was not deleted. If its final backup was completed, that backup is kept as a protected one."
+                    "The guest was not deleted. If its final backup was completed, that backup is kept as a protected one. "
+                        + DeletionRunner.KeptBackupAdvice
                 );
             }
 
@@ -76,7 +77,7 @@ internal sealed class DeletionReconciler(
                 }
 
                 await store.DeleteAsync(guest.Id);
-                var kept = guest.Volume is null ? "" : $" The protected backup {guest.Volume} is kept.";
+                var kept = DeletionRunner.DescribeKeptBackup(guest.Volume);
                 return new(RunState.Failed, $"{guest.GetDisplayName()} still exists.{kept}");
             }
         }

@@ -6,7 +6,11 @@ using Jarvis.Server.Platform.Persistence;
 namespace Jarvis.Server.Backups.Deletion;
 
 /// <summary>Completes the record of a guest that is gone.</summary>
-internal sealed class DeletionRecorder(DeletedGuestStore store, Lazy<IEnumerable<IGuestData>> guestData)
+internal sealed class DeletionRecorder(
+    DeletedGuestStore store,
+    FormerGuestLoader formerGuests,
+    Lazy<IEnumerable<IGuestData>> guestData
+)
 {
     /// <summary>Whether the guest with this VMID is the recorded one, on any node, or has been restored from it.</summary>
     /// <exception cref="ProxmoxException">The guest cannot be read.</exception>
@@ -41,5 +45,6 @@ internal sealed class DeletionRecorder(DeletedGuestStore store, Lazy<IEnumerable
 
         guest.IsPending = false;
         await store.SaveAsync(guest);
+        await formerGuests.ReloadAsync(CancellationToken.None);
     }
 }

@@ -20,6 +20,9 @@ internal sealed class DeletionRunner(
     TimeProvider time
 )
 {
+    public const string KeptBackupAdvice =
+        "No retention removes it. If you do not need it, turn off its protection in Proxmox.";
+
     public async Task<DeletedGuest> RunAsync(
         GuestHandle handle,
         string typedName,
@@ -40,6 +43,11 @@ internal sealed class DeletionRunner(
 
             var guest = await RequireUnchangedAsync(handle, run, cancellationToken);
             DeletionPlanner.RequireName(handle, guest.Config, typedName);
+            if (await run.FindRefusalAsync(cancellationToken) is { } refusal)
+            {
+                throw new WrongStateException(refusal);
+            }
+
             cancellationToken.ThrowIfCancellationRequested();
             record = CreateRecord(handle, guest.Config, backup, run);
             await store.SaveAsync(record);
@@ -48,6 +56,13 @@ internal sealed class DeletionRunner(
         {
             var reason = e is DbException ? $"The deletion cannot be recorded: {e.Message}" : e.Message;
             throw new TaskFailedException(DescribeAbort(handle, backup, reason));
+        }
+
+        // Saving the record can wait for the database, and from here on neither Cancel nor the kill switch has an effect.
+        if (run.Cancelled)
+        {
+            await store.DeleteAsync(record.Id);
+            throw new TaskFailedException(DescribeAbort(handle, backup, "The deletion was cancelled."));
         }
 
         Exception? failure = null;
@@ -103,6 +118,10 @@ internal sealed class DeletionRunner(
         return record.ToContract();
     }
 
+    /// <summary>The backup stays protected: if the guest was replaced or partly deleted, it is the only copy.</summary>
+    public static string DescribeKeptBackup(string? volume) =>
+        volume is null ? "" : $" The protected backup {volume} is kept. {KeptBackupAdvice}";
+
     private static async Task<DeletableGuest> RequireUnchangedAsync(
         GuestHandle handle,
         ToolRun run,
@@ -122,7 +141,7 @@ internal sealed class DeletionRunner(
     private static string DescribeAbort(GuestHandle handle, StorageVolume? backup, string reason)
     {
         var name = handle.Guest.DisplayName;
-        var kept = backup is null ? "" : $" The protected backup {backup.VolId} is kept.";
+        var kept = DescribeKeptBackup(backup?.VolId);
         return $"{name} was not deleted. {reason.Replace($"Cannot delete {name}: ", "Now ", StringComparison.Ordinal)}{kept}";
     }
 
@@ -164,7 +183,7 @@ internal sealed class DeletionRunner(
         {
             backup = (await ListAsync(token))
                 .Where(volume => volume.Protected is true && !earlier.Contains(volume.VolId))
-                .Where(volume => BackupOwner.BelongsTo(volume, handle.Guest) && !UnfinishedBackup.Matches(volume))
+                .Where(volume => BackupOwner.HasIdAndType(volume, handle.Guest) && !UnfinishedBackup.Matches(volume))
                 .MaxBy(volume => volume.CTime);
             return Verification.FromRead(
                 backup is not null,

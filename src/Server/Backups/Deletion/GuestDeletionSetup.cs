@@ -10,6 +10,8 @@ internal static class GuestDeletionSetup
         builder
             .Services.AddSingleton<DeletedGuestStore>()
             .AddClusterTable<DeletedGuestEntity>("The list of recently deleted guests, but not their final backups")
+            .AddSingleton<FormerGuestLoader>()
+            .AddHostedService(services => services.GetRequiredService<FormerGuestLoader>())
             .AddSingleton<DeletionPlanner>()
             .AddSingleton<DeletionRunner>()
             .AddSingleton<DeletionRecorder>()

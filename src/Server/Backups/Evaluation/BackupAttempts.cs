@@ -105,6 +105,7 @@ internal sealed class BackupAttempts
                 ))
                 .Concat(
                     _attempts[guest.Vmid]
+                        .Where(attempt => !IsOfDeletedGuest(attempt))
                         .Select(attempt =>
                             attempt.IsJobFailure && HideJobErrors
                                 ? attempt with
@@ -205,6 +206,9 @@ internal sealed class BackupAttempts
             };
         }
     }
+
+    private bool IsOfDeletedGuest(BackupAttempt attempt) =>
+        _status.Inventory.FormerGuests.OwnsBackup(attempt.Vmid, attempt.StartedAt.ToUnixTimeSeconds(), null);
 
     private IEnumerable<BackupAttempt> GetAttempts(BackupRun run)
     {

@@ -19,14 +19,19 @@ internal sealed class BackupInventory(IReadOnlyList<BackupFile> files, IReadOnly
         var unreadableIds = unreadableStorages.Select(s => s.Id).ToHashSet();
         return previous is null || unreadableIds.Count == 0
             ? this
-            : new([.. files, .. previous.Files.Where(f => unreadableIds.Contains(f.StorageId))], unreadableStorages);
+            : new([.. files, .. previous.Files.Where(f => unreadableIds.Contains(f.StorageId))], unreadableStorages)
+            {
+                FormerGuests = FormerGuests,
+            };
     }
 
     public IReadOnlyList<BackupFile> Files => files;
 
+    public FormerGuests FormerGuests { get; init; } = new();
+
     /// <summary>Newest first.</summary>
     public IEnumerable<BackupFile> GetBackups(GuestView guest) =>
-        _byVmid[guest.Vmid].Where(f => BackupOwner.BelongsTo(f.Volume, guest));
+        _byVmid[guest.Vmid].Where(f => BackupOwner.BelongsTo(f.Volume, guest, FormerGuests));
 
     /// <summary>When the guest's backups were taken, newest first, without those that cannot be restored.</summary>
     public IReadOnlyList<DateTimeOffset> GetRestorableTimes(GuestView guest) =>

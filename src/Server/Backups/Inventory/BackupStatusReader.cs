@@ -43,7 +43,10 @@ internal sealed record BackupStatus(
         return this with
         {
             Error = null,
-            Inventory = new(listing.Items, [.. unreadable.Select(u => snapshot.Storage(u.Storage)!)]),
+            Inventory = new(listing.Items, [.. unreadable.Select(u => snapshot.Storage(u.Storage)!)])
+            {
+                FormerGuests = Inventory.FormerGuests,
+            },
             UnreadableStorages = unreadable,
         };
     }
@@ -221,7 +224,8 @@ internal sealed class BackupStatusReader(
         _latest.TryGetValue(connection, out var earlier);
         var jobs = await backupData.GetBackupJobsAsync(cluster, cancellationToken)
             ?? (earlier is { AreJobsKnown: true } ? earlier.Jobs : null);
-        var status = new BackupStatus(new([], []), [], jobs ?? []).WithListing(listing, snapshot) with
+        var empty = new BackupInventory([], []) { FormerGuests = cluster.FormerGuests };
+        var status = new BackupStatus(empty, [], jobs ?? []).WithListing(listing, snapshot) with
         {
             Error = result.Error?.Detail,
             ListedAt = listedAt,

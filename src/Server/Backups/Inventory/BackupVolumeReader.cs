@@ -19,7 +19,11 @@ internal sealed record BackupVolume(
     long? Bytes,
     bool Protected,
     bool IsUnfinished
-);
+)
+{
+    /// <summary>If set, a guest that has the VMID now is a different guest.</summary>
+    public bool IsOfDeletedGuest { get; init; }
+}
 
 /// <summary>Reads backup volumes directly from the storages, without caching.</summary>
 internal sealed class BackupVolumeReader(LiveStateReader guestReader, LookupService lookupService)
@@ -130,7 +134,10 @@ internal sealed class BackupVolumeReader(LiveStateReader guestReader, LookupServ
                 r.Size,
                 r.Protected is true,
                 UnfinishedBackup.Matches(r)
-            )),
+            )
+            {
+                IsOfDeletedGuest = cluster.FormerGuests.OwnsBackup(r.VmId, r.CTime, r.VolId),
+            }),
         ];
     }
 }

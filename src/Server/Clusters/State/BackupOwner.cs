@@ -22,8 +22,11 @@ internal static class BackupOwner
         cluster.CanSeeAll()
         || volume.VmId is { } vmid
             && cluster.Current.Guest(vmid) is { } guest
-            && (volume.Content is not "backup" || BelongsTo(volume, guest));
+            && (volume.Content is not "backup" || BelongsTo(volume, guest, cluster.FormerGuests));
 
-    public static bool BelongsTo(StorageVolume backup, GuestView guest) =>
+    public static bool BelongsTo(StorageVolume backup, GuestView guest, FormerGuests formerGuests) =>
+        HasIdAndType(backup, guest) && !formerGuests.OwnsBackup(backup.VmId, backup.CTime, backup.VolId);
+
+    public static bool HasIdAndType(StorageVolume backup, GuestView guest) =>
         backup.VmId == guest.Vmid && (GetGuestType(backup) ?? guest.Type) == guest.Type;
 }

@@ -103,6 +103,8 @@ public sealed class LiveCluster
 
     internal TemporaryGuests TemporaryGuests { get; } = new();
 
+    internal FormerGuests FormerGuests { get; } = new();
+
     internal PlannedReboots PlannedReboots { get; } = new();
 
     internal bool HasTaskSubscribers => !_taskSubscribers.IsEmpty;

@@ -177,6 +177,7 @@ internal sealed class ImpactAnalyzer(
         }
 
         var others = (await backups.GetForGuestAsync(cluster, vmid, cancellationToken))
+            .Where(b => b.IsOfDeletedGuest == backup.IsOfDeletedGuest)
             .Where(b => b.Type == backup.Type && (b.VolId, b.Storage.Id) != (backup.VolId, backup.Storage.Id))
             .ToList();
         if (others.Exists(b => b.At > backup.At))
@@ -187,7 +188,9 @@ internal sealed class ImpactAnalyzer(
         var fallback = others.Find(b => b.At is not null) is { At: { } at }
             ? $"the next newest is from {at:yyyy-MM-dd HH:mm} UTC"
             : "there is no other backup";
-        var guest = ResourceRef.Guest(vmid).Describe(cluster.Current);
+        var guest = backup.IsOfDeletedGuest
+            ? $"the deleted guest {vmid}"
+            : ResourceRef.Guest(vmid).Describe(cluster.Current);
         return new(ConsequenceKind.DeletesNewestBackup, $"This is the newest backup of {guest}; {fallback}.");
     }
 }

@@ -291,7 +291,8 @@ internal sealed class TargetStateProvider(
             Node = backup.Storage.Node,
             Fingerprint = $"{backup.Storage.Id}|{backup.At:u}|{backup.Bytes}|{backup.Protected}",
             Holds =
-                backup.Vmid is { } vmid && cluster.Current.Guest(vmid) is { Missing: false } owner
+                backup is { IsOfDeletedGuest: false, Vmid: { } vmid }
+                && cluster.Current.Guest(vmid) is { Missing: false } owner
                     ? [ToState(cluster, backup.Storage), ToState(cluster, owner)]
                     : [ToState(cluster, backup.Storage)],
         };
