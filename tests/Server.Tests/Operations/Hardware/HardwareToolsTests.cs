@@ -234,6 +234,7 @@ public sealed class HardwareToolsTests
             StringComparison.Ordinal
         );
 
+        rig.Cluster.Signed = await rig.Cluster.Server.SignInAsync();
         await RunAsync(rig, "migrate_guest", """{"guest":103,"target_node":"pve3","target_storage":"nfs"}""");
         Assert.StartsWith("nfs:", (await ReadAsync(rig, "/nodes/pve3/lxc/103"))["rootfs"], StringComparison.Ordinal);
 
