@@ -151,6 +151,12 @@ internal static class PrivilegeCatalog
     public static IReadOnlyList<string> GetManagePrivileges(int majorVersion = NewestVersion) =>
         [.. ManagePrivileges.Where(p => p.Since <= majorVersion).Select(p => p.Name)];
 
+    /// <summary>
+    /// Whether a privilege joined "Monitor and manage" after tokens were created with it. Only the actions that need such a
+    /// privilege report it, so that an upgrade raises no warning.
+    /// </summary>
+    public static bool WasAddedLater(string privilege) => privilege is "VM.Replicate";
+
     /// <summary>Returns the optional role that grants a privilege, or null.</summary>
     public static OptionalRole? FindOptionalRole(string privilege) =>
         new[]

@@ -27,7 +27,7 @@ public sealed record TokenAccess(
         [
             .. PrivilegeCatalog.GetManagePrivileges(major).Where(p => root?.GetValueOrDefault(p) is not true),
         ];
-        if (missing.Count == 0)
+        if (missing.TrueForAll(PrivilegeCatalog.WasAddedLater))
         {
             return new(PrivilegeCatalog.Manage, [], []);
         }

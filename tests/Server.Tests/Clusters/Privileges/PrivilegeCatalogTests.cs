@@ -108,6 +108,27 @@ public sealed class PrivilegeCatalogTests
     }
 
     [Fact]
+    public void A_token_of_an_earlier_release_still_manages_and_only_replication_names_its_privilege()
+    {
+        var granted = PrivilegeCatalog.GetManagePrivileges(8).ToDictionary(p => p, _ => true, StringComparer.Ordinal);
+        var permissions = new Dictionary<string, IReadOnlyDictionary<string, bool>> { ["/"] = granted };
+
+        var access = TokenAccess.From(permissions, "9.1.6", "mon@pve!api");
+        var denial = PermissionDenial.ForPrivileges("mon@pve!api", "/vms/100", ["VM.Replicate"]);
+
+        Assert.Equal("manage", access.Level);
+        Assert.Empty(access.MissingToManage);
+        Assert.Contains("lacks VM.Replicate on /vms/100", denial.Message, StringComparison.Ordinal);
+        Assert.Contains("pveum role add Jarvis-VM.Replicate ", denial.Message, StringComparison.Ordinal);
+
+        granted.Remove("VM.Migrate");
+        Assert.Equal(
+            ["VM.Migrate", "VM.Replicate"],
+            TokenAccess.From(permissions, "9.1.6", "mon@pve!api").MissingToManage
+        );
+    }
+
+    [Fact]
     public void Consoles_are_offered_for_managing_versions_8_and_9() =>
         Assert.Equal(
             [("manage", 8), ("manage", 9)],
