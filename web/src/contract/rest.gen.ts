@@ -10956,7 +10956,7 @@ export interface components {
             readonly access: components["schemas"]["TokenAccess"];
             /**
              * Format: int32
-             * @description The number of templates, which do not count as guests.
+             * @description How many of the guests are templates.
              */
             readonly templates: number;
         };

@@ -230,7 +230,7 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
                             members.GetValueOrDefault(n.Node)?.Online ?? n.Status == "online"
                         )),
                 ],
-                access.CanSeeGuests ? rows.Count(r => r is { Type: "qemu" or "lxc", Template: not true }) : null,
+                access.CanSeeGuests ? rows.Count(r => r.Type is "qemu" or "lxc") : null,
                 access.CanSeeStorage
                     ? rows.Where(r => r.Type == "storage").DistinctBy(r => r.Shared is true ? r.Storage : r.Id).Count()
                     : null,

@@ -77,7 +77,7 @@ public sealed record ConnectionTestResponse(
     TokenAccess Access
 )
 {
-    /// <summary>The number of templates, which do not count as guests.</summary>
+    /// <summary>How many of the guests are templates.</summary>
     public int Templates { get; init; }
 }
 

@@ -95,7 +95,7 @@ public sealed class ClusterConnectionTesterTests(SharedServers shared) : IClassF
             )
         );
         Assert.Empty(result.GetProperty("missing").EnumerateArray());
-        Assert.True(result.GetProperty("guests").GetInt32() > 0);
+        Assert.Equal((8, 1), (result.GetProperty("guests").GetInt32(), result.GetProperty("templates").GetInt32()));
         Assert.True(result.GetProperty("storages").GetInt32() > 0);
         var nodes = result.GetProperty("nodes").EnumerateArray().ToList();
         Assert.Equal(

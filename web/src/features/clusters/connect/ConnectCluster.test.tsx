@@ -46,6 +46,7 @@ const unprivilegedResult = {
   quorate: null,
   nodes: [{ name: 'pve1', address: '10.0.0.1', fingerprint, online: true }],
   guests: null,
+  templates: 0,
   storages: null,
   canSeeNodes: true,
   canSeeGuests: false,
@@ -58,6 +59,7 @@ const privilegedResult = {
   ...unprivilegedResult,
   name: 'Home Lab',
   guests: 8,
+  templates: 1,
   storages: 3,
   canSeeGuests: true,
   canSeeStorage: true,
@@ -164,7 +166,7 @@ it('shows missing privileges with their commands, tests again and adds the clust
   expect(screen.getByText(/VM\.Audit/)).toBeTruthy()
   expect(screen.getByText(unprivilegedResult.cure[0] ?? '')).toBeTruthy()
   clickButton('Test again')
-  expect(await screen.findByText('8 guests')).toBeTruthy()
+  expect(await screen.findByText('7 guests and 1 template')).toBeTruthy()
   expect(screen.getByLabelText<HTMLInputElement>('Cluster ID (used in URLs)').value).toBe('home-lab')
   clickButton('Add cluster')
   expect((await screen.findByRole('alert')).textContent).toContain('already')
@@ -207,7 +209,7 @@ it('locks the form while the token is tested', async () => {
   await vi.waitFor(() => expect(disabled('Back')).toBe(true))
   expect(screen.getByLabelText<HTMLInputElement>('API token').readOnly).toBe(true)
   done(Response.json(privilegedResult))
-  expect(await screen.findByText('8 guests')).toBeTruthy()
+  expect(await screen.findByText('7 guests and 1 template')).toBeTruthy()
 })
 
 it('restores the input after an expired session, for the same user only', async () => {

@@ -57,7 +57,7 @@ export function ConnectionTestResult({ test }: { test: ConnectionTestResponse })
           [
             'Guests',
             test.canSeeGuests && test.guests !== null
-              ? formatGuestTotal(test.guests, test.templates)
+              ? formatGuestTotal(test.guests - test.templates, test.templates)
               : 'Not visible to this token',
           ],
           [
