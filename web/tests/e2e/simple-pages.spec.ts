@@ -49,7 +49,7 @@ test('Down leaves the guest search, and a phone shows the state before few actio
 test('the approval button is red only for a destructive action', async ({ page }) => {
   await signIn(page, server.url, '/c/lab')
   for (const [tool, title, style] of [
-    ['restart_vm', /^Restart immich \(111\)/, /btn-strong/],
+    ['restart_vm', /^Reboot immich \(111\)/, /btn-strong/],
     ['stop_vm', /^Force stop immich \(111\)/, /btn-danger/],
   ] as const) {
     const { approval } = await server.api<{ approval: { id: string } }>('/api/tools/execute', {

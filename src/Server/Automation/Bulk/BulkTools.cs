@@ -475,7 +475,7 @@ internal sealed class BulkTools(
             BulkAction.Start => "Start",
             BulkAction.Shutdown => "Shut down",
             BulkAction.Stop => "Force stop",
-            BulkAction.Restart => "Restart",
+            BulkAction.Restart => "Reboot",
             BulkAction.Backup => "Back up",
             _ => "Create a snapshot of",
         };
@@ -485,7 +485,7 @@ internal sealed class BulkTools(
         {
             BulkAction.Start => "running",
             BulkAction.Shutdown or BulkAction.Stop => "stopped",
-            BulkAction.Restart => "restarted",
+            BulkAction.Restart => "rebooted",
             _ => null,
         };
 

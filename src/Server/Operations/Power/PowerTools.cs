@@ -451,7 +451,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     private Task<TaskReport> RestartAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken) =>
         taskRunner.RunAsync(
             handle,
-            $"Restarting {handle.DisplayName}",
+            $"Rebooting {handle.DisplayName}",
             token => handle.Client.RebootGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, RestartTimeout, token),
             run,
             cancellationToken

@@ -37,7 +37,7 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
         };
 
     public static PowerTransition Restart { get; } =
-        new("Restart", Running, Running, "The guest will be unavailable briefly.", null);
+        new("Reboot", Running, Running, "The guest will be unavailable briefly.", null);
 
     public static PowerTransition Suspend { get; } =
         new("Pause", Running, Paused, "The VM will stay paused in memory until it is resumed.", "resume the VM");

@@ -32,7 +32,7 @@ public sealed class CustomRunbookScenarioTests
         await rig.AdvanceAsync(TimeSpan.FromSeconds(10));
         Assert.Equal(IncidentState.Proposed, rig.LatestIncident(Guest)!.State);
         Assert.Empty(await rig.GetToolCallersAsync("restart_vm"));
-        Assert.Equal("Restart db (102) on pve2 (step 2 of 2 of sample)", incident.Proposal!.Description);
+        Assert.Equal("Reboot db (102) on pve2 (step 2 of 2 of sample)", incident.Proposal!.Description);
 
         await rig.ApproveAsync(incident.Id);
         await rig.WaitForIncidentAsync(Guest, i => i.State is IncidentState.Resolved);
@@ -206,7 +206,7 @@ public sealed class CustomRunbookScenarioTests
             step: 5
         );
 
-        Assert.Equal("Restart db (102) on pve2 (sample)", rig.LatestIncident(Guest)!.Proposal!.Description);
+        Assert.Equal("Reboot db (102) on pve2 (sample)", rig.LatestIncident(Guest)!.Proposal!.Description);
         var preview = await rig.SendAsync(HttpMethod.Post, $"{Route}/preview", new { yaml });
         Assert.Equal(
             (1, 0),
