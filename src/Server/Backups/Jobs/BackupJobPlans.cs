@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Actions;
+using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
@@ -74,7 +75,7 @@ internal static class BackupJobPlans
         return new()
         {
             Summary = summary,
-            Changes = [.. changed.Select(key => DescribeChange(key, before, after, view))],
+            Changes = [.. NameJob(before), .. changed.Select(key => DescribeChange(key, before, after, view))],
             Touches = GetInterruptedGuests(after, covered, view),
             Warnings = warnings,
             Undo = before.Values.IsEmpty ? "disable the job" : null,
@@ -94,7 +95,7 @@ internal static class BackupJobPlans
         {
             Summary =
                 $"Run {job.Description} now: back up {Plural.Format(guests.Count, "guest")}, on all their nodes at once.",
-            Changes = [new("new backups", null, ListNames(guests))],
+            Changes = [.. NameJob(job), new("new backups", null, ListNames(guests))],
             Touches = GetInterruptedGuests(job, guests, view),
             Warnings =
             [
@@ -104,6 +105,10 @@ internal static class BackupJobPlans
             Binds = [GetFingerprint(options), GetFingerprint(job.Values)],
         };
     }
+
+    /// <summary>Unlike the summary, the changes are not passed to a model, so they can quote the job's comment.</summary>
+    private static Change[] NameJob(BackupJobSettings job) =>
+        job.HasComment ? [new(ActionValues.JobLabel, null, job.Name)] : [];
 
     private static IEnumerable<string> DescribeEffects(BackupJobSettings job)
     {

@@ -77,7 +77,7 @@ internal sealed class BackupJobService(LookupService lookupService, BackupStatus
         {
             Cluster = view.Key,
             Id = job.Id,
-            Name = ScheduledBackup.GetName(settings["comment"], settings["schedule"], settings["storage"]),
+            Name = settings.Name,
             Enabled = settings.Enabled,
             Schedule = settings["schedule"] ?? "",
             NextRunAt =

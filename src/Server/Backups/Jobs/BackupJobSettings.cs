@@ -26,8 +26,19 @@ internal sealed class BackupJobSettings
 
     public string Mode => this["mode"] ?? "snapshot";
 
-    /// <summary>Names the job in a plan's summary, which may not hold free text such as the job's comment.</summary>
-    public string Description => $"backup job \"{ScheduledBackup.GetName(null, this["schedule"], this["storage"])}\"";
+    public string Name => ScheduledBackup.GetName(this["comment"], this["schedule"], this["storage"]);
+
+    /// <summary>Whether <see cref="Name"/> is the job's comment, which is untrusted text.</summary>
+    public bool HasComment => !string.IsNullOrWhiteSpace(this["comment"]);
+
+    /// <summary>
+    /// Identifies the job in a plan's summary or an error. Models read those, so a job with a comment is described
+    /// instead of named.
+    /// </summary>
+    public string Description =>
+        HasComment
+            ? $"the backup job for {this["storage"] ?? "the default storage"} ({this["schedule"]})"
+            : $"backup job \"{Name}\"";
 
     public bool All => this["all"] == "1";
 

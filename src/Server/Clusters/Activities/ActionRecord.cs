@@ -9,7 +9,7 @@ internal sealed record ActionRecord
     public required string AuditId { get; init; }
     public required string Tool { get; init; }
 
-    /// <summary>The action in the imperative, such as "start immich (111)". It holds only names and numbers.</summary>
+    /// <summary>The action in the imperative, such as "start immich (111)". The names in it are untrusted text.</summary>
     public required string Phrase { get; init; }
 
     /// <summary>The <see cref="Caller.Actor"/>.</summary>

@@ -67,6 +67,7 @@ internal sealed partial class ActionRecordReader(IServiceProvider services, RunT
         var values = new ActionValues(arguments, targets)
         {
             GetPlanSummary = () => Kernel.Approvals.Find(intent.Approval)?.Plan.Summary,
+            GetPlanChanges = () => Kernel.Approvals.Find(intent.Approval)?.Plan.Changes,
             ResultVmid = outcomes.Count > 0 ? FindResultVmid(intent.Id) : null,
         };
         var lastTask = outcomes.Select(row => (string?)JsonNode.Parse(row.Text ?? "{}")!["upid"]).OfType<string>();

@@ -18,7 +18,7 @@ internal static class ActionTemplates
             ["acknowledge_incident"] = "acknowledge a problem",
             ["add_device"] = "add the device {mapping} to {guest} | add a device to {guest}",
             ["add_disk"] = "add a disk of {size_gib} GiB to {guest}",
-            ["add_to_backup_job"] = "add {guests} to the backup job[ {quoted}] | add guests to a backup job",
+            ["add_to_backup_job"] = "add {guests} to the backup job[ {job_name}] | add guests to a backup job",
             ["add_to_ha"] = "add {guest} to HA",
             ["analyze_camera_snapshot"] = "ask a model about a camera's image",
             ["attach_disk"] = "attach {disk} to {guest}",
@@ -98,7 +98,7 @@ internal static class ActionTemplates
             ["revert_pending_changes"] = "revert pending changes of {guest}",
             ["rollback_snapshot"] = "roll back {guest} to the snapshot {name}",
             ["rolling_update"] = "run a rolling update[ of {nodes}]",
-            ["run_backup_job"] = "run the backup job {quoted} | run a backup job",
+            ["run_backup_job"] = "run the backup job {job_name} | run a backup job",
             ["run_pbs_job"] = "start the {type} job {job} on the backup server[ {server}]",
             ["run_replication"] = "run the replication of {guest}[ to {target_node}]",
             ["safe_update_guest"] = "install updates in {guests}",
@@ -120,7 +120,7 @@ internal static class ActionTemplates
             ["transfer_file"] = "copy a file from {node} to {target_node}",
             ["unlock_door"] = "unlock {entity}",
             ["unlock_guest"] = "unlock {guest}",
-            ["update_backup_job"] = "change the backup job {quoted} | change a backup job",
+            ["update_backup_job"] = "change the backup job {job_name} | change a backup job",
             ["update_disk"] = "change the options of {disk} of {guest}",
             ["update_guest"] =
                 "{one_setting}change the memory of {guest} to {memory_mib:mib} | "

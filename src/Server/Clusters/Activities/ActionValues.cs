@@ -34,12 +34,18 @@ internal sealed partial record ActionTarget(string Kind, string Id, string? Name
 /// <summary>The values for the placeholders of <see cref="ActionTemplates"/>.</summary>
 internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<ActionTarget> Targets)
 {
+    /// <summary>The row of a plan's changes that names a backup job.</summary>
+    public const string JobLabel = "backup job";
+
     private const int MaxNames = 3;
     private const int MaxValueLength = 100;
     private const int MibPerGib = 1024;
 
     /// <summary>Reads the summary of the call's plan, if it was stored.</summary>
     public Func<string?> GetPlanSummary { get; init; } = static () => null;
+
+    /// <summary>Reads the changes of the call's plan, if it was stored.</summary>
+    public Func<IReadOnlyList<Change>?> GetPlanChanges { get; init; } = static () => null;
 
     /// <summary>The VMID in the call's result.</summary>
     public string? ResultVmid { get; init; }
@@ -70,10 +76,7 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
                 : GetArgument("name"),
             "settings" => Join(ListSettings(), "settings") ?? "settings",
             "one_setting" => ListSettings().Count == 1 ? "" : null,
-            // The name in the plan's quotation marks, for an object whose argument is an ID.
-            "quoted" => QuotedName.Match(GetPlanSummary() ?? "") is { Success: true } match
-                ? $"“{PlainText.Shown(match.Groups["name"].Value, MaxValueLength)}”"
-                : null,
+            "job_name" => FindJobName() is { } job ? $"“{PlainText.Shown(job, MaxValueLength)}”" : null,
             _ when placeholder.Split('=') is [var argument, var expected] => GetArgument(argument) == expected
                 ? ""
                 : null,
@@ -115,6 +118,11 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
         };
         return string.IsNullOrEmpty(text) ? null : PlainText.Shown(text, MaxValueLength);
     }
+
+    /// <summary>The argument is an ID. The summary quotes the name only if it is not the job's comment.</summary>
+    private string? FindJobName() =>
+        GetPlanChanges()?.FirstOrDefault(change => change.What == JobLabel)?.After
+        ?? (QuotedName.Match(GetPlanSummary() ?? "") is { Success: true } match ? match.Groups["name"].Value : null);
 
     private ActionTarget? FindGuest()
     {

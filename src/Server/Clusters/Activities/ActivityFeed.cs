@@ -33,7 +33,8 @@ internal sealed class ActivityFeed(
         var newest = page.Items.Count == 0 ? (DateTimeOffset?)null : page.Items[0].At;
 
         // The last page also covers the time before its first event, where an action can match without an event.
-        var from = (page.Next is null ? query.From : oldest) - MaxDelay;
+        var start = page.Next is null ? query.From : oldest;
+        var from = start > DateTimeOffset.UnixEpoch ? start - MaxDelay : null;
         var to = query.Before is null ? null : newest + MaxDuration;
         var actions = await history.ListAsync(from, to, cancellationToken);
         var visible = actions.FindAll(action => CanSee(action.Record, audience));

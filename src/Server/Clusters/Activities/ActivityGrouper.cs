@@ -19,7 +19,7 @@ internal sealed class ActivityGrouper(
     /// <summary>Features store their own events shortly before or after the run.</summary>
     private static readonly TimeSpan FeatureDelay = TimeSpan.FromSeconds(10);
 
-    private static readonly string[] EditEvents = ["guest.changed", "guest.renamed", "guest.lock", "guest.ha"];
+    private static readonly string[] EditEvents = ["guest.changed", "guest.renamed", "guest.lock"];
 
     private static readonly string[] NodeRestartEvents =
     [
@@ -102,7 +102,10 @@ internal sealed class ActivityGrouper(
         && action.Status is not ActivityStatus.Failed
         && action.Cluster == row.Event.Cluster
         && row.Event.Severity is Severity.Info
-        && EditEvents.Contains(row.Event.Type)
+        && (
+            EditEvents.Contains(row.Event.Type)
+            || (row.Event.Type is "guest.ha" && action.Tool is "add_to_ha" or "remove_from_ha")
+        )
         && action.Affects(row.Event.Target)
         && action.WasRunningAt(row.At, TimeSpan.Zero, ObservedTask.MaxObservationDelay);
 

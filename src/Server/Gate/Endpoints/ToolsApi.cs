@@ -187,9 +187,12 @@ internal static class ToolsApi
                 GetVisibleProgress(r.Progress, r.AuditId, caller, kernel)
             )
             {
-                Title = ActionPhrases.Capitalize(actions.Read(r.AuditId)?.Phrase ?? ToolTitles.Describe(r.Tool)),
+                Title = ActionPhrases.Capitalize(FindPhrase(r.AuditId) ?? ToolTitles.Describe(r.Tool)),
             }),
         ];
+
+        // Like progress text, a phrase names things in the cluster, and listing runs does not taint an API key.
+        string? FindPhrase(string auditId) => caller is Caller.Operator ? actions.Read(auditId)?.Phrase : null;
     }
 
     private static async Task<Results<Ok<ToolCallResponse>, ProblemHttpResult>> GetRunAsync(

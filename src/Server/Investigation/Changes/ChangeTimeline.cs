@@ -55,7 +55,8 @@ internal sealed class ChangeTimeline(
 
     /// <summary>The version shows what an edit's task changed, so the task would be a second entry for it.</summary>
     private static bool IsSameEdit(ChangeEntry task, ChangeEntry version) =>
-        task is { TaskType: "qmconfig" or "resize" or "qmmove" or "move_volume" or "qmtemplate", Error: null }
+        task.TaskType is "qmconfig" or "resize" or "qmmove" or "move_volume" or "qmtemplate" or "vztemplate"
+        && task.Error is null
         && version.Kind is ChangeEntryKind.GuestConfig
         && version.Vmid == task.Vmid
         && task.At >= (version.NotBefore ?? version.At) - EditTolerance

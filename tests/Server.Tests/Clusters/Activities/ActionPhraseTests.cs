@@ -12,12 +12,12 @@ public sealed class ActionPhraseTests
         "entity",
         "guest",
         "guests",
+        "job_name",
         "new_guest",
         "new_id",
         "nodes",
         "one_setting",
         "planned_guest",
-        "quoted",
         "settings",
     ];
 

@@ -73,6 +73,67 @@ public sealed class ActivityFeedTests
             );
             rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(3));
         }
+
+        Assert.Contains("admin stopped ci (104).", GetTexts(await ListAsync(rig, "from=0001-01-01T00:00:00Z")));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_backup_job_has_its_name_for_users_but_not_in_the_summary_that_models_read()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var arguments = new { job = "backup-3f6c1a70-41d2", retention = "keep-last=3" };
+
+        var (_, waiting) = await rig.CallAsync("update_backup_job", arguments);
+        await rig.RunAsync("update_backup_job", arguments with { retention = "keep-last=4" }, confirmed: true);
+        await rig.AdvanceOneMinuteAsync();
+
+        var plan = waiting.GetProperty("approval").GetProperty("plan");
+        Assert.Equal("Change the backup job for nfs (02:30) on lab1.", plan.GetText("summary"));
+        Assert.Equal("nightly", plan.GetProperty("changes")[0].GetText("after"));
+        Assert.Contains("admin changed the backup job “nightly”.", GetTexts(await ListAsync(rig, "")));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_container_that_became_a_template_has_one_entry_in_Changes()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.WaitForSuccessAsync(await rig.ApproveAsync("convert_to_template", new { guest = 106 }));
+        await rig.AdvanceOneMinuteAsync();
+
+        var timeline = await rig.Cluster.RequestAsync("/api/clusters/lab1/changes?vmid=106&hours=1");
+
+        Assert.Single(timeline.GetProperty("entries").EnumerateArray(), entry =>
+            entry.GetText("summary") is "Converted to a template"
+        );
+    }
+
+    [Theory]
+    [InlineData("add_to_ha", true)]
+    [InlineData("update_guest", false)]
+    public void A_change_of_the_HA_state_belongs_only_to_an_HA_action(string tool, bool isCause)
+    {
+        var action = new ActionRecord
+        {
+            AuditId = "1",
+            Tool = tool,
+            Phrase = "change db (102)",
+            Actor = "person:admin",
+            Status = ActivityStatus.Running,
+            StartedAt = DateTimeOffset.UnixEpoch,
+            Cluster = "lab",
+            Guests = [102],
+        };
+        var change = EventLogFixture.CreateEvent("High availability of db (102): started.", "guest.ha") with
+        {
+            Cluster = "lab",
+            Target = "guest/102",
+        };
+
+        var cause = new ActivityGrouper([action], [], (_, _) => null).FindCause(new(1, action.StartedAt, change));
+
+        Assert.Equal(isCause, cause.Action is not null);
     }
 
     [Fact]
