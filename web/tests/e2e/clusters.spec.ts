@@ -73,21 +73,26 @@ test('two clusters with the same node names and guest IDs are added and kept apa
   await expect(page.getByRole('table', { name: 'Guests' })).not.toContainText(NAME)
 
   await page.goto(`${server.url}/c/west/guest/${renamed.vmid}`)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(NAME)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(`${NAME} (${renamed.vmid})`)
   await expect(page).toHaveTitle(`${NAME} · West · Jarvis`)
   await page.goto(`${server.url}/c/east/guest/${renamed.vmid}`)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(renamed.name ?? '')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(`${renamed.name} (${renamed.vmid})`)
   await expect(page).toHaveTitle(`${renamed.name} · East · Jarvis`)
 
   await search(page, String(crashed.vmid))
   await expect(
-    searchResults(page).filter({ hasText: `${crashed.vmid} · ${crashed.node} · East` }),
+    searchResults(page)
+      .filter({ hasText: `(${crashed.vmid})` })
+      .filter({ hasText: `${crashed.node} · East` }),
   ).toHaveCount(1)
   await expect(
-    searchResults(page).filter({ hasText: `${crashed.vmid} · ${crashed.node} · West` }),
+    searchResults(page)
+      .filter({ hasText: `(${crashed.vmid})` })
+      .filter({ hasText: `${crashed.node} · West` }),
   ).toHaveCount(1)
   await searchResults(page)
-    .filter({ hasText: `${crashed.vmid} · ${crashed.node} · West` })
+    .filter({ hasText: `(${crashed.vmid})` })
+    .filter({ hasText: `${crashed.node} · West` })
     .click()
   await expect(page).toHaveURL(`${server.url}/c/west/guest/${crashed.vmid}`)
   await expect(page.locator('.guest-status')).toHaveText('Stopped')

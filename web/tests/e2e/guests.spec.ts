@@ -150,7 +150,7 @@ test.describe('guest page', () => {
     })
     await signIn(page, server.url, '/c/lab/guest/102')
     const region = (name: string) => page.getByRole('region', { name, exact: true })
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('db')
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('db (102)')
     await expect(region('IP addresses and file systems')).toContainText('10.0.0.102')
     await expect(region('Notes')).toContainText('<b>Primary</b>')
     await expect(region('Details')).toContainText(/Last backup.* ago/)

@@ -93,7 +93,7 @@ test('signs in, opens a chart and the settings, and signs out without a mouse', 
   await tabTo(page, guestTable(page).getByRole('link', { name: guest?.name ?? '', exact: true }))
   await page.keyboard.press('Enter')
   await expect(page).toHaveURL(`${server.url}/c/lab/guest/${guest?.vmid}`)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(guest?.name ?? '')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(`${guest?.name} (${guest?.vmid})`)
 
   const range = page.getByRole('group', { name: /range/i })
   await tabTo(page, range.getByRole('radio', { name: 'hour' }))

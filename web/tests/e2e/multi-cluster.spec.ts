@@ -60,7 +60,7 @@ test('guest and storage pages show only their own cluster’s data', async ({ pa
   await open('west', `/guest/${guest.vmid}/tasks`)
   await expect(tasks).toContainText(/snapshot/i)
   await open('east', `/guest/${guest.vmid}/tasks`)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(guest.name ?? '')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(`${guest.name} (${guest.vmid})`)
   await expect(tasks).not.toContainText(/snapshot/i)
 
   const config = page.locator('.guest-settings > div').filter({ hasText: 'CPU cores' })

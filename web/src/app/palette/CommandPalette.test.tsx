@@ -49,8 +49,8 @@ it('distinguishes guests with the same name, and opens the selected one on Enter
   render(<CommandPalette />)
   type('web')
   expect(options().slice(0, 2)).toEqual([
-    expect.stringContaining('100 · pve1 · East'),
-    expect.stringContaining('100 · pve1 · West'),
+    expect.stringContaining('web (100)pve1 · East'),
+    expect.stringContaining('web (100)pve1 · West'),
   ])
   fireEvent.keyDown(field(), { key: 'ArrowDown' })
   expect(field().getAttribute('aria-activedescendant')).toBe('palette-1')
@@ -111,7 +111,7 @@ it('shows only the best matches of 5,000 guests', () => {
   type('guest-5')
   expect(screen.getAllByRole('option')).toHaveLength(30)
   type('guest-5099')
-  expect(options()[0]).toContain('5099 · pve1')
+  expect(options()[0]).toContain('guest-5099 (5099)')
 })
 
 it('offers pages and commands', () => {

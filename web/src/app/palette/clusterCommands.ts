@@ -1,11 +1,11 @@
 import type { GuestView } from '../../contract/hubs.gen.ts'
 import { openActionDialog } from '../../features/actions/dialogStore.ts'
-import { getGuestPowerActions } from '../../features/actions/resourceActions.ts'
+import { formatGuest, getGuestPowerActions } from '../../features/actions/resourceActions.ts'
 import { runWithSsh } from '../../features/actions/ssh/availability.ts'
 import { startAction } from '../../features/actions/startAction.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { focusOrOpenTerminal } from '../../features/terminal/store.ts'
-import { createCommand, type PaletteEntry } from './paletteEntry.ts'
+import { createCommand, createEntry, type PaletteEntry } from './paletteEntry.ts'
 
 const GUEST_DIALOGS = [
   { kind: 'migrate', verb: 'Migrate', keywords: 'move' },
@@ -45,16 +45,22 @@ export function getGuestCommands(cluster: Cluster, guest: GuestView): PaletteEnt
     return []
   }
   const { name, vmid } = guest
-  const detail = `${vmid} · ${guest.node} · ${cluster.header.name}`
+  const createGuestCommand = (verb: string, suffix: string, keywords: string, action: () => void) =>
+    createEntry({
+      kind: 'command',
+      title: `${verb} ${formatGuest(guest)}${suffix}`,
+      searchTitle: `${verb} ${name}${suffix}`,
+      detail: `${guest.node} · ${cluster.header.name}`,
+      keywords: `${vmid} ${keywords}`,
+      action,
+    })
   const commands = GUEST_DIALOGS.filter(({ kind }) => !guest.template || kind === 'clone').map(
     ({ kind, verb, keywords }) =>
-      createCommand(`${verb} ${name}…`, detail, keywords, () =>
-        openActionDialog({ kind, cluster: cluster.key, vmid }),
-      ),
+      createGuestCommand(verb, '…', keywords, () => openActionDialog({ kind, cluster: cluster.key, vmid })),
   )
   if (guest.status === 'running') {
     const openConsole = () => focusOrOpenTerminal(cluster.key, `console/${vmid}`, name)
-    commands.push(createCommand(`Open text console of ${name}`, detail, CONSOLE_KEYWORDS, openConsole))
+    commands.push(createGuestCommand('Open text console of', '', CONSOLE_KEYWORDS, openConsole))
   }
   return commands
 }

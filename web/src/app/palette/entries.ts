@@ -1,4 +1,5 @@
 import type { GuestView } from '../../contract/hubs.gen.ts'
+import { formatGuest } from '../../features/actions/resourceActions.ts'
 import { canOpen, hasRole, type Role, useSessionStore } from '../../features/auth/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { supportsHa } from '../../features/clusters/supportsHa.ts'
@@ -45,9 +46,10 @@ function getResourceEntries({ key, header, nodes, guests, storages }: Cluster): 
     ...Array.from(guests.values(), (guest) =>
       createEntry({
         kind: 'guest',
-        title: guest.name,
-        detail: `${guest.vmid} · ${guest.node} · ${header.name}`,
-        keywords: `${guest.type === 'vm' ? 'vm' : 'ct container'} ${guest.tags.join(' ')}`,
+        title: formatGuest(guest),
+        searchTitle: guest.name,
+        detail: `${guest.node} · ${header.name}`,
+        keywords: `${guest.vmid} ${guest.type === 'vm' ? 'vm' : 'ct container'} ${guest.tags.join(' ')}`,
         status: guest.template ? 'template' : getStatus(guest),
         action: guestPath(key, guest.vmid),
       }),

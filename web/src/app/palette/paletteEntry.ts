@@ -12,6 +12,8 @@ export interface PaletteEntry {
 }
 
 interface EntryOptions extends Pick<PaletteEntry, 'kind' | 'title' | 'detail' | 'action'> {
+  /** The text that is ranked in place of the title, such as a guest's name without its VMID. */
+  readonly searchTitle?: string
   readonly keywords?: string
   readonly status?: string
 }
@@ -21,6 +23,7 @@ export function createEntry({
   title,
   detail,
   action,
+  searchTitle = title,
   keywords = '',
   status,
 }: EntryOptions): PaletteEntry {
@@ -29,7 +32,7 @@ export function createEntry({
     kind,
     title,
     detail,
-    searchTexts: [title.toLowerCase(), `${detail} ${keywords}`.toLowerCase()],
+    searchTexts: [searchTitle.toLowerCase(), `${detail} ${keywords}`.toLowerCase()],
     status: status ?? null,
     action,
   }

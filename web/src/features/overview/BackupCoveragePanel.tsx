@@ -5,6 +5,7 @@ import type { BackupCoverage, BackupProtection, GuestBackupCoverage } from '../.
 import { formatCount } from '../../lib/format.ts'
 import { scopedPath } from '../../lib/paths.ts'
 import { buildPath } from '../../lib/urlPath.ts'
+import { formatGuest } from '../actions/resourceActions.ts'
 import { BackUpButton } from '../backups/BackUpButton.tsx'
 import { BACKUP_STATES } from '../backups/backupStates.ts'
 import { useBackupCoverage } from '../backups/useBackupCoverage.ts'
@@ -103,7 +104,7 @@ function GuestRow({
     <li className="coverage-guest">
       <div className="overview-name">
         <Link className="link truncate" to={buildPath('c', cluster, 'guest', vmid, 'backups')}>
-          {name}
+          {formatGuest({ name, vmid })}
         </Link>
         {logUrl === null ? (
           <span className="overview-detail">{BACKUP_STATES[state].label}</span>
@@ -115,7 +116,7 @@ function GuestRow({
       </div>
       <BackUpButton cluster={cluster} vmid={vmid}>
         <span aria-hidden="true">Back up now…</span>
-        <span className="sr-only">Back up now: {name}</span>
+        <span className="sr-only">Back up now: {formatGuest({ name, vmid })}</span>
       </BackUpButton>
     </li>
   )

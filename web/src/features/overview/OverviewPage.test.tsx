@@ -111,9 +111,9 @@ it('ranks running guests by the selected metric', () => {
     panel('Top consumers')
       .getAllByRole('listitem')
       .map((item) => item.querySelector('a')?.textContent)
-  expect(names()).toEqual(['busy', 'idle'])
+  expect(names()).toEqual(['busy (101)', 'idle (100)'])
   fireEvent.click(panel('Top consumers').getByRole('radio', { name: 'Memory' }))
-  expect(names()).toEqual(['idle', 'busy'])
+  expect(names()).toEqual(['idle (100)', 'busy (101)'])
 })
 
 it('links to the guests without a backup', async () => {

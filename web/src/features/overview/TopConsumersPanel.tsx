@@ -6,6 +6,7 @@ import { ViewSwitch } from '../../components/ViewSwitch.tsx'
 import type { GuestView } from '../../contract/hubs.gen.ts'
 import { formatByteRate, formatBytes, safeRatio } from '../../lib/format.ts'
 import { guestPath, scopedPath } from '../../lib/paths.ts'
+import { formatGuest } from '../actions/resourceActions.ts'
 import { DataNotices } from './DataNotices.tsx'
 import type { PanelProps } from './panelProps.ts'
 import { CONSUMER_METRICS, type ConsumerMetric, getConsumption, rankGuests } from './rankings.ts'
@@ -37,10 +38,10 @@ export function TopConsumersPanel({ scope, clusters }: PanelProps) {
           >
             <div className="overview-name">
               <Link className="link truncate" to={guestPath(cluster.key, guest.vmid)}>
-                {guest.name}
+                {formatGuest(guest)}
               </Link>
               <span className="overview-detail truncate">
-                {guest.vmid} · {clusters.length > 1 ? cluster.name : guest.node}
+                {clusters.length > 1 ? cluster.name : guest.node}
               </span>
             </div>
             <Consumption guest={guest} metric={metric} />

@@ -3,7 +3,8 @@ import { Notice } from '../../../components/Notice.tsx'
 import { Page } from '../../../components/Page.tsx'
 import { PageTabs } from '../../../components/PageTabs.tsx'
 import type { GuestView } from '../../../contract/hubs.gen.ts'
-import { formatGuestId } from '../../../features/clusters/resources/guestFacts.ts'
+import { formatGuest } from '../../../features/actions/resourceActions.ts'
+import { formatGuestType } from '../../../features/clusters/resources/guestFacts.ts'
 import { useClusterStore } from '../../../features/clusters/store.ts'
 import { GuestButtons } from '../../../features/guests/detail/GuestButtons.tsx'
 import { GuestVitals } from '../../../features/guests/detail/GuestVitals.tsx'
@@ -39,14 +40,14 @@ export default function GuestPage({ cluster, params }: PageProps) {
   return (
     <Page
       className="guest-page"
-      title={guest.name}
+      title={formatGuest(guest)}
       documentTitle={[tab?.id && tab.title, guest.name, clusterName].filter(Boolean).join(' · ')}
       breadcrumb={breadcrumb}
       status={
         <>
           <GuestStatus cluster={cluster} guest={guest} />
           <span className="dim">
-            {formatGuestId(guest)} on {guest.node}
+            {formatGuestType(guest)} on {guest.node}
           </span>
         </>
       }

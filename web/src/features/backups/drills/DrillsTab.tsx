@@ -11,11 +11,14 @@ import type { PageProps } from '../../../lib/pageProps.ts'
 import { api } from '../../../lib/request.ts'
 import { buildPath } from '../../../lib/urlPath.ts'
 import { ActionButton } from '../../actions/ActionButton.tsx'
+import { isRunFinished, useToolRunStore } from '../../actions/store.ts'
 import { useHasRole, useHasWholeClusters } from '../../auth/store.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 import { formatBackupTime } from '../formatBackupTime.ts'
 
 const REFRESH_MS = 5_000
+/** Until a test that was just started is in the list. */
+const STARTING_REFRESH_MS = 1_000
 const NEWEST_FIRST: Sort = { id: 'started', desc: true }
 
 const RESULTS: Readonly<Record<RestoreDrillResult, { readonly label: string; readonly tone: BadgeTone }>> = {
@@ -112,10 +115,21 @@ const COLUMNS: readonly Column<RestoreDrill>[] = [
 const getRowId = ({ id }: RestoreDrill) => id
 
 export default function DrillsTab({ cluster }: PageProps) {
+  const isTesting = useToolRunStore(({ runs }) =>
+    [...runs.values()].some(
+      (run) =>
+        run.tool === 'test_restore' &&
+        !isRunFinished(run) &&
+        (cluster === '' || run.args.cluster === cluster),
+    ),
+  )
   const drills = useQuery({
     queryKey: ['restoreDrills', cluster],
     queryFn: () => getDrills(cluster),
-    refetchInterval: REFRESH_MS,
+    refetchInterval: ({ state }) =>
+      isTesting && !state.data?.items.some(({ result }) => result === 'running')
+        ? STARTING_REFRESH_MS
+        : REFRESH_MS,
   })
   const columns = useMemo(() => (cluster === '' ? [...COLUMNS, CLUSTER_COLUMN] : COLUMNS), [cluster])
   const onlyCluster = useClusterStore(({ clusters }) => {
@@ -135,7 +149,7 @@ export default function DrillsTab({ cluster }: PageProps) {
           getRowId={getRowId}
           defaultSort={NEWEST_FIRST}
           empty={
-            <EmptyState title="No restore tests">
+            <EmptyState title={isTesting ? 'Starting the restore test…' : 'No restore tests'}>
               A restore test restores a backup to an isolated temporary guest, checks that it boots, and
               deletes it.
             </EmptyState>
