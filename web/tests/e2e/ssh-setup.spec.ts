@@ -36,7 +36,7 @@ test('Upgrade leads to the setup, one pasted command enables all nodes, and anot
   nodes = sandbox
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/updates')
-  await expect(page.getByText(/needs SSH/)).toHaveText('Installing updates needs SSH.')
+  await expect(page.getByText(/needs SSH/)).toHaveText('Updating nodes and containers needs SSH.')
   await page.getByRole('region', { name: 'pve1' }).getByRole('button', { name: 'Upgrade' }).click()
 
   const dialog = page.getByRole('dialog', { name: 'Set up SSH' })

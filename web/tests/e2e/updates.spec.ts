@@ -83,7 +83,7 @@ test('lists the updates of all nodes, and explains missing container data', asyn
   for (const node of ['pve1', 'pve2', 'pve3']) {
     await expect(page.getByRole('region', { name: node })).toContainText(/\d+ packages/)
   }
-  await expect(page.getByText(/needs SSH/)).toHaveText('Installing updates needs SSH.')
+  await expect(page.getByText(/needs SSH/)).toHaveText('Updating nodes and containers needs SSH.')
   await expect(page.getByText('It is missing on pve2, pve3.')).toBeVisible()
   await page.getByRole('region', { name: 'pve1' }).getByRole('button', { name: 'Show packages' }).click()
   await expect(page.getByRole('table', { name: 'Packages on pve1' })).toContainText(' → ')
@@ -132,5 +132,5 @@ test('lists only update schedules, and redirects the released URLs', async ({ pa
 
   await page.goto(`${server.url}/c/lab/updates/pve2`)
   await expect(page).toHaveURL(/\/c\/lab\/node\/pve2\/updates$/)
-  await expect(page.getByText('Installing updates needs SSH.')).toBeVisible()
+  await expect(page.getByText('Updating nodes and containers needs SSH.')).toBeVisible()
 })

@@ -167,7 +167,6 @@ internal sealed class DeletionRunner(
             Protected = true,
             Prune = false,
         };
-        run.Step = "Final backup:";
         await taskRunner.RunAsync(
             handle,
             $"The final backup to {storage}",
@@ -207,7 +206,6 @@ internal sealed class DeletionRunner(
                 wait.Cancel();
             }
         });
-        run.Step = "Deleting:";
         await taskRunner.RunAsync(
             handle,
             "The deletion",

@@ -7,6 +7,7 @@ import { StatusIcon } from '../../components/StatusIcon.tsx'
 import type { RunbookRun, RunbookView } from '../../contract/rest.gen.ts'
 import { formatDuration, formatTimestamp } from '../../lib/format.ts'
 import { buildPath } from '../../lib/urlPath.ts'
+import { formatToolName } from '../actions/formatTool.ts'
 import { useHasRole } from '../auth/store.ts'
 import { setRunbookEnabled } from '../problems/api.ts'
 import { problemPath } from '../problems/problemDisplay.ts'
@@ -40,9 +41,9 @@ export function RunbookRow({
         </p>
         <p>{summary}</p>
         <p className="problem-meta">
-          Tool:{' '}
+          Action:{' '}
           <Link className="link" to={buildPath('tools', tool)}>
-            {tool}
+            {formatToolName(tool)}
           </Link>{' '}
           · Cooldown: {formatDuration(coolDownSeconds)}
         </p>

@@ -48,11 +48,11 @@ const getColumns = (cluster: string): readonly Column<HaGuestView>[] => [
     hideHeader: true,
     align: 'right',
     wrap: true,
-    width: 170,
+    width: 110,
     cell: ({ vmid, name }) =>
       name !== null && (
         <ActionButton cluster={cluster} request={getRemoveFromHaRequest(cluster, { vmid, name })}>
-          Remove from HA
+          Remove <span className="sr-only">from HA</span>
         </ActionButton>
       ),
   },

@@ -83,6 +83,7 @@ export function RouteList({ view }: { readonly view: NotificationsView }) {
         ))}
       </ul>
       {routes.length === 0 && <p className="text-warn">No routing rules. No notifications are sent.</p>}
+      {routes.length > 0 && <p className="dim">To set quiet hours, edit a rule.</p>}
       {editedIndex === null ? (
         <ErrorMessage error={save.error} />
       ) : (

@@ -41,7 +41,7 @@ export function ProblemRow({ scope, problem, currentTarget, canFix = true, child
           {clusterLabel !== null && since !== null && ' · '}
           {since !== null && (
             <>
-              for <ElapsedTime since={since} />
+              open for <ElapsedTime since={since} />
             </>
           )}
         </span>

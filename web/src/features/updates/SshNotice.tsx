@@ -27,7 +27,7 @@ export function SshNotice({ cluster, node }: Props) {
     return null
   }
   return (
-    <Notice title="Installing updates needs SSH." banner>
+    <Notice title="Updating nodes and containers needs SSH." banner>
       {node === undefined && names.length < nodeCount && (
         <p>
           It is missing on{' '}
