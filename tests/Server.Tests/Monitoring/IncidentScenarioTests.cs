@@ -321,7 +321,7 @@ public sealed class IncidentScenarioTests
         var incidentCount = rig.ListIncidents().Count;
         await rig.AdvanceAsync(Minute * 30, 10);
         Assert.Equal(attempts.Count, (await rig.GetToolCallersAsync()).Count);
-        Assert.Contains("would not help", incident.Blocked, StringComparison.Ordinal);
+        Assert.Equal("db (102) crashed 3 times in 10 minutes. Restarts are paused.", incident.Blocked);
         Assert.Equal((incident.Id, incidentCount), (rig.ListIncidents()[0].Id, rig.ListIncidents().Count));
     }
 
