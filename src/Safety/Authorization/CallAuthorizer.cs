@@ -18,6 +18,8 @@ internal sealed record AuthorizationResult(
 /// </summary>
 internal sealed class CallAuthorizer(KernelContext context)
 {
+    // A refusal can end with a command to copy, which must not be truncated.
+    private const int MaxStateErrorLength = 1000;
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
     /// <summary>
@@ -225,7 +227,7 @@ internal sealed class CallAuthorizer(KernelContext context)
     {
         if (call.StateError is { } stateError)
         {
-            return PlainText.Shown(context.Rules.Output.Clean(stateError), 500);
+            return PlainText.Shown(context.Rules.Output.Clean(stateError), MaxStateErrorLength);
         }
 
         return turn.Seen is { } reviewedDigest && reviewedDigest != call.PreviewDigest

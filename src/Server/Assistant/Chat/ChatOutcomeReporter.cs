@@ -32,6 +32,7 @@ internal sealed partial class ChatOutcomeReporter(
 {
     private const int MaxTracked = 1_000;
     private const int MaxOutputLength = 4_000;
+    private const int MaxErrorLength = 1_000;
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan MaxTrackingTime = TimeSpan.FromHours(24);
@@ -370,7 +371,7 @@ internal sealed partial class ChatOutcomeReporter(
     {
         if (answer.Status is not ToolStatus.Completed)
         {
-            return answer.Text is { Length: > 0 } reason ? $" {PlainText.Shown(reason, 500)}" : "";
+            return answer.Text is { Length: > 0 } reason ? $" {PlainText.Shown(reason, MaxErrorLength)}" : "";
         }
 
         if (command is not null)

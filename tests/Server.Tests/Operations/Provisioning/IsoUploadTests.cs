@@ -132,7 +132,9 @@ public sealed class IsoUploadTests(SharedServers shared) : IClassFixture<SharedS
         await rig.AssertRefusedAsync(
             "upload_iso",
             CreateArgs(new('a', 32), "a.iso", 1),
-            "pveum role add JarvisDownloads"
+            "`pveum role add JarvisDownloads --privs Datastore.AllocateTemplate ; "
+                + "pveum role modify JarvisDownloads --privs Datastore.AllocateTemplate --append 1 ; "
+                + "pveum acl modify / --roles JarvisDownloads --users root@pam --tokens 'root@pam!watch'`"
         );
     }
 
