@@ -25,6 +25,8 @@ With --cluster, only the contract suite runs. It creates, changes and removes gu
 
   --cluster URL         a node of the cluster, such as https://192.0.2.10:8006
   --token-file FILE     file with an administrator's API token, USER@REALM!NAME=SECRET
+  --jarvis-token-file FILE
+                        file with the API token that Jarvis uses; the default is the administrator's
   --vmids FIRST-LAST    at least 20 unused VMIDs for the suite's guests, such as 9000-9019
   --fingerprint HEX     SHA-256 fingerprint of the node's certificate; without it, any certificate is trusted
   --vm-template VMID    a Linux VM template with the guest agent, which the suite clones
@@ -58,7 +60,7 @@ while (($#)); do
     --quick) quick=yes ;;
     --full) [[ $level == long ]] || level=full ;;
     --long) level=long ;;
-    --cluster | --token-file | --vmids | --fingerprint | --vm-template | --jarvis | --password-file)
+    --cluster | --token-file | --jarvis-token-file | --vmids | --fingerprint | --vm-template | --jarvis | --password-file)
       [[ -n ${2:-} ]] || misuse "$1 needs a value"
       name=${1#--}
       name=${name//-/_}

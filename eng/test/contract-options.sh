@@ -18,6 +18,7 @@ check_contract_options() {
 
   [[ -n ${CONTRACT_TOKEN_FILE:-} ]] || misuse "--cluster needs --token-file"
   resolve_file_option CONTRACT_TOKEN_FILE --token-file
+  if [[ -n ${CONTRACT_JARVIS_TOKEN_FILE:-} ]]; then resolve_file_option CONTRACT_JARVIS_TOKEN_FILE --jarvis-token-file; fi
 
   [[ -n ${CONTRACT_VMIDS:-} ]] || misuse "--cluster needs --vmids, a range of unused VMIDs such as 9000-9019"
   if [[ ! $CONTRACT_VMIDS =~ $range ]] || ((BASH_REMATCH[2] - BASH_REMATCH[1] < 19)); then

@@ -35,11 +35,11 @@ test('convert_to_template waits for the task of a container', async () => {
   expect((await container.getConfig()).template).toBe(1)
 })
 
-describe('upload_iso', () => {
-  const storage = iso.split(':')[0] ?? ''
+describe.each([node, resources.otherNode].filter((name) => name !== null))('upload_iso to %s', (node) => {
   const fileName = `${MARKER}-upload.iso`
-  const volume = `${storage}:iso/${fileName}`
   const content = randomBytes(3_000_001)
+  let storage = ''
+  let volume = ''
   let isDenied = false
 
   const findFile = async () =>
@@ -63,6 +63,10 @@ describe('upload_iso', () => {
   }
 
   beforeAll(async () => {
+    // A local storage shows that the file arrived on this node.
+    const storages = await proxmox.listStorages(node, 'iso')
+    storage = (storages.find(({ shared }) => !shared) ?? storages[0])?.storage ?? ''
+    volume = `${storage}:iso/${fileName}`
     const { actions } = await jarvis.request<DeniedActions>('GET', `${nodeApi}/denied-actions`)
     isDenied = actions.some(({ tool }) => tool === 'upload_iso')
     await removeFile()

@@ -1,30 +1,20 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import { clickButton, trustCertificate } from '../support/connect.ts'
+import { documented, startWithDocumentedToken } from '../support/documentedToken.ts'
 import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
-import { Server, Simulator } from '../support/stack.ts'
+import { Server, type Simulator } from '../support/stack.ts'
 
-const manual = readFileSync(join(import.meta.dirname, '../../../docs/privileges.md'), 'utf8')
-const documented = (labels: string) =>
-  manual.split(`<!-- commands: ${labels} -->\n\`\`\`sh\n`)[1]?.split('\n```')[0] ?? `no block for ${labels}`
-
-let folder: string
 let lab: Simulator
 let server: Server
 
 test.beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'jarvis-pveum-'))
-  writeFileSync(join(folder, 'commands'), documented('monitor 7 8 9'))
-  lab = await Simulator.start('--scenario', 'three-nodes', '--pveum', join(folder, 'commands'))
+  lab = await startWithDocumentedToken(['monitor 7 8 9'], '--scenario', 'three-nodes')
   server = await Server.start([])
 })
 
 test.afterAll(async () => {
   await server?.stop()
   await lab?.stop()
-  rmSync(folder, { recursive: true, force: true })
 })
 
 test('a cluster is added with the documented monitor-only token, and a disabled action names the missing privilege', async ({
@@ -47,7 +37,7 @@ test('a cluster is added with the documented monitor-only token, and a disabled 
   await checkAccessibility(page, 'monitor only, with an extra')
 
   await page.getByRole('radio', { name: 'Monitor and manage', exact: true }).check()
-  await expect(commands).toHaveJSProperty('textContent', documented('manage 8 9'))
+  await expect(commands).toHaveJSProperty('textContent', documented('manage 9'))
   await page.getByLabel('API token').fill(lab.ready.pveumToken ?? '')
   await clickButton(page, 'Test connection')
   await expect(page.getByText(/To manage the cluster, this token also needs .*VM\.PowerMgmt/)).toBeVisible()

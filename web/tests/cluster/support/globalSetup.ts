@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import type { TestProject } from 'vitest/node'
-import { admin, Server, Simulator } from '../../support/stack.ts'
+import { startWithDocumentedToken } from '../../support/documentedToken.ts'
+import { admin, Server } from '../../support/stack.ts'
 import { JarvisApi, type JarvisConnection } from './jarvisApi.ts'
 import { removeOwnResources, requireNoForeignResources, type VmidRange } from './ownership.ts'
 import { ProxmoxApi, type ProxmoxConnection, readCertificate } from './proxmoxApi.ts'
@@ -25,7 +26,9 @@ declare module 'vitest' {
 
 interface Target {
   readonly url: string
+  /** The administrator's token, with which the suite prepares and judges. */
   readonly token: string
+  readonly jarvisToken: string
   readonly fingerprint: string | undefined
   readonly range: VmidRange
   readonly vmTemplate: number | null
@@ -44,23 +47,29 @@ async function getTarget(cleanup: CleanupSteps): Promise<Target> {
     return {
       url: new URL(env.CONTRACT_CLUSTER).origin,
       token: readSecret(env.CONTRACT_TOKEN_FILE),
+      jarvisToken: readSecret(env.CONTRACT_JARVIS_TOKEN_FILE ?? env.CONTRACT_TOKEN_FILE),
       fingerprint: env.CONTRACT_FINGERPRINT,
       range: { first, last },
       vmTemplate: env.CONTRACT_VM_TEMPLATE ? Number(env.CONTRACT_VM_TEMPLATE) : null,
     }
   }
 
-  const simulator = await Simulator.start(
+  const version = env.SIMULATED_PVE ?? '8'
+  const agentRole = Number(version) >= 9 ? 'JarvisGuestCommands' : 'JarvisAgent'
+  const roles = [`manage ${version}`, agentRole, 'JarvisDownloads', 'JarvisHa', 'JarvisInstallMedia']
+  const simulator = await startWithDocumentedToken(
+    roles,
     '--scenario',
     'three-nodes',
     '--pve-version',
-    env.SIMULATED_PVE ?? '8',
+    version,
   )
   cleanup.push(simulator.stop)
-  const { endpoints, token } = simulator.ready
+  const { endpoints, token, pveumToken } = simulator.ready
   return {
     url: endpoints[0] ?? '',
     token,
+    jarvisToken: pveumToken ?? '',
     fingerprint: undefined,
     range: { first: 9000, last: 9019 },
     vmTemplate: 900,
@@ -101,7 +110,7 @@ async function setPassphrase(
 }
 
 async function prepare(cleanup: CleanupSteps): Promise<ContractSetup> {
-  const { url, token, range, vmTemplate, fingerprint: expected } = await getTarget(cleanup)
+  const { url, token, jarvisToken, range, vmTemplate, fingerprint: expected } = await getTarget(cleanup)
   const certificate = await readCertificate(url)
   const fingerprint = certificate.fingerprint256
   if (expected !== undefined && hexDigits(expected) !== hexDigits(fingerprint)) {
@@ -121,7 +130,7 @@ async function prepare(cleanup: CleanupSteps): Promise<ContractSetup> {
   const jarvisConnection = await getJarvis(range, cleanup)
   const jarvis = new JarvisApi(jarvisConnection)
   const key = jarvisConnection.cluster
-  await jarvis.request('POST', '/api/clusters', { key, address: url, token, fingerprint })
+  await jarvis.request('POST', '/api/clusters', { key, address: url, token: jarvisToken, fingerprint })
   cleanup.push(() => jarvis.request('DELETE', `/api/clusters/${key}`))
   // "Notify": Jarvis raises alerts, but applies no fixes to the cluster's other guests.
   await jarvis.request('PUT', '/api/monitor/autonomy', { cluster: key, level: 1 })
