@@ -152,7 +152,7 @@ public sealed class RunbookTests
         await rig.SendAsync(HttpMethod.Put, "/api/monitor/autonomy", new { level = 3 });
 
         var incident = await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Proposed, step: 2);
-        Assert.Contains("failed hours ago", incident.Blocked, StringComparison.Ordinal);
+        Assert.Equal("A backup now may slow down db (102).", incident.Blocked);
         Assert.Empty(await rig.GetToolCallersAsync("backup_guest"));
         await rig.ApproveAsync(incident.Id);
         await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Resolved, step: 2);
