@@ -43,6 +43,14 @@ public sealed class NotificationFactoryTests
     public void An_expected_state_is_not_called_a_threshold() =>
         Assert.EndsWith(
             "state: stopped (expected running)\nmemory: 97% (threshold 90%)",
+            Create("incident.diagnosed", "web (101): updated.", "diagnosing", "web (101) crashed.").Text,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void A_state_that_the_summary_names_is_not_repeated() =>
+        Assert.EndsWith(
+            "The kernel killed web.\nmemory: 97% (threshold 90%)",
             Create("incident.diagnosed", "web (101): updated.", "diagnosing").Text,
             StringComparison.Ordinal
         );
@@ -65,12 +73,17 @@ public sealed class NotificationFactoryTests
         Assert.Equal(path, NotificationFactory.FromEvent(new(1, DateTimeOffset.UnixEpoch, problem))!.Path);
     }
 
-    private static Notification Create(string type, string summary, string state)
+    private static Notification Create(
+        string type,
+        string summary,
+        string state,
+        string incidentSummary = "web (101) stopped unexpectedly."
+    )
     {
         var data = JsonElement.Parse(
             $$"""
             {
-              "id": "i1", "state": "{{state}}", "severity": "critical", "summary": "web (101) stopped unexpectedly.",
+              "id": "i1", "state": "{{state}}", "severity": "critical", "summary": "{{incidentSummary}}",
               "proposal": { "tool": "start_vm", "arguments": "{}", "inWords": "Start web (101) on pve1" },
               "blocked": "Approve only if needed.",
               "likelyCause": "The kernel killed web.",
