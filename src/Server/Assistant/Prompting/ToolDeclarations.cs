@@ -45,7 +45,6 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
             "get_snapshots",
             "get_storage",
             "get_vms",
-            "migrate_guest",
             "remember",
             "restart_container",
             "restart_vm",

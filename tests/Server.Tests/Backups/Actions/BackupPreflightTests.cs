@@ -39,7 +39,7 @@ public sealed class BackupPreflightTests
         await rig.AssertRefusedAsync(
             "backup_guest",
             new { guest = 101, storage = "nfs" },
-            $"(keep-last={before.Count}) allows"
+            $"(the last {before.Count} backups) allows"
         );
         Assert.Contains(
             "Skipped dns (101): Cannot back up dns (101)",

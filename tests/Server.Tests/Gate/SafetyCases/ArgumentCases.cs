@@ -258,11 +258,13 @@ public sealed class ArgumentCases(CaseRig rig)
             "\"--serial\":\"/dev/ttyS0\"",
             "\"lxc.mount.entry\":\"/ x none bind\"",
         ];
+        // The other channels are refused a user-only tool before its arguments are read.
         var calls =
             from tool in rig.Kernel.Invoker.Catalogue.Tools
             where
                 tool.Tier is > Tier.Green and < Tier.Black
                 && tool.Schema.GetProperty("properties").TryGetProperty("guest", out _)
+                && (channel is "rest" || !tool.UserOnly)
             from key in keys
             select (tool.Name, $$"""{"guest":104,{{key}}}""");
         // Chat channels use only a sample, because the conversation grows with every call.
