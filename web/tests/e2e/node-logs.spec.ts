@@ -52,7 +52,7 @@ test('Follow appends new lines, and pauses in a hidden tab', async ({ page }) =>
   await page.clock.install()
   await signIn(page, server.url, '/c/lab/node/pve2/logs?q=followed')
   await expect(lines(page)).toHaveCount(1)
-  await page.getByText('Follow', { exact: true }).click()
+  await page.getByRole('switch', { name: 'Follow' }).click()
   await log('cron', 'followed two')
   await expect(lines(page)).toHaveText([/followed one/, /followed two/])
 

@@ -52,7 +52,7 @@ public sealed class BackupPreflightTests
         await rig.AssertRefusedAsync(
             "bulk_guests",
             new { action = "backup", selector = new { node = "pve1" } },
-            $"(keep-last={before.Count}) allows"
+            $"(the last {before.Count} backups) allows"
         );
         var args = new
         {
