@@ -51,7 +51,9 @@ test('an operator goes from three guests without a backup to all covered', async
   await expect(cache).toContainText('No backup job includes this guest.')
 
   await page.getByRole('button', { name: 'Add 3 guests to a job' }).click()
-  await expect(dialog(page).getByRole('region', { name: 'Plan' })).toContainText('101,103,105,106')
+  await expect(dialog(page).getByRole('region', { name: 'Plan' })).toContainText(
+    'Adds cache (103), spare (105), files (106).',
+  )
   await submit(page, 'Add to job')
   await expect.poll(readJob).toMatchObject({ vmid: '101,103,105,106' })
   await expect(cache).not.toContainText('No backup job includes this guest.')

@@ -168,7 +168,9 @@ test.describe('on a phone', () => {
     for (const { url } of serverLinks.filter(({ name }) => name !== 'Setup' && name !== 'OAuthConsent')) {
       await page.goto(server.url + url)
       await waitForPageLoad(page)
-      await expect(page.getByRole('heading', { level: 1 }), url).not.toHaveText(/Not found|Access denied/)
+      // A link that opens a dialog hides the page behind it from assistive technology.
+      const heading = page.getByRole('heading', { level: 1, includeHidden: true })
+      await expect(heading, url).not.toHaveText(/Not found|Access denied/)
     }
     expect(pageErrors.filter((error) => !error.includes('404'))).toEqual([])
   })
