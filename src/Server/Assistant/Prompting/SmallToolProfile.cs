@@ -48,22 +48,33 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
         "shutdown_timeout_s",
         "start_order",
         "startup_delay_s",
+        "boot_position",
+        "driver_iso",
+        "virtio_drivers",
     ];
 
-    /// <summary>The tools that edit a guest's hardware, which that list has no room for either.</summary>
-    private static readonly string[] HardwareTools =
+    /// <summary>Less common tools that the list has no room for either. A model can still find and run them.</summary>
+    private static readonly string[] UnlistedTools =
     [
         "add_device",
+        "add_to_ha",
         "attach_disk",
+        "convert_to_template",
+        "create_replication_job",
         "detach_disk",
         "eject_iso",
         "insert_iso",
         "move_disk",
+        "refresh_vm_updates",
         "remove_device",
+        "remove_from_ha",
+        "restore_deleted_guest",
         "revert_pending_changes",
+        "run_replication",
         "set_container_features",
         "set_firmware",
         "update_disk",
+        "upload_iso",
     ];
 
     private readonly Lazy<IReadOnlyList<AITool>> _all = new(() =>
@@ -188,9 +199,8 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
         string.Join(
             "; ",
             from tool in catalog.Tools
-            where !HardwareTools.Contains(tool.Name)
             where tool.Tier is > Tier.Green and < Tier.Black
-            where !tool.UserOnly && tool.Name is not "restore_deleted_guest"
+            where !tool.UserOnly && !UnlistedTools.Contains(tool.Name)
             orderby tool.Name
             select $"{tool.Name}({DescribeParameters(tool.Schema)})"
         );
