@@ -110,7 +110,8 @@ internal sealed partial record TimedSentence(string Action, string Time, int? Ke
     [GeneratedRegex(
         $@"\A{Courtesy}(?:(?<verb>create|take|make|do|add|run) )?(?:an? )?"
             + "(?:(?<frequency>hourly|daily|nightly|weekly|monthly|quarterly|yearly) )?"
-            + @"(?<noun>restore (?:drill|test)|backup|snapshot|restart|reboot|shutdown|start|update|upgrade)(?<plural>s)?(?: schedule)? (?:of|for) (?<target>.+)\z",
+            + @"(?<noun>restore (?:drill|test)|backup|snapshot|restart|reboot|shutdown|start|update|upgrade)"
+            + @"(?<plural>s)?(?: schedule)? (?:of|for) (?<target>.+)\z",
         Options
     )]
     private static partial Regex NounPhrase { get; }
