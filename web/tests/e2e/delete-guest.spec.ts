@@ -66,7 +66,7 @@ for (const { name, vmid, viewport } of [
   })
 }
 
-test('the assistant links to the dialog, which refuses a running guest', async ({ page }) => {
+test('the assistant links to the dialog, which shuts a running guest down first', async ({ page }) => {
   await signIn(page, server.url, '/chat')
   await page.getByLabel('Message').fill('delete cache')
   await page.keyboard.press('Enter')
@@ -78,4 +78,9 @@ test('the assistant links to the dialog, which refuses a running guest', async (
   await expect(dialog).toContainText('Cannot delete cache (103): it is not stopped. Shut it down first.')
   await dialog.getByLabel('Type “cache” to confirm').fill('cache')
   await expect(dialog.getByRole('button', { name: 'Back up and delete' })).toBeDisabled()
+
+  await dialog.getByRole('button', { name: 'Shut down' }).click()
+
+  await expect(dialog.getByRole('region', { name: 'Plan' })).toContainText('Back up cache (103) to nfs')
+  await expect(dialog.getByRole('button', { name: 'Back up and delete' })).toBeEnabled()
 })

@@ -14,7 +14,7 @@ using GuestType = Jarvis.Proxmox.GuestType;
 namespace Jarvis.Server.Backups.Deletion;
 
 /// <summary>Checks that a guest can be deleted, and lists what goes with it.</summary>
-internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData)
+internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, SharedVolumeCheck sharedVolumes)
 {
     private const string Deleted = "deleted";
     private const int MaxNamedSnapshots = 20;
@@ -32,6 +32,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData)
         RequireName(handle, guest.Config, typedName);
         await guest.RequireNoLinkedClonesAsync(handle, cancellationToken);
         var backupStorage = SelectStorage(handle, finalBackup, storage);
+        var unreadWarning = await sharedVolumes.RequireUnsharedAsync(handle, guest.Config, cancellationToken);
         var volumes = GuestVolume.From(guest.Config).Where(v => !v.IsCdrom || v.IsCloudInit).ToList();
         var replication = (await handle.Client.GetReplicationJobsAsync(cancellationToken))
             .Where(job => job.Guest == handle.Vmid)
@@ -67,6 +68,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData)
                 .. backupStorage is null
                     ? ["Without a final backup, the guest's current data cannot be recovered."]
                     : DescribeBackupGaps(handle, guest, volumes, backupStorage),
+                .. unreadWarning is null ? [] : (string[])[unreadWarning],
                 .. replication.Select(job =>
                     $"Proxmox leaves the replicated disks on {job.Target}. Remove them there."
                 ),

@@ -17,6 +17,7 @@ internal sealed class DeletionRunner(
     ProxmoxTaskRunner taskRunner,
     DeletedGuestStore store,
     DeletionRecorder recorder,
+    SharedVolumeCheck sharedVolumes,
     TimeProvider time
 )
 {
@@ -37,8 +38,11 @@ internal sealed class DeletionRunner(
         {
             if (storage is not null)
             {
-                await RequireUnchangedAsync(handle, run, cancellationToken);
+                var before = await RequireUnchangedAsync(handle, run, cancellationToken);
                 backup = await BackUpAsync(handle, storage, run, cancellationToken);
+
+                // The approval has checked this, but a backup can take hours.
+                await sharedVolumes.RequireUnsharedAsync(handle, before.Config, cancellationToken);
             }
 
             var guest = await RequireUnchangedAsync(handle, run, cancellationToken);

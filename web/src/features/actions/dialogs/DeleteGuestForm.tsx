@@ -1,10 +1,12 @@
 import { ActionForm } from '../form/ActionForm.tsx'
 import { useFormModel } from '../form/FormModel.ts'
 import { CheckboxInput, TextInput } from '../form/inputs.tsx'
-import { formatGuest } from '../resourceActions.ts'
+import { formatGuest, getGuestPowerActions } from '../resourceActions.ts'
+import { useRunningAction } from '../useRunningAction.ts'
 import { getStorages, OptionsProblems, readStorage, StorageSelect } from './pickers.tsx'
 import type { GuestFormProps } from './props.ts'
 import { useProvisioningOptions } from './queries.ts'
+import { ShutDownOffer } from './ShutDownOffer.tsx'
 
 /** Shows the plan at once, so that the user reads it before typing the name. */
 export function DeleteGuestForm({ cluster, guest, onClose }: GuestFormProps) {
@@ -12,6 +14,8 @@ export function DeleteGuestForm({ cluster, guest, onClose }: GuestFormProps) {
   const options = useProvisioningOptions(cluster, guest.node)
   const storages = getStorages(options.data, 'backup')
   const finalBackup = form.flag('final_backup')
+  const runningAction = useRunningAction(cluster, guest.vmid)
+  const shutDown = getGuestPowerActions(cluster, guest).find(({ tool }) => tool.startsWith('shutdown_'))
   const request = {
     title: `Delete ${formatGuest(guest)}`,
     tool: 'delete_guest',
@@ -25,6 +29,8 @@ export function DeleteGuestForm({ cluster, guest, onClose }: GuestFormProps) {
   }
   return (
     <ActionForm
+      // The plan is read again once the guest has stopped.
+      key={guest.status === 'stopped' && runningAction === null ? 'stopped' : 'busy'}
       form={form}
       request={request}
       submitLabel={finalBackup ? 'Back up and delete' : 'Delete without backup'}
@@ -32,6 +38,7 @@ export function DeleteGuestForm({ cluster, guest, onClose }: GuestFormProps) {
       danger
       onClose={onClose}
     >
+      {shutDown && <ShutDownOffer request={shutDown} runningAction={runningAction} />}
       <TextInput name="confirm_name" label={`Type “${guest.name}” to confirm`} />
       <CheckboxInput
         name="final_backup"
