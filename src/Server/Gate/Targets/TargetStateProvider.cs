@@ -36,7 +36,9 @@ internal sealed class TargetStateProvider(
                 case Kind.Node:
                     if (cluster.Current.Node(query.Text) is { Missing: false } node)
                     {
-                        matches.Add(ToState(cluster, node));
+                        // An approval is bound to a node's running guests, which adding something to the node does not affect.
+                        var state = ToState(cluster, node);
+                        matches.Add(query.Effect is Effect.Adds ? state with { Holds = [] } : state);
                     }
                     break;
                 case Kind.Service:

@@ -51,6 +51,30 @@ public sealed class CreateGuestToolsTests
     }
 
     [Fact]
+    public async Task A_plan_stays_valid_when_another_guest_starts_on_the_node_and_the_next_ID_is_taken()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var args = new
+        {
+            node = "pve3",
+            name = "desk",
+            iso = Image,
+        };
+        var creation = await GetPlanDigestAsync("create_vm", args);
+        var reboot = await GetPlanDigestAsync("reboot_node", new { node = "pve3" });
+
+        await rig.PostToProxmoxAsync("/nodes/pve3/qemu/105/status/start");
+        await rig.PostToProxmoxAsync("/nodes/pve3/qemu", ("vmid", "107"));
+        await rig.AdvanceOneMinuteAsync();
+
+        Assert.Equal(creation, await GetPlanDigestAsync("create_vm", args));
+        Assert.NotEqual(reboot, await GetPlanDigestAsync("reboot_node", new { node = "pve3" }));
+
+        async Task<string?> GetPlanDigestAsync(string tool, object arguments) =>
+            (await rig.CallAsync(tool, arguments, dryRun: true)).Answer.GetProperty("seen").GetString();
+    }
+
+    [Fact]
     [CoversTools("create_vm")]
     public async Task VM_is_created_with_an_ISO_in_its_drive_and_not_started()
     {
