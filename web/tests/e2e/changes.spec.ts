@@ -23,7 +23,7 @@ test('an edit in Proxmox appears in the timeline with its user and diff', async 
     .getByRole('navigation', { name: 'Guest sections' })
     .getByRole('link', { name: 'Changes' })
     .click()
-  await expect(page.getByText('The history of the configuration of guest 105 starts at')).toBeVisible()
+  await expect(page.getByText('The history of the configuration of spare (105) starts at')).toBeVisible()
 
   await proxmoxRequest(lab, 'PUT', '/nodes/pve3/qemu/105/config', { cores: '3' })
   const change = page.getByRole('listitem').filter({ hasText: 'CPU cores changed' })

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.IO.Compression;
 using System.Text.Json;
@@ -20,6 +21,7 @@ internal sealed partial class ClusterStateHistory(
 )
 {
     private const int MaxEventPages = 20;
+    private const int MaxEventsForName = 5;
     private static readonly TimeSpan SnapshotInterval = TimeSpan.FromHours(1);
     private readonly Dictionary<string, (string Instance, long Taken)> _lastSnapshots = new(StringComparer.Ordinal);
     private readonly Lock _lock = new();
@@ -192,6 +194,89 @@ internal sealed partial class ClusterStateHistory(
         );
     }
 
+    /// <summary>Returns the last recorded names of a cluster's guests by VMID, as far as they can be read.</summary>
+    public async Task<IReadOnlyDictionary<int, string>> GetGuestNamesAsync(
+        LiveCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var now = clock.GetUtcNow();
+        if (await FindNearestSnapshotAsync(cluster.Key, now, cancellationToken) is not { } snapshot)
+        {
+            return new Dictionary<int, string>();
+        }
+
+        var names = snapshot.State.GuestNames?.ToDictionary() ?? [];
+        try
+        {
+            var (changes, _) = await GetLastEventPerTargetAsync(
+                cluster,
+                "guest",
+                snapshot.Event,
+                now,
+                cancellationToken
+            );
+            foreach (var (row, newState) in changes.Values)
+            {
+                if (ResourceRef.Parse(row.Event.Target).Vmid is not { } vmid)
+                {
+                    continue;
+                }
+
+                if (newState?.Status is "gone")
+                {
+                    names.Remove(vmid);
+                }
+                else if (IsName(newState?.Name, vmid))
+                {
+                    names[vmid] = newState.Name;
+                }
+            }
+        }
+        catch (EventLogUnavailableException)
+        {
+            // The snapshot lacks only the changes of its last hour.
+        }
+
+        return names;
+    }
+
+    /// <summary>Returns the last recorded name of a guest that existed at the given time, or null.</summary>
+    public async Task<string?> FindGuestNameAsync(
+        LiveCluster cluster,
+        int vmid,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var page = await events.ReadAsync(
+                new()
+                {
+                    Type = "guest",
+                    Cluster = cluster.Key,
+                    Target = ResourceRef.Guest(vmid),
+                    Limit = MaxEventsForName,
+                },
+                cancellationToken
+            );
+            var names = page.Items.Select(row => StateChangeData.Read(row.Event.Data)?.Name);
+            if (names.FirstOrDefault(name => IsName(name, vmid)) is { } latest)
+            {
+                return latest;
+            }
+        }
+        catch (EventLogUnavailableException)
+        {
+            // A snapshot may still have the name.
+        }
+
+        var snapshot = await FindNearestSnapshotAsync(cluster.Key, at, cancellationToken);
+        var stored = snapshot?.State.GuestNames?.GetValueOrDefault(vmid);
+        return IsName(stored, vmid) ? stored : null;
+    }
+
     /// <summary>Deletes the snapshots that are older than the given time.</summary>
     public Task DeleteOlderThanAsync(DateTimeOffset cutoff, CancellationToken cancellationToken) =>
         db.WriteAsync(
@@ -199,12 +284,16 @@ internal sealed partial class ClusterStateHistory(
             cancellationToken
         );
 
+    /// <summary>A guest whose name is unknown is recorded with its VMID as the name.</summary>
+    private static bool IsName([NotNullWhen(true)] string? name, int vmid) =>
+        name is not null && name != vmid.ToString(CultureInfo.InvariantCulture);
+
     private async Task SaveSnapshotAsync(ClusterView view, ValueTask<long> appendEvent)
     {
         try
         {
             var eventId = await appendEvent;
-            var state = Compress(StateBaseline.Serialize(view));
+            var state = Compress(StateBaseline.Serialize(view, withNames: true));
             await db.WriteAsync(
                 context =>
                     context.Upsert(

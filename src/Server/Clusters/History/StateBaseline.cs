@@ -15,7 +15,10 @@ public sealed record StateBaseline(
     IReadOnlyDictionary<string, string> Storages
 )
 {
-    internal static JsonElement Serialize(ClusterView view) =>
+    /// <summary>The guests' names by VMID. Only snapshots have them, because the size of an event is limited.</summary>
+    public IReadOnlyDictionary<int, string>? GuestNames { get; init; }
+
+    internal static JsonElement Serialize(ClusterView view, bool withNames = false) =>
         JsonSerializer.SerializeToElement(
             new StateBaseline(
                 view.Header.Quorate,
@@ -23,7 +26,10 @@ public sealed record StateBaseline(
                 view.Guests.GroupBy(g => $"{g.Node} {FormatStatus(g)}")
                     .ToDictionary(g => g.Key, g => (IReadOnlyList<int>)[.. g.Select(x => x.Vmid)]),
                 view.Storages.ToDictionary(s => s.Id, s => FormatStatus(s.Status, s.Missing))
-            ),
+            )
+            {
+                GuestNames = withNames ? view.Guests.ToDictionary(g => g.Vmid, g => g.Name) : null,
+            },
             StateJson.Default.StateBaseline
         );
 

@@ -129,7 +129,7 @@ internal static class ChangeEventFactory
                 _ when node.Restarts > old.Restarts => CreateEvent(
                     "node.rebooted",
                     Severity.Warning,
-                    $"Node {node.Name} was restarted."
+                    $"Node {node.Name} was rebooted."
                 ),
                 _ when old.Version is { } previous && node.Version is { } current && previous != current => CreateEvent(
                     "node.upgraded",
@@ -178,7 +178,7 @@ internal static class ChangeEventFactory
                 {
                     Node = removed.Node,
                     Target = ResourceRef.Guest(vmid),
-                    Data = new StateChangeData("gone").ToData(),
+                    Data = new StateChangeData("gone", Name: removed.Name).ToData(),
                 };
             }
         }
@@ -235,7 +235,7 @@ internal static class ChangeEventFactory
         }
         else if (guest.Restarts > old.Restarts && !WasLiveMigrated(old, guest, after))
         {
-            yield return CreateEvent("guest.restarted", Severity.Info, $"{FormatGuest(guest)} was restarted.");
+            yield return CreateEvent("guest.restarted", Severity.Info, $"{FormatGuest(guest)} was rebooted.");
         }
 
         if (old.Node != guest.Node)

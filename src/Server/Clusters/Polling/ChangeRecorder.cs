@@ -46,6 +46,11 @@ internal sealed class ChangeRecorder(
         }
     }
 
+    public Task<IReadOnlyDictionary<int, string>> GetGuestNamesAsync(
+        LiveCluster cluster,
+        CancellationToken cancellationToken
+    ) => stateHistory.GetGuestNamesAsync(cluster, cancellationToken);
+
     /// <summary>
     /// Reports the first failure of a read immediately. Further failures within five minutes are reported as a count.
     /// </summary>

@@ -262,7 +262,11 @@ internal sealed partial class ClusterPoller(
         var at = clock.GetUtcNow();
         cluster.NodeAddresses.Update((await status).Value ?? []);
         return new(
-            new(at, rows, (await status).Value, (await tasks).Value, NoDetails) { RequestedAt = requestedAt },
+            new(at, rows, (await status).Value, (await tasks).Value, NoDetails)
+            {
+                RequestedAt = requestedAt,
+                StoredNames = await ReadStoredNamesAsync(rows, cancellationToken),
+            },
             error
         );
     }
@@ -276,9 +280,25 @@ internal sealed partial class ClusterPoller(
             cancellationToken
         );
         return new PollerMessage.PollResult(
-            new(clock.GetUtcNow(), rows, null, null, NoDetails) { RequestedAt = requestedAt },
+            new(clock.GetUtcNow(), rows, null, null, NoDetails)
+            {
+                RequestedAt = requestedAt,
+                StoredNames = await ReadStoredNamesAsync(rows, cancellationToken),
+            },
             error
         );
+    }
+
+    /// <summary>Proxmox omits the names of an offline node's guests, and the first poll has no earlier view with them.</summary>
+    private async Task<IReadOnlyDictionary<int, string>?> ReadStoredNamesAsync(
+        IReadOnlyList<ClusterResource>? rows,
+        CancellationToken cancellationToken
+    )
+    {
+        var isFirst = cluster.Current.View.Header.ObservedAt is null;
+        return isFirst && rows?.Any(row => row.Type is "qemu" or "lxc" && string.IsNullOrEmpty(row.Name)) is true
+            ? await recorder.GetGuestNamesAsync(cluster, cancellationToken)
+            : null;
     }
 
     private async Task<PollerMessage> ReadTasksAsync(CancellationToken cancellationToken)

@@ -43,7 +43,7 @@ internal sealed class SnapshotBuilder
         var storages = before.Storages;
         if (reading.Resources is { } rows)
         {
-            guests = BuildGuests(before.Guests, rows, nodes, tasks, reading.At);
+            guests = BuildGuests(before.Guests, rows, nodes, tasks, reading);
             storages = BuildStorages(before.Storages, rows, nodes);
         }
         else if (!ReferenceEquals(nodes, before.Nodes))
@@ -226,7 +226,7 @@ internal sealed class SnapshotBuilder
         IReadOnlyList<ClusterResource> rows,
         IReadOnlyList<NodeView> nodes,
         IReadOnlyList<TaskView> tasks,
-        DateTimeOffset at
+        ClusterReading reading
     )
     {
         var unavailableNodes = GetUnavailableNodes(nodes);
@@ -241,7 +241,12 @@ internal sealed class SnapshotBuilder
             }
 
             var old = ClusterSnapshot.Find(before, g => g.Vmid.CompareTo(vmid));
-            var guest = BuildGuest(old, row, vmid, node, at);
+            var guest = BuildGuest(old, row, vmid, node, reading.At);
+            if (string.IsNullOrEmpty(row.Name) && reading.StoredNames?.GetValueOrDefault(vmid) is { } storedName)
+            {
+                guest = guest with { Name = storedName };
+            }
+
             var isUnknown = guest.Status is GuestStatus.Unknown || unavailableNodes.Contains(node);
             next.Add(isUnknown ? WithUnknownState(guest, old) : guest);
         }
@@ -273,7 +278,7 @@ internal sealed class SnapshotBuilder
             next.Add(old.Missing ? old : WithUnknownState(old, old) with { Missing = true });
         }
 
-        _listedAt = at;
+        _listedAt = reading.At;
         next.Sort(static (a, b) => a.Vmid.CompareTo(b.Vmid));
         return [.. next];
     }

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Globalization;
 using Jarvis.Server.Clusters.Activities;
+using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Upid = Jarvis.Proxmox.Upid;
@@ -14,12 +15,14 @@ internal sealed class ChangeTimeline(
     ConfigVersionStore store,
     ChangeSourceReader reader,
     EventLog events,
-    ActionHistory actions
+    ActionHistory actions,
+    ClusterStateHistory stateHistory
 ) : IChangeTimeline
 {
     public const int MaxHours = 90 * 24;
     public const int MaxLimit = 500;
     private const int MaxNodesQueried = 32;
+    private const int MaxFormerGuests = 50;
     private static readonly TimeSpan EditTolerance = TimeSpan.FromSeconds(5);
 
     public async Task<ChangeTimelineResponse> GetAsync(ChangeQuery query, CancellationToken cancellationToken)
@@ -46,8 +49,9 @@ internal sealed class ChangeTimeline(
             .Where(entry => cluster.CanSeeGuest(entry.Vmid))
             .OrderByDescending(entry => entry.At)
             .ToList();
+        List<ChangeEntry> shown = [.. entries.Take(limit)];
         return new(
-            [.. entries.Take(limit).Select(entry => query.Vmid is null ? NameGuest(cluster, entry) : entry)],
+            query.Vmid is null ? await NameGuestsAsync(cluster, shown, cancellationToken) : shown,
             entries.Count > limit || parts.Any(part => part.Truncated),
             [.. parts.SelectMany(part => part.Warnings)]
         );
@@ -63,14 +67,36 @@ internal sealed class ChangeTimeline(
         && task.At <= version.At + EditTolerance;
 
     /// <summary>The titles of a guest's entries do not name the guest, which a list for several guests needs.</summary>
-    private static ChangeEntry NameGuest(LiveCluster cluster, ChangeEntry entry)
+    private async Task<List<ChangeEntry>> NameGuestsAsync(
+        LiveCluster cluster,
+        List<ChangeEntry> entries,
+        CancellationToken cancellationToken
+    )
+    {
+        Dictionary<int, string> formerNames = [];
+        var ofFormerGuests = entries.Where(entry => entry.Vmid is { } vmid && cluster.Current.Guest(vmid) is null);
+        foreach (var entry in ofFormerGuests.DistinctBy(entry => entry.Vmid).Take(MaxFormerGuests))
+        {
+            var vmid = entry.Vmid!.Value;
+            if (await stateHistory.FindGuestNameAsync(cluster, vmid, entry.At, cancellationToken) is { } name)
+            {
+                formerNames[vmid] = ResourceRef.FormatGuest(name, vmid);
+            }
+        }
+
+        return entries.ConvertAll(entry => NameGuest(cluster, entry, formerNames));
+    }
+
+    private static ChangeEntry NameGuest(LiveCluster cluster, ChangeEntry entry, Dictionary<int, string> formerNames)
     {
         if (entry.Vmid is not { } vmid)
         {
             return entry;
         }
 
-        var guest = cluster.Current.Guest(vmid)?.DisplayName ?? FormattableString.Invariant($"Guest {vmid}");
+        var guest = cluster.Current.Guest(vmid)?.DisplayName
+            ?? formerNames.GetValueOrDefault(vmid)
+            ?? FormattableString.Invariant($"Guest {vmid}");
         var isNamed = entry.Summary.Contains(FormattableString.Invariant($"{vmid})"), StringComparison.Ordinal);
         return isNamed ? entry : entry with { Summary = $"{guest}: {entry.Summary}" };
     }
@@ -159,14 +185,14 @@ internal sealed class ChangeTimeline(
     {
         if (await recorder.RecordAsync(cluster, subject, cancellationToken) is { } error)
         {
-            return $"Cannot read the {subject.Describe()}: {error}";
+            return $"Cannot read the {subject.Describe(cluster.Current)}: {error}";
         }
 
         var start = await store.GetHistoryStartAsync(cluster.Key, subject, cancellationToken);
         return start > query.Since
             ? string.Create(
                 CultureInfo.InvariantCulture,
-                $"The history of the {subject.Describe()} starts at {start.Value.UtcDateTime:yyyy-MM-dd HH:mm} UTC."
+                $"The history of the {subject.Describe(cluster.Current)} starts at {start.Value.UtcDateTime:yyyy-MM-dd HH:mm} UTC."
             )
             : null;
     }

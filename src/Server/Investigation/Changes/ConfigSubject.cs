@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Investigation.Changes;
 
@@ -26,10 +27,10 @@ internal readonly record struct ConfigSubject(ConfigKind Kind, string Name)
     public static ConfigSubject ForGuest(int vmid) =>
         new(ConfigKind.Guest, vmid.ToString(CultureInfo.InvariantCulture));
 
-    public string Describe() =>
+    public string Describe(ClusterSnapshot cluster) =>
         Kind switch
         {
-            ConfigKind.Guest => $"configuration of guest {Name}",
+            ConfigKind.Guest => $"configuration of {ResourceRef.Guest(Vmid!.Value).Describe(cluster)}",
             ConfigKind.Network => $"network configuration of {Name}",
             ConfigKind.Packages => $"package versions of {Name}",
             ConfigKind.Boot => $"boot time of {Name}",
