@@ -129,6 +129,10 @@ internal sealed record Notification
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsAfterFix { get; init; }
 
+    /// <summary>The problem came back after it was resolved, so it may do so again.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasReturned { get; init; }
+
     /// <summary>The title, prefixed with the severity or state.</summary>
     [JsonIgnore]
     public string Headline => MarkSimulated(TitleWithState, Simulated);

@@ -45,10 +45,10 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
     internal static Severity ParseSeverity(string severity) =>
         severity.Equals("critical", StringComparison.OrdinalIgnoreCase) ? Severity.Critical : Severity.Warning;
 
-    /// <summary>Leaves out what the summary already says, and nearby events, which may be unrelated.</summary>
+    /// <summary>Leaves out what the summary already says, advice, and nearby events, which may be unrelated.</summary>
     internal static IEnumerable<string> FormatEvidence(IReadOnlyList<Evidence>? evidence, string summary) =>
         (evidence ?? [])
-            .Where(item => item.IsFact && item.Label is not Evidence.EventLabel)
+            .Where(item => item.IsFact && item.Label is not (Evidence.EventLabel or Evidence.FreeSpaceLabel))
             .Where(item => !IsOutcome(item) || !summary.Contains(item.Value, StringComparison.Ordinal))
             .Take(MaxEvidence)
             .Select(f => EvidenceText.Format(f.Label, f.Value, f.Expected));

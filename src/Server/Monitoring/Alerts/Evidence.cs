@@ -17,6 +17,9 @@ public sealed record Evidence(
     /// <summary>Its value replaces the general advice for the alert's kind.</summary>
     internal const string AdviceLabel = "what to do";
 
+    /// <summary>Its value lists the ways to free space that fit a storage's content.</summary>
+    internal const string FreeSpaceLabel = "to free space";
+
     /// <summary>Its value is the cause, from the catalog of known errors.</summary>
     internal const string CauseLabel = "cause";
 

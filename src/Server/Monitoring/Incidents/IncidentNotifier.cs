@@ -51,14 +51,18 @@ internal sealed class IncidentNotifier() : EventNotifier("incident")
                     is "incident.proposed"
                     ? ""
                     : DescribeProposal(incident),
-                DescribeStep(row.Event, incident),
+                RemoveAdvice(DescribeStep(row.Event, incident), incident),
                 incident.LikelyCause is { } cause
                     ? $"Likely cause: {cause}"
                     : AlertNotifier.FormatCause(incident.Evidence),
                 incident.ModelCause is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
                 .. AlertNotifier.FormatEvidence(incident.Evidence, incident.Summary),
                 incident.NeedsOperator
-                    ? AlertNotifier.FormatAdvice(incident.Kind, incident.Evidence, incident.NextStep)
+                    ? AlertNotifier.FormatAdvice(
+                        incident.Kind,
+                        incident.Evidence,
+                        incident.FreeSpaceAdvice ?? incident.NextStep
+                    )
                     : "",
             ]),
             IsResolved = row.Event.Type is "incident.resolved",
@@ -80,6 +84,15 @@ internal sealed class IncidentNotifier() : EventNotifier("incident")
         }
 
         return step.Summary == incident.Summary || step.Type is "incident.diagnosed" ? "" : step.Summary;
+    }
+
+    /// <summary>The reason why no fix frees space ends with the advice, perhaps truncated, which has its own line.</summary>
+    private static string RemoveAdvice(string step, IncidentEventData incident)
+    {
+        var start = incident.FreeSpaceAdvice is { Length: > 0 } advice
+            ? step.IndexOf(advice.Split(". ")[0], StringComparison.Ordinal)
+            : -1;
+        return start < 0 || !incident.NeedsOperator ? step : step[..start].TrimEnd();
     }
 
     private static string DescribeProposal(IncidentEventData incident) =>
@@ -120,6 +133,10 @@ internal sealed record IncidentEventData
 
     [JsonIgnore]
     public string PrimaryAlertId => Alerts is [var first, ..] ? first : Id;
+
+    [JsonIgnore]
+    public string? FreeSpaceAdvice =>
+        Evidence?.FirstOrDefault(item => item.Label is Monitoring.Alerts.Evidence.FreeSpaceLabel)?.Value;
 
     /// <summary>No fix is proposed or running.</summary>
     [JsonIgnore]

@@ -26,6 +26,12 @@ internal sealed class NotificationAggregator(
     /// <summary>How long the first push of a problem waits for its cause and fix.</summary>
     private const int PushHoldSeconds = 10;
 
+    /// <summary>How long the push of a problem that has returned waits for its fix, unless an operator is needed.</summary>
+    private const int ReturnedPushHoldSeconds = 60;
+
+    /// <summary>How long a problem that has returned must stay resolved before a push says so.</summary>
+    private static readonly TimeSpan ReturnedResolutionHold = TimeSpan.FromMinutes(10);
+
     /// <summary>How long after a message a proposed fix or a call for an operator updates it without alerting again.</summary>
     private static readonly TimeSpan FollowUpWindow = TimeSpan.FromMinutes(5);
 
@@ -44,6 +50,16 @@ internal sealed class NotificationAggregator(
         if (ThreadParts.Combine(previous, update, now) is not { } notification)
         {
             return;
+        }
+
+        if (notification.Part is not null && previous is not null && (previous.IsResolved || previous.HasReturned))
+        {
+            // The cause was news the first time.
+            notification = notification with
+            {
+                HasReturned = true,
+                IsNews = notification.IsNews && notification.Urgent,
+            };
         }
 
         if (update is { IsDependent: true, IsResolved: false })
@@ -166,8 +182,10 @@ internal sealed class NotificationAggregator(
             var updateMode = channels.First(c => c.Key == path.Channels[0]).Value;
             var isDecided = notification is { Kind: NotificationKind.Approval, IsResolved: true };
             var isHeldPush =
-                updateMode is MessageUpdateMode.Replaced && notification is { Part: not null, IsResolved: false };
-            var pushDue = now.AddSeconds(Math.Min(PushHoldSeconds, _settings.GroupSeconds));
+                updateMode is MessageUpdateMode.Replaced
+                && notification.Part is not null
+                && (!notification.IsResolved || notification.HasReturned);
+            var pushDue = now + GetPushHold(notification);
             var isUpdate =
                 isFollowUp && updateMode is not MessageUpdateMode.Immutable && WasSent(notification.Thread, path.Key);
             if (FindPending(notification.Thread, path.Key) is { } pending)
@@ -220,6 +238,20 @@ internal sealed class NotificationAggregator(
                 Insert(message, path, shouldAlert: false, path.QuietUntil ?? (isHeldPush ? pushDue : now));
             }
         }
+    }
+
+    /// <summary>A problem that comes and goes gets one push for each return, with its fix or its outcome.</summary>
+    private TimeSpan GetPushHold(Notification notification)
+    {
+        if (notification.IsResolved)
+        {
+            return ReturnedResolutionHold;
+        }
+
+        var canWait = notification.HasReturned && !notification.Urgent;
+        return TimeSpan.FromSeconds(
+            Math.Min(canWait ? ReturnedPushHoldSeconds : PushHoldSeconds, _settings.GroupSeconds)
+        );
     }
 
     private void Insert(Notification notification, DeliveryPath path, bool shouldAlert, DateTimeOffset due) =>

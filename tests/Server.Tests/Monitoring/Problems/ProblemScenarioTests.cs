@@ -18,16 +18,7 @@ public sealed class ProblemScenarioTests
     {
         await using var phone = await FakeWebhookServer.StartAsync();
         await using var rig = await RemediationRig.StartAsync(level: 2, settings: [("Auth:AccessMinutes", "60")]);
-        await rig.SendAsync(
-            HttpMethod.Post,
-            "/api/notifications/channels",
-            new
-            {
-                kind = "ntfy",
-                name = "Phone",
-                values = new { url = phone.Address, topic = "lab" },
-            }
-        );
+        await AddPhoneAsync(rig, phone);
         List<string> incidentIds = [];
 
         for (var crash = 1; crash <= 2; crash++)
@@ -72,6 +63,15 @@ public sealed class ProblemScenarioTests
 
         // Each crash makes one sound. Everything else replaces the message quietly.
         Assert.Equal(3, phone.Requests.Count(r => r.Body!["priority"]!.GetValue<int>() > 2));
+        Assert.Equal(
+            [
+                "Critical: db (102) stopped unexpectedly.",
+                "Resolved: db (102) stopped unexpectedly.",
+                "Critical: db (102) stopped unexpectedly.",
+                "Critical: db (102) keeps crashing.",
+            ],
+            GetPushes()
+        );
         var history = (await rig.SendAsync(HttpMethod.Get, $"/api/problems/{incidentIds[0]}"))
             .GetProperty("events")
             .ListStrings()
@@ -82,6 +82,41 @@ public sealed class ProblemScenarioTests
         Assert.Equal((problem.GetText("id"), "db (102)"), (row.GetText("id"), row.GetText("affected")));
 
         List<string> GetPushes() => [.. phone.Requests.Select(request => request.Body!["title"]!.ToString())];
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_crash_loop_with_automatic_restarts_sends_one_push_for_each_return()
+    {
+        await using var phone = await FakeWebhookServer.StartAsync();
+        await using var rig = await RemediationRig.StartAsync(settings: [("Auth:AccessMinutes", "60")]);
+        await AddPhoneAsync(rig, phone);
+
+        await rig.FaultAsync("guest-oom-loop", "102", ("seconds", "60"));
+        await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Escalated);
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(12), 10);
+
+        var titles = phone.Requests.Select(request => $"{request.Body!["title"]}").ToList();
+        Assert.True(titles.Count <= 4, string.Join('\n', titles));
+        Assert.Equal("Critical: db (102) keeps crashing.", titles[^1]);
+    }
+
+    [Fact]
+    public async Task The_message_about_a_full_storage_has_its_advice_once()
+    {
+        await using var phone = await FakeWebhookServer.StartAsync();
+        await using var rig = await RemediationRig.StartAsync(level: 2, settings: [("Auth:AccessMinutes", "60")]);
+        await AddPhoneAsync(rig, phone);
+
+        await rig.FaultAsync("disk-fill", "local-lvm", ("to-percent", "97"), ("node", "pve1"));
+        await rig.WaitForIncidentAsync("storage/pve1/local-lvm", i => i.Blocked is not null, step: 5);
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(30), 3);
+
+        var lines = $"{phone.Requests[^1].Body!["message"]}".Split('\n');
+        var advice = Assert.Single(lines, line =>
+            line.Contains("extend the thin pool", StringComparison.OrdinalIgnoreCase)
+        );
+        Assert.StartsWith("What to do: Run fstrim", advice, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -219,6 +254,18 @@ public sealed class ProblemScenarioTests
         Assert.Contains("db (102): No longer monitored.", history);
         Assert.Equal([rig.Lab], scans.Findings.Open.Select(finding => finding.Cluster).Distinct());
     }
+
+    private static Task<JsonElement> AddPhoneAsync(RemediationRig rig, FakeWebhookServer phone) =>
+        rig.SendAsync(
+            HttpMethod.Post,
+            "/api/notifications/channels",
+            new
+            {
+                kind = "ntfy",
+                name = "Phone",
+                values = new { url = phone.Address, topic = "lab" },
+            }
+        );
 
     private static Task<JsonElement> AddWebhookAsync(RemediationRig rig, FakeWebhookServer hook) =>
         rig.SendAsync(
