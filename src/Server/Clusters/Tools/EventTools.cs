@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Tools;
@@ -11,11 +12,14 @@ namespace Jarvis.Server.Clusters.Tools;
 /// <summary>Tools that query the event log and past cluster states.</summary>
 internal sealed class EventTools(
     EventLog events,
+    ActivityFeed feed,
     ClusterStateHistory stateHistory,
     TargetResolver resolver,
     TimeProvider clock
 )
 {
+    private const int MaxActivities = 10;
+
     [
         Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
         Description("Lists events, newest first, filtered by type, severity, source, node, target and time.")
@@ -50,27 +54,32 @@ internal sealed class EventTools(
             resolver.GetClusters(key);
         }
 
-        var page = await events.ReadAsync(
-            new()
-            {
-                Type = type,
-                MinSeverity = atLeast,
-                Source = source,
-                Node = node?.Value,
-                Target = target,
-                From = from?.At,
-                To = to?.At,
-                Limit = limit,
-                Before = before,
-                Cluster = cluster?.Value,
-                Audience = new(
-                    run.Caller is Caller.Operator or Caller.Model ? run.Caller.Person : null,
-                    IsOperator: run.Caller.Role >= Role.Operator,
-                    IsAdmin: run.Caller.Role == Role.Admin
-                ),
-            },
-            cancellationToken
+        EventAudience audience = new(
+            run.Caller is Caller.Operator or Caller.Model ? run.Caller.Person : null,
+            IsOperator: run.Caller.Role >= Role.Operator,
+            IsAdmin: run.Caller.Role == Role.Admin
         );
+        EventQuery query = new()
+        {
+            Type = type,
+            MinSeverity = atLeast,
+            Source = source,
+            Node = node?.Value,
+            Target = target,
+            From = from?.At,
+            To = to?.At,
+            Limit = limit,
+            Before = before,
+            Cluster = cluster?.Value,
+            Audience = audience,
+        };
+        var page = await events.ReadAsync(query, cancellationToken);
+        var rows = (await feed.ReadAsync(query, audience, cancellationToken))
+            .Items.Where(row => row.Text is not EventVisibility.HiddenSummary)
+            .ToList();
+        var activities = rows.Take(Math.Min(limit, MaxActivities))
+            .Select(row => new EventActivity(row.At, row.Text, row.Severity > Severity.Info ? row.Note : null))
+            .ToList();
         return new(
             [
                 .. page.Items.Select(r => new EventListItem(
@@ -86,7 +95,9 @@ internal sealed class EventTools(
                     r.Event.Summary
                 )),
             ],
-            page.Next
+            page.Next,
+            activities,
+            rows.Count - activities.Count
         );
     }
 
@@ -135,8 +146,16 @@ internal sealed class EventTools(
 
 /// <summary>
 /// A page of events. Pass <c>Next</c> as <c>before</c> to get older ones; it is null on the last page.
+/// <c>Activities</c> has the page's newest rows as the Activity page words them: one for each action, with its user.
 /// </summary>
-public sealed record EventListResult(IReadOnlyList<EventListItem> Items, long? Next);
+public sealed record EventListResult(
+    IReadOnlyList<EventListItem> Items,
+    long? Next,
+    IReadOnlyList<EventActivity> Activities,
+    int ActivitiesNotShown
+);
+
+public sealed record EventActivity(DateTimeOffset At, string Text, string? Problem);
 
 public sealed record EventListItem(
     long Id,

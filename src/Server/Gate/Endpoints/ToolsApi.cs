@@ -138,7 +138,7 @@ internal static class ToolsApi
                         AuditId = null,
                         Reason = preview.Verdict.Why,
                         Argument = preview.Verdict.Argument,
-                        Plan = preview.Plan,
+                        Plan = ToolTitles.ReplaceToolName(preview.Plan),
                         PlanDigest = preview.Seen,
                     }
                 );

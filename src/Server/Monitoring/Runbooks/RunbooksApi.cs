@@ -10,6 +10,7 @@ using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -247,9 +248,10 @@ internal static class RunbooksApi
         var plan = (RemediationPlan.Call)preparedRunbook.Plan;
         var call = RunbookToolInvoker.CreateCall(preparedRunbook.Runbook, plan, preparedRunbook.Cluster);
         var preview = await invoker.PreviewAsync(call, callerResolver.ResolveOperator(user)!, "", cancellationToken);
+        var shownPlan = ToolTitles.ReplaceToolName(preview.Plan);
         call = call with { Description = plan.Describe(preview.Plan) };
         return TypedResults.Ok(
-            new RunbookPlan(null, call, preview.Verdict.Name, preview.Verdict.Why, preview.Plan, plan.Evidence)
+            new RunbookPlan(null, call, preview.Verdict.Name, preview.Verdict.Why, shownPlan, plan.Evidence)
         );
     }
 

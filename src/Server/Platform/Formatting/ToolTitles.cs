@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using Jarvis.Safety;
 
 namespace Jarvis.Server.Platform.Formatting;
 
@@ -44,6 +45,15 @@ internal static class ToolTitles
 
     /// <summary>Returns the title of an action for messages.</summary>
     public static string Describe(string tool) => Replacements.GetValueOrDefault(tool) ?? Format(tool);
+
+    /// <summary>A call without a plan of its own, such as a refused one, has the tool's name and description as its summary.</summary>
+    public static ShownPlan? ReplaceToolName(ShownPlan? plan) =>
+        plan is not null && plan.Summary.StartsWith($"{plan.Tool}: ", StringComparison.Ordinal)
+            ? plan with
+            {
+                Summary = $"{Describe(plan.Tool)}.",
+            }
+            : plan;
 
     /// <summary>Returns “Restart crashed VM”, with the quotation marks, for the runbook <c>restart-crashed-vm</c>.</summary>
     public static string QuoteRunbook(string? name) => $"“{Format((name ?? "").Replace('-', '_'))}”";

@@ -13,9 +13,9 @@ namespace Jarvis.Server.Tests.Assistant.Intents;
 public sealed class ResponseFormatterTests
 {
     [Theory]
-    [InlineData(true, " It needs a restart.")]
+    [InlineData(true, " It needs a reboot.")]
     [InlineData(false, "")]
-    [InlineData(null, " It is unknown whether a restart is needed.")]
+    [InlineData(null, " It is unknown whether a reboot is needed.")]
     public void An_upgrade_reports_package_counts_and_whether_a_restart_is_needed(
         bool? needsRestart,
         string expectedSuffix

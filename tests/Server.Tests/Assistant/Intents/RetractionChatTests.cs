@@ -23,7 +23,7 @@ public sealed class RetractionChatTests
 
             var answer = await rig.AskAsync(retraction, first, "built-in");
 
-            Assert.StartsWith("Withdrew the request to restart ci (104).", Text(answer), StringComparison.Ordinal);
+            Assert.StartsWith("Withdrew the request to reboot ci (104).", Text(answer), StringComparison.Ordinal);
             Assert.Empty(answer.GetProperty("tools").EnumerateArray());
             var open = Assert.Single((await rig.Tools.Cluster.RequestAsync("/api/approvals")).EnumerateArray());
             Assert.Equal(otherApproval, open.GetProperty("id").GetString());

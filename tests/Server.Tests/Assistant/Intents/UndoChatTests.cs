@@ -114,7 +114,7 @@ public sealed class UndoChatTests
         Assert.Equal("There is nothing to undo: “shut down ci (104)” was denied.", await GetUndoRefusalAsync());
         await rig.DecideAsync(await rig.AskAsync("restart cache", first), "approve");
         Assert.StartsWith(
-            "I cannot undo “restart cache (103)” automatically",
+            "I cannot undo “reboot cache (103)” automatically",
             await GetUndoRefusalAsync(),
             StringComparison.Ordinal
         );

@@ -60,7 +60,7 @@ internal static partial class ScheduleIntentParser
 
             if (whole is Intent.Unrecognized { DefersAction: true, Miss.Kind: MissKind.Time } miss)
             {
-                var example = names.FirstOrDefault() is { } name ? $", such as “restart {name} tomorrow at 3”" : "";
+                var example = names.FirstOrDefault() is { } name ? $", such as “reboot {name} tomorrow at 3”" : "";
                 fallback ??= miss with
                 {
                     Reply =

@@ -50,7 +50,7 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
     }
 
     /// <summary>
-    /// Summarizes an upgrade with counts and notes, and says whether a restart is needed. Returns null for any other call.
+    /// Summarizes an upgrade with counts and notes, and says whether a reboot is needed. Returns null for any other call.
     /// </summary>
     public static string? DescribeUpgrade(ToolAnswer answer)
     {
@@ -66,9 +66,9 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
         var keptBack = report.ReadRows("keptBack").Count is > 0 and var count ? $", {count} kept back" : "";
         var restartNote = report.ReadBoolean("needsRestart") switch
         {
-            true => " It needs a restart.",
+            true => " It needs a reboot.",
             false => "",
-            null => " It is unknown whether a restart is needed.",
+            null => " It is unknown whether a reboot is needed.",
         };
         var notes = report.ReadRows("notes").Concat(report.ReadRows("restartNotes")).Select(note => $" {note}");
         return $" {changed} changed{keptBack}.{restartNote}{string.Concat(notes)}";

@@ -5,7 +5,7 @@ using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
-/// <summary>Describes a tool call as a verb and the rest of the phrase: "restart" and "jellyfin (110)".</summary>
+/// <summary>Describes a tool call as a verb and the rest of the phrase: "reboot" and "jellyfin (110)".</summary>
 internal sealed record ActionPhrase(string Verb, string Rest)
 {
     private static readonly FrozenDictionary<string, string> IrregularPastForms = new Dictionary<string, string>(
@@ -61,10 +61,10 @@ internal sealed record ActionPhrase(string Verb, string Rest)
                 showCurrentValues ? target : null
             ),
             "resize_disk" => new("add", $"{GetArgument("add_gib")} GiB to {GetArgument("disk")} of {guest}"),
-            "reboot_node" => new("restart", $"node {node}"),
+            "reboot_node" => new("reboot", $"node {node}"),
             "upgrade_node" when GetArgument("reboot_if_needed") is "true" => new(
                 "upgrade",
-                $"the packages of {node}, with a restart if needed"
+                $"the packages of {node}, with a reboot if needed"
             ),
             "upgrade_node" => new("upgrade", $"the packages of {node}"),
             "upgrade_container" => new("upgrade", $"the packages of {guest}"),
@@ -103,6 +103,7 @@ internal sealed record ActionPhrase(string Verb, string Rest)
         action switch
         {
             "shutdown" => new("shut down", guests),
+            "restart" => new("reboot", guests),
             "backup" => new("back up", guests),
             "snapshot" => new("create", $"snapshots of {guests}"),
             _ => new(action, guests),

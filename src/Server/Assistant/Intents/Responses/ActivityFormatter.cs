@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
@@ -44,10 +43,7 @@ internal sealed class ActivityFormatter(Intent.ToolCalls intent, DateTimeOffset 
 
     public string DescribeEvents(JsonElement result)
     {
-        var rows = result
-            .ReadRows()
-            .Where(row => row.ReadString("summary") is not EventVisibility.HiddenSummary)
-            .ToList();
+        var rows = result.ReadRows("activities");
         var arguments = intent.Requests[0].Arguments;
         var noun = intent.Topic is Topic.PastProblems ? "warning" : "event";
         var scope =
@@ -58,12 +54,13 @@ internal sealed class ActivityFormatter(Intent.ToolCalls intent, DateTimeOffset 
             return $"The event log has no {noun}s{scope}.";
         }
 
-        var moreThan = result.ReadNumber("next") is null ? "" : "More than ";
-        var events = string.Join("; ", rows.Take(8).Select(FormatEvent));
-        return $"{moreThan}{DisplayFormat.Pluralize(rows.Count, noun)}{scope}, newest first: {events}.";
+        var heading = DisplayFormat.Capitalize($"{noun}s{scope}, newest first:");
+        var hasMore = result.ReadNumber("next") is not null || result.ReadNumber("activitiesNotShown") > 0;
+        var ending = hasMore ? "\n\nThe Activity page lists the earlier ones." : "";
+        return $"{heading}\n{string.Join('\n', rows.Select(FormatActivity))}{ending}";
 
-        string FormatEvent(JsonElement row) =>
-            $"{DisplayFormat.Ago(row.ReadTimestamp("at"), now)} "
-            + PlainText.Shown(row.ReadString("summary") ?? "", 160).TrimEnd('.');
+        string FormatActivity(JsonElement row) =>
+            $"- {DisplayFormat.Capitalize(DisplayFormat.Ago(row.ReadTimestamp("at"), now))}: "
+            + PlainText.Shown($"{row.ReadString("text")} {row.ReadString("problem")}".TrimEnd(), 300);
     }
 }

@@ -17,11 +17,11 @@ internal static class HelpText
                     "which guests have no backup?"
                 ),
                 FormatLine(
-                    "start, shut down, restart, snapshot, back up, migrate, clone and change guests",
+                    "start, shut down, reboot, snapshot, back up, migrate, clone and change guests",
                     "snapshot {guest}"
                 ),
                 FormatLine("schedule an action", "snapshot {guest} every night at 2"),
-                FormatLine("restart, upgrade or drain a node", "upgrade {node}"),
+                FormatLine("reboot, upgrade or drain a node", "upgrade {node}"),
                 FormatLine("use smart home devices and cameras", "who is at the door?"),
                 FormatLine("save notes and reminders", "remind me in 2 hours to check the backups"),
                 "",

@@ -185,7 +185,7 @@ internal sealed class ActionCallBuilder(
                 isExact
             ),
             ActionKind.Shutdown or ActionKind.Stop => new Intent.DirectReply(
-                $"{name} is a node. I can restart it (“restart {name}”) or migrate its guests (“evacuate "
+                $"{name} is a node. I can reboot it (“reboot {name}”) or migrate its guests (“evacuate "
                     + $"{name}”), but I cannot power it off. To shut down its guests, say “shut down all guests on {name}”."
             ),
             _ => new Intent.DirectReply(AskForTarget(actionKind)),
@@ -220,7 +220,7 @@ internal sealed class ActionCallBuilder(
             Action = actionKind,
             Preamble =
                 actionKind is ActionKind.Restart && _details.IsForced()
-                    ? $"{TargetArguments.DescribeGuess(guests)} I can only restart it cleanly. If that hangs, say “force stop {guests[0].Called}”.".TrimStart()
+                    ? $"{TargetArguments.DescribeGuess(guests)} I can only reboot it cleanly. If that hangs, say “force stop {guests[0].Called}”.".TrimStart()
                     : TargetArguments.DescribeGuess(guests),
         };
 
