@@ -22,6 +22,8 @@ interface Props<T> {
   readonly columns: readonly Column<T>[]
   readonly getRowId: (row: T) => string
   readonly empty?: ReactNode
+  /** On a phone, each row lists its cells below one another. For short tables whose columns all matter. */
+  readonly stackOnPhone?: boolean | undefined
   readonly defaultSort?: Sort | undefined
   readonly sort?: Sort | null | undefined
   readonly onSortChange?: ((sort: Sort) => void) | undefined
@@ -80,7 +82,7 @@ export function DataTable<T extends object>(props: Props<T>) {
   )
   const emptyState = typeof empty === 'string' ? <EmptyState title={empty} /> : empty
   return (
-    <div className="data-table">
+    <div className="data-table" data-stack={props.stackOnPhone}>
       {(toolbar || toolbarActions) && <Toolbar end={toolbarActions}>{toolbar}</Toolbar>}
       {rows.length === 0 ? (
         emptyState

@@ -48,6 +48,7 @@ test('an operator goes from three guests without a backup to all covered', async
   const coverage = page.getByRole('table', { name: 'Backups' })
   const cache = coverage.getByRole('row').filter({ hasText: 'cache' })
   await expect(page.getByText('3 guests have no backup')).toBeVisible()
+  await expect(cache.getByRole('rowheader')).toHaveText('cache (103)')
   await expect(cache).toContainText('No backup job includes this guest.')
 
   await page.getByRole('button', { name: 'Add 3 guests to a job' }).click()

@@ -35,5 +35,11 @@ test('the capacity page finds a node for a guest and predicts a node failure', a
   await expect(row('Affected guests', 'dns (101)')).toContainText('Not managed by HA')
   await expect(page.getByText(/Checked \d+ running guest/)).toBeVisible()
   await checkAccessibility(page, 'Capacity')
+
+  await page.setViewportSize({ width: 390, height: 844 })
+  const getHiddenWidths = () =>
+    page.locator('.data-table').evaluateAll((tables) => tables.map((t) => t.scrollWidth - t.clientWidth))
+  await expect.poll(async () => Math.max(...(await getHiddenWidths()))).toBe(0)
+  await checkAccessibility(page, 'Capacity on a phone')
   expect(pageErrors).toEqual([])
 })

@@ -32,7 +32,7 @@ test('corrects, saves, edits and deletes a runbook', async ({ page }) => {
   const save = page.getByRole('button', { name: 'Save runbook' })
 
   await panel.getByRole('button', { name: 'Create runbook…' }).click()
-  await expect(page.getByText('restart_container (needs approval)')).toBeVisible()
+  await expect(page.getByText('Reboot container (needs approval)')).toBeVisible()
   await editor.fill(RUNBOOK.replace('start_vm', 'destroy_vm'))
   await expect(page.getByRole('dialog')).toContainText('this tool is never allowed')
   await expect(save).toBeDisabled()
@@ -49,7 +49,7 @@ test('corrects, saves, edits and deletes a runbook', async ({ page }) => {
   await panel.getByRole('button', { name: 'Edit start-crashed' }).click()
   await editor.fill(`${RUNBOOK}approval: always\n`)
   await save.click()
-  await expect(panel).toContainText('start_vm (needs approval)')
+  await expect(panel).toContainText('Start VM (needs approval)')
 
   await panel.getByRole('button', { name: 'Delete start-crashed' }).click()
   await page.getByRole('button', { name: 'Delete runbook' }).click()

@@ -94,6 +94,10 @@ for (const [size, viewport] of [
     await expect(trayNotices(page).filter({ hasText: 'Approval needed' }).first()).toBeAttached()
     await expect(trayNotices(page).filter({ hasText: /\(102\) stopped/ })).toBeAttached({ timeout: 30_000 })
 
+    if (size === 'phone') {
+      expect((await getBox(taskTray(page))).height).toBeLessThan(viewport.height / 8)
+    }
+
     await selectGuests(page, ['dns'])
     // With a list that is longer than the window, the bulk bar sticks to the bottom.
     await page.locator('.guest-table table').evaluate((table: HTMLElement) => {

@@ -27,6 +27,7 @@ const Cells = memo(function Cells<T>({ row, columns }: Pick<Props<T>, 'row' | 'c
       <Cell
         key={column.id}
         scope={column.rowHeader ? 'row' : undefined}
+        data-label={column.hideHeader ? '' : column.header}
         data-align={column.align}
         data-wrap={column.wrap || undefined}
       >

@@ -1,5 +1,6 @@
 import type { BackupCause, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { ActionButton } from '../actions/ActionButton.tsx'
+import { formatGuest } from '../actions/resourceActions.ts'
 import { useActionsBlocked } from '../actions/useActionsBlocked.ts'
 import type { AddToJobTarget } from './jobs/AddToJobDialog.tsx'
 
@@ -24,7 +25,7 @@ export function FixButton({ item: { cluster, vmid, name, state, causes }, onAddT
   }
   if (cause.job !== null) {
     const request = {
-      title: `Change the backup job of ${name}`,
+      title: `Change the backup job of ${formatGuest({ name, vmid })}`,
       tool: 'update_backup_job',
       args: { job: cause.job, enabled: true, cluster },
       confirmLabel: 'Enable job',
@@ -37,7 +38,7 @@ export function FixButton({ item: { cluster, vmid, name, state, causes }, onAddT
   }
   if (cause.disk !== null) {
     const request = {
-      title: `Add ${cause.disk} to the backups of ${name}`,
+      title: `Add ${cause.disk} to the backups of ${formatGuest({ name, vmid })}`,
       tool: 'include_disk_in_backup',
       args: { guest: vmid, disk: cause.disk, cluster },
       confirmLabel: 'Include disk',

@@ -5,6 +5,7 @@ import { Elapsed } from '../../components/Elapsed.tsx'
 import type { BackupTargetCoverage, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { formatBytes, formatCount, UNKNOWN } from '../../lib/format.ts'
 import { guestPath, scopedPath } from '../../lib/paths.ts'
+import { formatGuest } from '../actions/resourceActions.ts'
 import { useRunningAction } from '../actions/useRunningAction.ts'
 import { formatGuestId } from '../clusters/resources/guestFacts.ts'
 import { useClusterStore } from '../clusters/store.ts'
@@ -126,7 +127,10 @@ export function getCoverageColumns(
       id: 'name',
       header: 'Guest',
       value: ({ name }) => name,
-      cell: ({ cluster, vmid, name }) => <Link to={`${guestPath(cluster, vmid)}/backups`}>{name}</Link>,
+      cell: ({ cluster, vmid, name }) => (
+        <Link to={`${guestPath(cluster, vmid)}/backups`}>{formatGuest({ name, vmid })}</Link>
+      ),
+      wrap: true,
       rowHeader: true,
       alwaysVisible: true,
     },

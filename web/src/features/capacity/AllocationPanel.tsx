@@ -76,12 +76,14 @@ export function AllocationPanel({ cluster }: { readonly cluster: string }) {
         {({ nodes, storages }) => (
           <div className="stack">
             <DataTable
+              stackOnPhone
               label="Node allocation"
               rows={nodes}
               columns={nodeColumns}
               getRowId={(row) => row.node}
             />
             <DataTable
+              stackOnPhone
               label="Storage allocation"
               rows={storages}
               columns={storageColumns}

@@ -31,7 +31,7 @@ const columns: readonly Column<NodeFit>[] = [
     value: (row) => row.availableMemoryBytes,
     cell: (row) => formatBytes(row.availableMemoryBytes),
   },
-  { id: 'storage', header: 'Storage', hideBelow: 'sm', value: (row) => row.storage },
+  { id: 'storage', header: 'Storage', value: (row) => row.storage },
   {
     id: 'details',
     header: 'Details',
@@ -99,6 +99,7 @@ export function PlacementPanel({ cluster }: { readonly cluster: string }) {
         </Form>
         {check.data && (
           <DataTable
+            stackOnPhone
             label="Placement"
             rows={check.data.items}
             columns={columns}

@@ -6,6 +6,7 @@ import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import { formatBytes, formatCount, formatPercent } from '../../lib/format.ts'
 import { guestPath } from '../../lib/paths.ts'
+import { formatGuest } from '../actions/resourceActions.ts'
 import { type GuestRightsizing, rightsizingQuery } from './api.ts'
 
 const describeSuggestion = ({ idle, suggestedCpus, suggestedMemoryBytes }: GuestRightsizing): string =>
@@ -23,20 +24,18 @@ const createColumns = (cluster: string): readonly Column<GuestRightsizing>[] => 
     header: 'Guest',
     rowHeader: true,
     value: (row) => row.name,
-    cell: (row) => <Link to={guestPath(cluster, row.vmid)}>{row.name}</Link>,
+    cell: (row) => <Link to={guestPath(cluster, row.vmid)}>{formatGuest(row)}</Link>,
   },
   { id: 'finding', header: 'Finding', value: (row) => (row.idle ? 'Idle' : 'Oversized') },
   {
     id: 'cpu',
     header: 'Peak CPU',
-    hideBelow: 'sm',
     value: (row) => row.peakCpuFraction,
     cell: (row) => `${formatPercent(row.peakCpuFraction)} of ${formatCount(row.cpus, 'vCPU')}`,
   },
   {
     id: 'memory',
     header: 'Peak memory',
-    hideBelow: 'sm',
     value: (row) => row.peakMemoryBytes,
     cell: (row) => `${formatBytes(row.peakMemoryBytes)} of ${formatBytes(row.memoryBytes)}`,
   },
@@ -52,6 +51,7 @@ export function RightsizingPanel({ cluster }: { readonly cluster: string }) {
         {({ items, notShown, checked, withoutHistory }) => (
           <div className="stack">
             <DataTable
+              stackOnPhone
               label="Idle and oversized guests"
               rows={items}
               columns={columns}

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
 import { Panel } from '../../components/Panel.tsx'
+import { formatToolName } from '../actions/formatTool.ts'
 import { useLiveQuery } from '../events/useLiveQuery.ts'
 import { getRunbookDrafts } from './api.ts'
 import { RunbookEditorDialog } from './RunbookEditorDialog.tsx'
@@ -31,7 +32,8 @@ export function RunbookDrafts({ cluster, incident }: Props) {
             {drafts.map((draft) => (
               <li key={draft.incident} className="inline">
                 <p className="grow">
-                  {draft.summary} Fixed with {draft.tools.join(', then ')}.
+                  {draft.summary} Fixed with{' '}
+                  {draft.tools.map((tool) => `“${formatToolName(tool)}”`).join(', then ')}.
                 </p>
                 <button type="button" className="btn" onClick={() => setYaml(draft.yaml)}>
                   Review draft runbook… <span className="sr-only">{draft.summary}</span>

@@ -15,5 +15,5 @@ it('marks the steps that need approval', () => {
     { tool: 'create_snapshot', needsApproval: false },
     { tool: 'restart_vm', needsApproval: true },
   ]
-  expect(formatSteps(steps)).toBe('create_snapshot → restart_vm (needs approval)')
+  expect(formatSteps(steps)).toBe('Create snapshot → Reboot VM (needs approval)')
 })

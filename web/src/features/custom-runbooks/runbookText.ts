@@ -1,8 +1,9 @@
 import type { CustomRunbookStep } from '../../contract/rest.gen.ts'
 import { formatDuration } from '../../lib/format.ts'
+import { formatToolName } from '../actions/formatTool.ts'
 
 export const NEW_RUNBOOK = `name: restart-on-high-memory
-description: Restarts a container that has been low on memory for ten minutes.
+description: Reboots a container that has been low on memory for ten minutes.
 trigger:
   alert: memory
   for: 10m
@@ -30,7 +31,7 @@ export const formatSteps = (steps: readonly CustomRunbookStep[]): string =>
   steps
     .flatMap(({ tool, needsApproval, waitBeforeSeconds, waitAfterSeconds }) => [
       ...formatWait(waitBeforeSeconds),
-      needsApproval ? `${tool} (needs approval)` : tool,
+      needsApproval ? `${formatToolName(tool)} (needs approval)` : formatToolName(tool),
       ...formatWait(waitAfterSeconds),
     ])
     .join(' → ')

@@ -140,12 +140,18 @@ export function RunEntry({ run, hidden, isOpen, onShowLog }: Props) {
           )}
           {approval && <EntryButton label="Review" onClick={() => openApprovalDialog(approval)} />}
           {undo && (
-            <EntryButton
-              label="Undo change"
-              onClick={() =>
-                runTool({ ...undo, title: 'Restore the previous settings', confirmLabel: 'Restore settings' })
-              }
-            />
+            <span className="tray-undo">
+              <EntryButton
+                label="Undo change"
+                onClick={() =>
+                  runTool({
+                    ...undo,
+                    title: 'Restore the previous settings',
+                    confirmLabel: 'Restore settings',
+                  })
+                }
+              />
+            </span>
           )}
         </>
       }

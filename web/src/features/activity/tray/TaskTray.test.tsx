@@ -65,6 +65,16 @@ it('shows a warning icon for a change that has not taken effect', async () => {
   expect(screen.queryByLabelText('done')).toBeNull()
 })
 
+it.each([
+  ['Takes effect at the next start: memory.', 'pending until the next start: memory'],
+  ['The change may not apply until the next start.', 'but it may not apply until the next start'],
+])('says once that a change is pending: %s', async (message, clause) => {
+  const detail = `the configuration of web (8) has the change, ${clause}`
+  showRun({ message, hasWarning: true, verification: { state: 'verified', detail } })
+  const text = `${message} Verified: the configuration of web (8) has the change.`
+  expect(await screen.findByText(text, { selector: 'span' })).toBeTruthy()
+})
+
 it('shows the commands for a missing privilege as a block to copy', async () => {
   const reason = 'The token lacks VM.PowerMgmt. Run this: `pveum role add A ; pveum acl modify / --roles A`'
   showRun({ outcome: 'failed', message: reason })

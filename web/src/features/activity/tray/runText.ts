@@ -8,6 +8,9 @@ const OUTCOME_TEXTS: Readonly<Partial<Record<ToolRun['outcome'], string>>> = {
   waiting: 'Awaiting approval.',
 }
 
+/** How a verification's detail ends if the change has not taken effect. */
+const PENDING_CLAUSE = /, (pending|but it may not apply) until the next start.*$/
+
 /** The title in the tense of the outcome. */
 export function formatHeadline({ title, tool, args, outcome, verification, isCancelled }: ToolRun): string {
   // The past tense would claim the change.
@@ -42,5 +45,9 @@ export function formatStatus(run: ToolRun): string {
   // The headline of a title with an unknown verb does not tell a failure from a success.
   const hasFailedSilently = (outcome === 'failed' || outcome === 'refused') && formatHeadline(run) === title
   const outcomeText = outcome === 'completed' ? formatCompletion(verification) : OUTCOME_TEXTS[outcome]
-  return [hasFailedSilently && 'Failed.', outcomeText, formatMessage(run)].filter(Boolean).join(' ')
+  const message = formatMessage(run)
+  if (outcomeText && PENDING_CLAUSE.test(outcomeText) && message.includes('the next start')) {
+    return `${message} ${outcomeText.replace(PENDING_CLAUSE, '.')}`
+  }
+  return [hasFailedSilently && 'Failed.', outcomeText, message].filter(Boolean).join(' ')
 }

@@ -42,11 +42,11 @@ const getColumns = (server: string): readonly Column<PbsJobView>[] => [
     header: 'Status',
     value: (job) => job.status,
     cell: ({ status, lastResult, reason }) => (
-      <>
+      <span>
         <Badge tone={statuses[status].tone}>{statuses[status].label}</Badge>
         {status === 'failed' && ` ${lastResult}`}
         {reason && ` ${capitalize(reason)}`}
-      </>
+      </span>
     ),
     wrap: true,
     width: 260,
@@ -110,6 +110,7 @@ export function JobTable({ server }: { readonly server: PbsServerView }) {
   return (
     <>
       <DataTable
+        stackOnPhone
         label={`Jobs of ${server.name}`}
         rows={server.jobs}
         columns={columns}
