@@ -72,6 +72,22 @@ unpack_glewlwyd() {
   done
 }
 
+# Podman, runc, BusyBox and OpenRC. ContainerGuest lays them over /usr in its own namespaces, so no service is installed.
+unpack_container_programs() {
+  local folder="$test_tools/containers" package libraries
+  if ((EUID != 0)) || [[ -d $folder ]]; then return 0; fi
+  mapfile -t libraries < <(apt-get --simulate --no-install-recommends install podman runc | awk '$1 == "Inst" && $2 ~ /^lib/ { print $2 }')
+  rm -rf "$folder.partial"
+  mkdir -p "$folder.partial"/usr/{bin,lib,sbin}
+  ln -s usr/bin usr/lib usr/sbin "$folder.partial"
+  (cd "$folder.partial" && timeout 600 apt-get download podman runc conmon containernetworking-plugins busybox-static \
+    openrc librc1 libeinfo1 "${libraries[@]}") || return 1
+  for package in "$folder.partial"/*.deb; do
+    dpkg-deb --fsys-tarfile "$package" | tar -x --keep-directory-symlink -C "$folder.partial" && rm "$package" || return 1
+  done
+  mv "$folder.partial" "$folder"
+}
+
 # A minimal Debian system. The package update tests run apt, dpkg and sudo in copies of it, which needs root.
 install_debian_root() {
   local root="$test_tools/debian-root"
@@ -89,6 +105,7 @@ install_debian_programs() {
   unpack_debian_program nginx nginx /usr/sbin/nginx || echo "Cannot install nginx; its tests will be skipped."
   unpack_debian_program caddy caddy /usr/bin/caddy || echo "Cannot install Caddy; its test will be skipped."
   unpack_glewlwyd || echo "Cannot install Glewlwyd; its tests will be skipped."
+  unpack_container_programs || echo "Cannot install Podman; the tests of apps in real containers will be skipped."
   install_debian_root || echo "Cannot create a Debian root; the package update tests will be skipped."
 }
 
@@ -100,6 +117,7 @@ install_test_tools() {
   fi
   install_conda_program llama.cpp llama-server '9222=cpu_*' || echo "Cannot install llama.cpp; its test will be skipped."
   install_conda_program whisper.cpp whisper-server 1.8.3 || echo "Cannot install whisper.cpp; its test will be skipped."
+  command -v docker >/dev/null || install_conda_program docker-cli docker 29.5.2 || echo "Cannot install the Docker CLI; its tests will be skipped."
   install_conda_program ntfy ntfy 2.21.0 || echo "Cannot install ntfy; its test will be skipped."
   install_conda_program traefik traefik 3.7.1 || echo "Cannot install Traefik; its test will be skipped."
 }

@@ -1,3 +1,4 @@
+using Jarvis.Server.Apps;
 using Jarvis.Server.Assistant;
 using Jarvis.Server.Assistant.Hubs;
 using Jarvis.Server.Assistant.Memory;
@@ -122,6 +123,7 @@ internal static class Product
         app.MapMemory();
         app.MapSearch();
         app.MapMonitoring();
+        app.MapAppsApi();
         app.MapInvestigationApi();
         app.MapStorageOutlookApi();
         app.MapHaApi();
@@ -172,6 +174,7 @@ internal static class Product
         builder.AddSearch();
         builder.AddInvestigation();
         builder.AddMonitoring();
+        builder.AddApps();
         builder.AddDiagnosis();
         builder.AddCapacity();
         builder.AddBackups();

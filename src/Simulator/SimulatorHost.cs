@@ -105,6 +105,17 @@ public sealed class SimulatorHost : IAsyncDisposable
     public bool AreServicesUp(int vmid) =>
         Cluster.Read(cluster => cluster.FindGuest(vmid) is { } guest && GuestServices.AreUp(cluster, guest));
 
+    /// <summary>Runs a command inside a VM or container. Returns null if the guest does not answer.</summary>
+    public (int Exit, string Out, string Err)? RunInGuest(int vmid, IReadOnlyList<string> command, string input)
+    {
+        using var scope = Cluster.Enter();
+        return
+            Cluster.FindGuest(vmid) is { Running: true, HungSince: null, PausedAt: null, HaltReason: null } guest
+            && !new GuestApps(Cluster, guest).Hangs(input)
+            ? new GuestShell(Cluster, guest).Run(command, input)
+            : null;
+    }
+
     /// <summary>Repairs the damage that faults have left on a node.</summary>
     /// <exception cref="ArgumentException">There is no such node. The message lists the valid names.</exception>
     public void RepairNode(string node) => server.Cluster.Faults.RepairNode(node);

@@ -15,6 +15,7 @@ internal static class DependencyRules
         ["Home"],
         ["Assistant"],
         ["Monitoring", "Voice"],
+        ["Apps"],
         ["Investigation", "Operations"],
         ["Backups", "Capacity"],
         ["Gate"],
@@ -49,6 +50,7 @@ internal static class DependencyRules
     /// </summary>
     public static readonly Dictionary<string, string> WritesOutsideTools = new()
     {
+        ["Apps.Discovery.GuestInspector"] = "Runs one fixed, read-only script that lists a guest's apps.",
         ["Backups.Drills.DrillCleanupWorker"] = "Only removes the temporary guest of a drill that was approved.",
         ["Backups.HostConfig.HostConfigService"] = "Runs one fixed command that reads a node's configuration files.",
         ["Home.Presence.PhoneScanner"] = "Runs one fixed command that looks for phones on the network.",
@@ -65,6 +67,7 @@ internal static class DependencyRules
     {
         ["Jarvis.Proxmox"] =
         [
+            "Apps",
             "Automation",
             "Backups",
             "Capacity",

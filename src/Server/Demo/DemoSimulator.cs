@@ -50,6 +50,10 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
 
     public bool AreServicesUp(int vmid) => _simulator is SimulatorHost host && host.AreServicesUp(vmid);
 
+    /// <summary>Runs a command inside a simulated guest. Returns null if the guest does not answer.</summary>
+    public (int Exit, string Out, string Err)? RunInGuest(int vmid, IReadOnlyList<string> command, string input) =>
+        (_simulator as SimulatorHost)?.RunInGuest(vmid, command, input);
+
     public static string GetClusterName(string scenario) => $"{scenario} (simulated)";
 
     /// <summary>

@@ -16,6 +16,42 @@ namespace Jarvis.Server.Migrations
 #pragma warning disable 612, 618
             modelBuilder.HasAnnotation("ProductVersion", "10.0.15");
 
+            modelBuilder.Entity("Jarvis.Server.Apps.Storage.AppDiscoveryEntity", b =>
+                {
+                    b.Property<string>("Cluster")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("cluster");
+
+                    b.Property<string>("Json")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("settings");
+
+                    b.HasKey("Cluster");
+
+                    b.ToTable("app_discovery", (string)null);
+                });
+
+            modelBuilder.Entity("Jarvis.Server.Apps.Storage.GuestAppsEntity", b =>
+                {
+                    b.Property<string>("Cluster")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("cluster");
+
+                    b.Property<int>("Vmid")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("vmid");
+
+                    b.Property<string>("Json")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("apps");
+
+                    b.HasKey("Cluster", "Vmid");
+
+                    b.ToTable("guest_apps", (string)null);
+                });
+
             modelBuilder.Entity("Jarvis.Server.Assistant.Conversations.ChatLineEntity", b =>
                 {
                     b.Property<string>("ConversationId")

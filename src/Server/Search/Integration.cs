@@ -9,6 +9,9 @@ internal enum Integration
 
     /// <summary>A cluster of several nodes, or a guest that HA manages.</summary>
     Ha,
+
+    /// <summary>App discovery is on for a cluster.</summary>
+    Apps,
 }
 
 /// <summary>Declares that all tools of a class need an integration. Without it, the search does not suggest them.</summary>

@@ -23,6 +23,14 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
         new("guest-resize-fails", "guest", []),
         new("guest-oom-loop", "guest", ["seconds"]),
         new("guest-load", "guest", ["memory", "root"]),
+        new("app-unhealthy", "guest", ["app", "persistent"]),
+        new("app-restart-loop", "guest", ["app"]),
+        new("app-exit", "guest", ["app", "code", "persistent"]),
+        new("app-stopped", "guest", ["app"]),
+        new("app-discovery-hang", "guest", []),
+        new("app-engine-hang", "guest", []),
+        new("app-oversized", "guest", []),
+        new("app-hostile", "guest", []),
         new("node-load", "node", ["cpu", "load", "memory", "root", "arc"]),
         new("node-off", "node", []),
         new("node-reboot", "node", ["seconds"]),
@@ -143,6 +151,12 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
         var (isValid, expected) = name switch
         {
             "seconds" => (IsInRange(value, kind == "clock-jump" ? -1e7 : 0, 1e7), "a number of seconds"),
+            "app" => (
+                FindGuest(cluster, target)?.Apps.Any(app => app.Name == value) is true,
+                $"an app of the guest ({string.Join(", ", FindGuest(cluster, target)?.Apps.Select(app => app.Name) ?? [])})"
+            ),
+            "code" => (IsInRange(value, 0, 255), "a number from 0 to 255"),
+            "persistent" => (value is "true" or "false", "true or false"),
             "gib-per-hour" => (IsInRange(value, 0, 1e6), "a number from 0 to 1000000"),
             "to-percent" => (IsInRange(value, 0, 100), "a number from 0 to 100"),
             "cpu" or "memory" or "root" or "arc" => (IsInRange(value, 0, 100), "a number from 0 to 100"),

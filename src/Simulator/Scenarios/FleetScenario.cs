@@ -18,6 +18,21 @@ internal static class FleetScenario
         "edge",
     ];
 
+    private static readonly AppSpec[] Containers =
+    [
+        .. Applications.Select(
+            (name, i) =>
+                new AppSpec
+                {
+                    Name = name,
+                    Image = $"registry.example.internal/{name}:1.{i}",
+                    Project = "stack",
+                    Ports = [$"{8080 + i}:8080"],
+                    HealthCheck = true,
+                }
+        ),
+    ];
+
     public static Scenario Build(int nodes, int guests)
     {
         if (nodes is < 1 or > 250 || guests is < 0 or > 50_000)
@@ -99,6 +114,7 @@ internal static class FleetScenario
                         UptimeDays = 1 + (i % 60),
                         Ip = $"10.41.{i / 250 % 250}.{(i % 250) + 1}",
                         Tags = i % 2 == 0 ? "prod" : "test",
+                        Apps = i % 3 == 0 ? [] : Containers,
                     }),
             ],
         };

@@ -139,6 +139,44 @@ internal sealed record GuestSpec
     /// <summary>Requested HA state; null where HA doesn't manage it.</summary>
     public string? Ha { get; set; }
     public IReadOnlyList<SnapshotSpec> Snapshots { get; set; } = [];
+    public IReadOnlyList<AppSpec> Apps { get; set; } = [];
+}
+
+/// <summary>A container if it has an image. Otherwise a systemd service, or an OpenRC service on Alpine.</summary>
+internal sealed record AppSpec
+{
+    public required string Name { get; init; }
+
+    /// <summary>With a tag.</summary>
+    public string? Image { get; set; }
+
+    /// <summary>docker or podman.</summary>
+    public string Engine { get; set; } = "docker";
+
+    /// <summary>The image's version label, or the version that the community script installed.</summary>
+    public string? Version { get; set; }
+
+    /// <summary>The Compose project.</summary>
+    public string? Project { get; set; }
+
+    /// <summary>The Compose service, if it differs from the name.</summary>
+    public string? Service { get; set; }
+
+    /// <summary>The community script that installed the service.</summary>
+    public string? Script { get; set; }
+
+    /// <summary>TCP ports as <c>[ADDRESS:]PORT[:INNER]</c>.</summary>
+    public IReadOnlyList<string> Ports { get; set; } = [];
+    public bool HealthCheck { get; set; }
+
+    /// <summary>A container that runs once and exits.</summary>
+    public bool Job { get; set; }
+
+    [JsonIgnore]
+    public bool IsContainer => Image is not null;
+
+    [JsonIgnore]
+    public string Unit => $"{Name}.service";
 }
 
 internal sealed record SnapshotSpec(

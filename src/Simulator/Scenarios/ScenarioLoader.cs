@@ -147,6 +147,7 @@ internal sealed class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
             Ip = spec.Ip,
             Pool = spec.Pool,
             Lock = spec.Lock,
+            Apps = spec.Apps,
             Load = new GuestLoad(
                 cluster.Seed,
                 string.Create(CultureInfo.InvariantCulture, $"{spec.Type}/{spec.Id}"),

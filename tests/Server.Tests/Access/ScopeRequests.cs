@@ -64,6 +64,7 @@ internal sealed partial class ScopeRequests(ScopeFixture fixture)
             "metric" => "cpu",
             "action" => "stop",
             "selector" => new JsonObject { ["node"] = vmid is InsideVm ? "pve1" : "pve3" },
+            "app" => "gitea",
             "command" => "uptime",
             "disk" => tool.Name is "attach_disk" ? "unused0" : "scsi0",
             "size_gib" or "add_gib" or "memory_mib" or "minutes" => 1,

@@ -8047,6 +8047,145 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/apps": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists the apps inside guests, and the guests that could not be read. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                    readonly vmid?: number | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["AppList"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/apps/refresh": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        /** Reads the apps of one guest now, and returns them. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["RefreshAppsRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["AppList"];
+                    };
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/apps/settings": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Returns the discovery settings of all clusters, and the script that discovery runs. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["AppDiscoveryStatus"];
+                    };
+                };
+            };
+        };
+        /** Turns app discovery on or off for a cluster. */
+        readonly put: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["AppDiscoveryRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["AppDiscoveryStatus"];
+                    };
+                };
+            };
+        };
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/incidents/{id}/investigation": {
         readonly parameters: {
             readonly query?: never;
@@ -10177,6 +10316,85 @@ export interface components {
             readonly budgetPerMinute: number;
             readonly paths: readonly components["schemas"]["ApiPathUsage"][];
         };
+        /** @description Replaces the discovery settings of a cluster. Without a selector, all guests are read. */
+        readonly AppDiscoveryRequest: {
+            readonly enabled: boolean;
+            readonly cluster?: null | string;
+            readonly selector?: null | components["schemas"]["GuestSelectorInput"];
+            /**
+             * Format: int32
+             * @default 3
+             */
+            readonly intervalMinutes?: number;
+        };
+        /** @description The settings of all clusters, with the statement and the script to show before discovery is turned on. */
+        readonly AppDiscoveryStatus: {
+            readonly statement: string;
+            readonly command: string;
+            readonly clusters: readonly components["schemas"]["ClusterAppDiscovery"][];
+        };
+        /**
+         * @description The result of a container's own health check. `none` if the app has no check or is not running.
+         * @enum {string}
+         */
+        readonly AppHealth: "unknown" | "none" | "starting" | "healthy" | "unhealthy";
+        /** @description An app inside a guest. Its name, title, version, image and project are untrusted text. */
+        readonly AppItem: {
+            readonly id: string;
+            readonly cluster: string;
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly guestName: string;
+            /** @description The name of the container, service or community script. */
+            readonly name: string;
+            /** @description The product name of a well-known app, or else the name. */
+            readonly title: string;
+            /** @description A Simple Icons slug. */
+            readonly icon: null | string;
+            readonly kind: components["schemas"]["AppKind"];
+            readonly state: components["schemas"]["AppState"];
+            readonly health: components["schemas"]["AppHealth"];
+            /** @description A sentence that explains the state. It holds no text from the guest. */
+            readonly detail: null | string;
+            readonly version: null | string;
+            readonly image: null | string;
+            /** @description The Compose project. */
+            readonly project: null | string;
+            readonly ports: readonly number[];
+            /** @description Null unless the app has a web port that is reachable from outside the guest. */
+            readonly url: null | string;
+            readonly update: components["schemas"]["AppUpdateStatus"];
+            readonly updateNote: null | string;
+            /** Format: date-time */
+            readonly checkedAt: null | string;
+        };
+        /**
+         * @description What runs an app. `script` is an app from the community scripts.
+         * @enum {string}
+         */
+        readonly AppKind: "docker" | "podman" | "systemd" | "openrc" | "script";
+        /** @description The apps of the selected guests. */
+        readonly AppList: {
+            /** @description Sorted by cluster, VMID and name. */
+            readonly items: readonly components["schemas"]["AppItem"][];
+            /** @description The guests that could not be read. */
+            readonly unread: readonly components["schemas"]["UnreadGuest"][];
+            /**
+             * Format: int32
+             * @description The number of running guests that are waiting to be read.
+             */
+            readonly pending: number;
+            /** @description Whether discovery is on for a requested cluster or, with `vmid`, for that guest. */
+            readonly enabled: boolean;
+        };
+        /**
+         * @description `stopped` is by a user or with the guest, `finished` a job without an error, `failed` an exit with an
+         *     error, and `restarting` a restart loop.
+         * @enum {string}
+         */
+        readonly AppState: "unknown" | "running" | "starting" | "restarting" | "paused" | "stopped" | "finished" | "failed";
+        /** @enum {string} */
+        readonly AppUpdateStatus: "unknown" | "upToDate" | "available";
         /** @enum {string} */
         readonly ApprovalState: "requested" | "approved" | "denied" | "consumed" | "expired" | "unknown";
         /** @description A pending or past approval request. `Reason` is the reason why the call needs approval. */
@@ -10843,6 +11061,29 @@ export interface components {
         readonly ClearMemoriesResponse: {
             /** Format: int32 */
             readonly deleted: number;
+        };
+        /** @description The discovery settings of a cluster. */
+        readonly ClusterAppDiscovery: {
+            /** @description The cluster's key. */
+            readonly cluster: string;
+            /** @description Whether discovery is on. */
+            readonly enabled: boolean;
+            readonly selector: null | components["schemas"]["GuestSelector"];
+            /**
+             * Format: int32
+             * @description The configured interval.
+             */
+            readonly intervalMinutes: number;
+            /**
+             * Format: int32
+             * @description The interval of VMs, which the call budget can lengthen.
+             */
+            readonly vmIntervalMinutes: number;
+            /**
+             * Format: int32
+             * @description The number of guests that the selector matches.
+             */
+            readonly guests: number;
         };
         /** @description A cluster in the list of clusters. */
         readonly ClusterListing: {
@@ -11525,6 +11766,20 @@ export interface components {
             readonly haState: null | string;
             readonly template: boolean;
             readonly missing: boolean;
+        };
+        /** @description Selects guests. A guest must match every filter that is set. */
+        readonly GuestSelector: {
+            readonly node: unknown;
+            readonly tag: null | string;
+            readonly pool: null | string;
+            readonly names: null | readonly unknown[];
+        };
+        /** @description Selects guests. A guest must match every filter that is set. */
+        readonly GuestSelectorInput: {
+            readonly node?: unknown;
+            readonly tag?: null | string;
+            readonly pool?: null | string;
+            readonly names?: null | readonly unknown[];
         };
         readonly GuestStatus: Hubs.GuestStatus;
         /** @description Data from inside a guest. Each reason explains why its list is unknown, and is otherwise null. */
@@ -13376,6 +13631,11 @@ export interface components {
         readonly RecoveryFix: "addToHa" | "createReplicationJob" | "runReplication" | "moveDisk";
         /** @enum {string} */
         readonly RecoveryOutcome: "down" | "unknown" | "restarts" | "stopped";
+        readonly RefreshAppsRequest: {
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly cluster?: null | string;
+        };
         /** @description One run of a runbook for an incident. The audit ID identifies the tool call and its result. */
         readonly RemediationAttempt: {
             /** Format: date-time */
@@ -14692,6 +14952,14 @@ export interface components {
             /** @description Why the first of them failed. */
             readonly reason: string;
         };
+        /** @description A running guest whose apps could not be read, or only in part. */
+        readonly UnreadGuest: {
+            readonly cluster: string;
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly guestName: string;
+            readonly reason: string;
+        };
         /** @description A list that could not be read completely. */
         readonly UnreadOption: {
             readonly source: string;
@@ -15021,6 +15289,14 @@ export type ApiKeyRequest = components['schemas']['ApiKeyRequest'];
 export type ApiKeyView = components['schemas']['ApiKeyView'];
 export type ApiPathUsage = components['schemas']['ApiPathUsage'];
 export type ApiUsageResponse = components['schemas']['ApiUsageResponse'];
+export type AppDiscoveryRequest = components['schemas']['AppDiscoveryRequest'];
+export type AppDiscoveryStatus = components['schemas']['AppDiscoveryStatus'];
+export type AppHealth = components['schemas']['AppHealth'];
+export type AppItem = components['schemas']['AppItem'];
+export type AppKind = components['schemas']['AppKind'];
+export type AppList = components['schemas']['AppList'];
+export type AppState = components['schemas']['AppState'];
+export type AppUpdateStatus = components['schemas']['AppUpdateStatus'];
 export type ApprovalState = components['schemas']['ApprovalState'];
 export type ApprovalView = components['schemas']['ApprovalView'];
 export type AuditAction = components['schemas']['AuditAction'];
@@ -15092,6 +15368,7 @@ export type ChatToolLine = components['schemas']['ChatToolLine'];
 export type ChatTruncationReason = components['schemas']['ChatTruncationReason'];
 export type ClaimStatus = components['schemas']['ClaimStatus'];
 export type ClearMemoriesResponse = components['schemas']['ClearMemoriesResponse'];
+export type ClusterAppDiscovery = components['schemas']['ClusterAppDiscovery'];
 export type ClusterListing = components['schemas']['ClusterListing'];
 export type ClusterOrigin = components['schemas']['ClusterOrigin'];
 export type ClusterRemoval = components['schemas']['ClusterRemoval'];
@@ -15161,6 +15438,8 @@ export type GuestHaState = components['schemas']['GuestHaState'];
 export type GuestInterfaceAddress = components['schemas']['GuestInterfaceAddress'];
 export type GuestRecovery = components['schemas']['GuestRecovery'];
 export type GuestResponse = components['schemas']['GuestResponse'];
+export type GuestSelector = components['schemas']['GuestSelector'];
+export type GuestSelectorInput = components['schemas']['GuestSelectorInput'];
 export type GuestStatus = components['schemas']['GuestStatus'];
 export type GuestSystemInfo = components['schemas']['GuestSystemInfo'];
 export type GuestType = components['schemas']['GuestType'];
@@ -15332,6 +15611,7 @@ export type ReadBackKind = components['schemas']['ReadBackKind'];
 export type RecoveryCodesResponse = components['schemas']['RecoveryCodesResponse'];
 export type RecoveryFix = components['schemas']['RecoveryFix'];
 export type RecoveryOutcome = components['schemas']['RecoveryOutcome'];
+export type RefreshAppsRequest = components['schemas']['RefreshAppsRequest'];
 export type RemediationAttempt = components['schemas']['RemediationAttempt'];
 export type RemovalOption = components['schemas']['RemovalOption'];
 export type ReplayRequest = components['schemas']['ReplayRequest'];
@@ -15458,6 +15738,7 @@ export type UnavailableBackupSource = components['schemas']['UnavailableBackupSo
 export type UncheckedItem = components['schemas']['UncheckedItem'];
 export type UncheckedPage = components['schemas']['UncheckedPage'];
 export type UnreadAuditData = components['schemas']['UnreadAuditData'];
+export type UnreadGuest = components['schemas']['UnreadGuest'];
 export type UnreadOption = components['schemas']['UnreadOption'];
 export type UnreadableStorage = components['schemas']['UnreadableStorage'];
 export type UpdateUserRequest = components['schemas']['UpdateUserRequest'];

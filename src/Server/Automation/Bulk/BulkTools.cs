@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
-using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
@@ -34,14 +33,6 @@ public enum BulkOrder
     Name,
     Given,
 }
-
-/// <summary>Selects guests. A guest must match every filter that is set.</summary>
-public sealed record GuestSelector(
-    NodeName? Node = null,
-    [property: MaxLength(100)] string? Tag = null,
-    [property: MaxLength(100)] string? Pool = null,
-    [Description("VMIDs or exact names")] IReadOnlyList<GuestRef>? Names = null
-);
 
 /// <summary>Applies one action to many guests, with one plan and one approval.</summary>
 internal sealed class BulkTools(
@@ -368,11 +359,7 @@ internal sealed class BulkTools(
             );
         var all = liveCluster.Current.View.Guests.Where(g => !g.Missing).ToList();
         var named = selector.Names?.Select(n => GuestLookup.Find(liveCluster, all, n)).Distinct().ToList() ?? all;
-        var matching = named.Where(g =>
-            (selector.Node is null || g.Node == selector.Node.Value.Value)
-            && (selector.Tag is null || g.Tags.Contains(selector.Tag, StringComparer.OrdinalIgnoreCase))
-            && (selector.Pool is null || g.Pool == selector.Pool)
-        );
+        var matching = named.Where((selector with { Names = null }).Matches);
         List<GuestView> guests = order switch
         {
             BulkOrder.Given when selector.Names is not null => [.. matching],

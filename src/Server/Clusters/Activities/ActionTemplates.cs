@@ -85,6 +85,7 @@ internal static class ActionTemplates
             ["remove_from_ha"] = "remove {guest} from HA",
             ["remove_network_interface"] = "remove the network interface {device} from {guest}",
             ["resize_disk"] = "grow {disk} of {guest} by {add_gib} GiB",
+            ["restart_app"] = "restart the app {app:app}[ in {guest}] | restart an app[ in {guest}]",
             ["restart_container"] = "reboot {guest}",
             ["restart_service"] = "restart {service} on {node}",
             ["restart_vm"] = "reboot {guest}",

@@ -56,6 +56,10 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
     [GeneratedRegex(@"[\w.-]+ \([0-9]+\)")]
     private static partial Regex GuestName { get; }
 
+    /// <summary>A plain name, or the name in an app's ID.</summary>
+    [GeneratedRegex(@"\A(?:[a-z0-9-]+~[0-9]+~[a-z]+~)?(?<name>[A-Za-z0-9_.@-]+)(?:~[0-9a-f]+)?\z")]
+    private static partial Regex AppName { get; }
+
     /// <summary>
     /// Returns the value of a placeholder, or null if there is none. Besides the names below, a placeholder is an
     /// argument (<c>node</c>), an argument with a format (<c>memory_mib:mib</c>) or a condition (<c>action=start</c>).
@@ -94,6 +98,7 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
                 : $"{value} MiB",
             "title" => $"“{ToolTitles.Describe(value)}”",
             "storage" => value.Split(':')[0],
+            "app" => AppName.Match(value) is { Success: true } app ? app.Groups["name"].Value : null,
             "file" => value.Split('/')[^1],
             _ => null,
         };

@@ -102,6 +102,9 @@ internal sealed class CallBudget(TimeProvider clock)
     public int GetSpareBackgroundCalls(int nodeCount) =>
         CurrentSlot() - Volatile.Read(ref _lastRefusedSlot) < SlotCount ? 0 : GetBackgroundCapacity(nodeCount);
 
+    /// <summary>The calls per minute that the fixed polls leave for all background work.</summary>
+    public static int GetBackgroundShare(int nodeCount) => MaxPerMinute(nodeCount) - (FixedCallsPerPoll * SlotCount);
+
     /// <summary>Whether the calls may be made now. Only background work is ever refused.</summary>
     public bool AllowsCalls(int nodeCount, int calls = 1)
     {
@@ -131,7 +134,7 @@ internal sealed class CallBudget(TimeProvider clock)
             }
 
             _starvedSinceSlot ??= slot;
-            var share = MaxPerMinute(nodeCount) - (FixedCallsPerPoll * SlotCount) - SumLastMinute(e => e.Background);
+            var share = GetBackgroundShare(nodeCount) - SumLastMinute(e => e.Background);
             return slot - _starvedSinceSlot >= MaxStarvedSlots && calls <= share;
         }
     }

@@ -11,6 +11,9 @@ internal sealed record RemoteCommand(params IReadOnlyList<string> Arguments)
 
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(15);
 
+    /// <summary>A text for standard input. A line break is added to it.</summary>
+    public string? Input { get; init; }
+
     /// <summary>Selects the connection to use.</summary>
     public SshPurpose Purpose { get; init; } = SshPurpose.Commands;
 
@@ -36,7 +39,18 @@ internal sealed record RemoteCommand(params IReadOnlyList<string> Arguments)
             .. Arguments,
         ];
         return $"printf '\\1%s\\n' $$; exec env -i HOME=\"$HOME\" LC_ALL=C.UTF-8 TERM=dumb "
-            + $"{Quote("PATH=" + host.Path)} {string.Join(' ', program.Select(Quote))} </dev/null";
+            + $"{Quote("PATH=" + host.Path)} {string.Join(' ', program.Select(Quote))} {GetInputRedirection()}";
+    }
+
+    private string GetInputRedirection()
+    {
+        if (Input is null)
+        {
+            return "</dev/null";
+        }
+
+        var delimiter = $"END_{Guid.NewGuid():N}";
+        return $"<<'{delimiter}'\n{Input}\n{delimiter}\n";
     }
 
     /// <summary>

@@ -6,49 +6,86 @@ using Jarvis.Server.Clusters.Actions;
 
 namespace Jarvis.Server.Hosts.Tools;
 
+/// <summary>A program with its arguments, to run as root inside a guest.</summary>
+internal sealed record GuestCommand(IReadOnlyList<string> Arguments, TimeSpan Timeout)
+{
+    /// <summary>A text for standard input.</summary>
+    public string? Input { get; init; }
+
+    /// <summary>
+    /// Waits before each status request to a guest agent, given the number of earlier requests. By default, they are sent
+    /// at once and then every 300 ms.
+    /// </summary>
+    public Func<int, CancellationToken, Task>? WaitBeforePoll { get; init; }
+}
+
 /// <summary>Runs a command in a VM through its guest agent, or in a container through SSH to its node.</summary>
 internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProvider time)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(300);
 
-    public async Task<CommandOutput> RunAsync(
+    public Task<CommandOutput> RunAsync(
         GuestHandle handle,
         IReadOnlyList<string> command,
         TimeSpan timeout,
+        CancellationToken cancellationToken
+    ) => RunAsync(handle, new GuestCommand(command, timeout), cancellationToken);
+
+    public async Task<CommandOutput> RunAsync(
+        GuestHandle handle,
+        GuestCommand command,
         CancellationToken cancellationToken
     )
     {
         if (handle.Type is GuestType.Qemu)
         {
-            return await RunViaAgentAsync(handle, command, timeout, cancellationToken);
+            return await RunViaAgentAsync(handle, command, cancellationToken);
         }
 
         var shell = shellService.GetContainerHostShell(handle);
-        string[] pctCommand = ["pct", "exec", handle.Vmid.ToString(CultureInfo.InvariantCulture), "--", .. command];
+        string[] pctCommand =
+        [
+            "pct",
+            "exec",
+            handle.Vmid.ToString(CultureInfo.InvariantCulture),
+            "--",
+            .. command.Arguments,
+        ];
         return NodeShellService.ToOutput(
             shell,
             handle.DisplayName,
-            await shellService.RunAsync(shell, new(pctCommand) { AsRoot = true, Timeout = timeout }, cancellationToken)
+            await shellService.RunAsync(
+                shell,
+                new(pctCommand)
+                {
+                    AsRoot = true,
+                    Timeout = command.Timeout,
+                    Input = command.Input,
+                },
+                cancellationToken
+            )
         );
     }
 
     private async Task<CommandOutput> RunViaAgentAsync(
         GuestHandle handle,
-        IReadOnlyList<string> command,
-        TimeSpan timeout,
+        GuestCommand command,
         CancellationToken cancellationToken
     )
     {
+        var timeout = command.Timeout;
+        var waitBeforePoll = command.WaitBeforePoll ?? WaitBrieflyAsync;
         var startedAt = time.GetTimestamp();
         var process = await handle.Client.ExecuteInGuestAsync(
             handle.Guest.Node,
             handle.Vmid,
-            command,
-            null,
+            command.Arguments,
+            command.Input,
             cancellationToken
         );
-        while (true)
+        for (var polls = 0; ; polls++)
         {
+            await waitBeforePoll(polls, cancellationToken);
             var execution = await TryGetExecutionAsync(handle, process, cancellationToken);
             if (execution is { Exited: true })
             {
@@ -78,10 +115,11 @@ internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProv
                     )
                 );
             }
-
-            await Task.Delay(PollInterval, time, cancellationToken);
         }
     }
+
+    private Task WaitBrieflyAsync(int polls, CancellationToken cancellationToken) =>
+        polls == 0 ? Task.CompletedTask : Task.Delay(PollInterval, time, cancellationToken);
 
     /// <summary>Returns null if the node or a busy guest agent did not respond in time. The command keeps running.</summary>
     private static async Task<AgentExecution?> TryGetExecutionAsync(

@@ -180,11 +180,13 @@ internal sealed class GuestAgentService(VirtualCluster cluster)
             throw PveException.Failed("Agent error: Failed to execute child process (No such file or directory)");
         }
 
-        var pid = 900 + (guest.AgentCommands.Count * 7);
+        var pid = guest.AgentCommands.Count == 0 ? 900 : guest.AgentCommands.Keys.Max() + 7;
         var (exit, output, error) = new GuestShell(cluster, guest).Run(command, input);
         guest.AgentCommands[pid] = new AgentCommand(
             pid,
-            cluster.Now + cluster.Random.NextDuration(.1, .5),
+            new GuestApps(cluster, guest).Hangs(input)
+                ? DateTimeOffset.MaxValue
+                : cluster.Now + cluster.Random.NextDuration(.1, .5),
             exit,
             output,
             error

@@ -12,6 +12,21 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
             command = ["sh", "-c", ShellScripts.ParsePowerShell(script)];
         }
 
+        if (guest.Os != "windows" && command is ["sh", "-s"] && AppReportWriter.IsDiscoveryScript(input))
+        {
+            return (0, new AppReportWriter(cluster, guest).Write(), "");
+        }
+
+        // The wrapper's arguments are its own name, a timeout and the command.
+        if (
+            command is ["sh", "-c", var wrapper, _, _, _, ..]
+            && wrapper.Contains("# jarvis-app-command ", StringComparison.Ordinal)
+        )
+        {
+            var (exit, text, errors) = Run([.. command.Skip(5)], input);
+            return (exit, text + errors, "");
+        }
+
         if (command is ["sh", "-c", var line] && ShellScripts.ParseExec(line) is { } arguments)
         {
             command = arguments;

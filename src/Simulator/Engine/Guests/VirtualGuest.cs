@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Simulator.Engine.Tasks;
 using Jarvis.Simulator.Faults;
+using Jarvis.Simulator.Scenarios;
 
 namespace Jarvis.Simulator.Engine.Guests;
 
@@ -107,6 +108,10 @@ internal sealed class VirtualGuest
     public IReadOnlyList<GuestRun> Runs => runs;
     public Dictionary<int, AgentCommand> AgentCommands { get; } = [];
     public PackageState Packages { get; set; }
+    public IReadOnlyList<AppSpec> Apps { get; set; } = [];
+
+    /// <summary>When a command last restarted each app.</summary>
+    public Dictionary<string, DateTimeOffset> AppRestarts => field ??= new(StringComparer.Ordinal);
 
     /// <summary>When an upgrade replaced a library. The guest's service uses the old one until it restarts.</summary>
     public DateTimeOffset? LibraryReplacedAt { get; set; }

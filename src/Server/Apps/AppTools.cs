@@ -1,0 +1,318 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Apps.Commands;
+using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Apps.Storage;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Clusters.Tools;
+using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Platform.Tools;
+using Jarvis.Server.Search;
+
+namespace Jarvis.Server.Apps;
+
+public sealed record AppRow(
+    string Name,
+    string Guest,
+    AppKind Kind,
+    AppState State,
+    AppHealth Health,
+    string? Detail,
+    string? Version,
+    AppUpdateStatus Update,
+    IReadOnlyList<int> Ports,
+    string? Url,
+    string Id,
+    string Cluster,
+    int Vmid
+);
+
+/// <summary>The latest log lines of an app, oldest first.</summary>
+public sealed record AppLog(
+    string Cluster,
+    int Vmid,
+    string Guest,
+    string App,
+    IReadOnlyList<string> Lines,
+    int NotShown
+);
+
+/// <summary>Tools for the apps that discovery has found.</summary>
+[RequiresIntegration(Integration.Apps)]
+internal sealed class AppTools(
+    AppReader reader,
+    AppDiscoveryStore settings,
+    AppRefresher refresher,
+    GuestAppShell shell,
+    TargetResolver resolver,
+    TimeProvider time
+)
+{
+    /// <summary>So many rows fit into a tool's result.</summary>
+    private const int MaxRows = 120;
+    private const int MaxUnread = 20;
+    private const int KilledExitCode = 137;
+    private static readonly TimeSpan LogTimeout = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan RestartTimeout = TimeSpan.FromMinutes(3);
+
+    /// <summary>An app that fails at its start is briefly running.</summary>
+    private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(3);
+
+    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Description(
+        "Lists the apps inside guests (Docker and Podman containers, services) with state, health, version, ports "
+            + "and URL, problems first."
+    )]
+    [Examples(
+        "list my apps",
+        "which apps run in {guest}",
+        "show the Docker containers",
+        "are any Docker containers unhealthy",
+        "which self-hosted applications are installed",
+        "which apps have an image update",
+        "show the Compose stacks"
+    )]
+    public async Task<Rows<AppRow>> GetAppsAsync(
+        [Description("name or ID"), Length(1, 300)] string? app = null,
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var clusters = resolver.GetClusters(cluster);
+        var guests = await reader.ReadAsync(clusters, guest?.Id.Value, cancellationToken);
+        List<CurrentApp> all = [.. guests.SelectMany(g => g.Apps)];
+        var apps = app is null ? all : AppLookup.Find(all, app);
+        var unread = guests
+            .Where(g => g.IsPending || g.UnreadReason is not null)
+            .Select(g => new UnreadSource(g.Guest.DisplayName, g.UnreadReason ?? "The guest has not been read yet."))
+            .Concat(FindUncovered(clusters, guest, guests.Count));
+        var rows = apps.Select(a => a.Item)
+            .OrderBy(item =>
+                item.State is not (AppState.Failed or AppState.Restarting) && item.Health is not AppHealth.Unhealthy
+            )
+            .Take(MaxRows)
+            .Select(ToRow);
+        return new([.. rows], Math.Max(0, apps.Count - MaxRows), [.. unread.Take(MaxUnread)]);
+    }
+
+    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Description("The latest log lines of an app inside a guest, oldest first.")]
+    [Examples(
+        "show the logs of the app {name}",
+        "docker logs {name}",
+        "last {number} log lines of the app {name}",
+        "what is the Docker container {name} logging",
+        "podman logs of {name} in {guest}"
+    )]
+    public async Task<AppLog> GetAppLogsAsync(
+        [Description("name or ID"), Length(1, 300)] string app,
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
+        [Range(1, 500)] int lines = 100,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var target = await FindReachableAsync(app, guest, cluster, cancellationToken);
+        var handle = resolver.CreateHandle(target.Cluster, target.Guest);
+        var result = await shell.RunAsync(
+            handle,
+            AppCommands.ReadLogs(target.App, lines),
+            LogTimeout,
+            cancellationToken
+        );
+        RequireSuccess(result, $"Cannot read the logs of {Describe(target)}");
+        // Before the text is split, because a private key spans several lines.
+        var text = SecretRedactor.Default.Redact(PlainText.Stripped(result.Output));
+        var all = text.Split('\n', StringSplitOptions.RemoveEmptyEntries).TakeLast(lines).ToArray();
+        var shown = NodeSystemTools.TakeNewestLines(all);
+        return new(
+            target.Cluster.Key,
+            target.Guest.Vmid,
+            target.Guest.Name,
+            target.App.Name,
+            shown,
+            all.Length - shown.Count
+        );
+    }
+
+    [Tool(
+        Tier.Yellow,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = 420,
+        Plan = nameof(PlanRestartAppAsync)
+    )]
+    [ClusterWide]
+    [Description(
+        "Restarts an app inside a guest: a Docker or Podman container, or a service. Starts it if it is stopped."
+    )]
+    [Examples(
+        "restart the app {name}",
+        "restart the Docker container {name} in {guest}",
+        "docker restart {name}",
+        "bounce the app {name} inside {guest}",
+        "restart the Podman container {name}"
+    )]
+    [ReadBack("the app's state and start time")]
+    public async Task<AppRow> RestartAppAsync(
+        [Description("name or ID"), Length(1, 300)] string app,
+        ToolRun run,
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef? guest = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        // Acts on the app of the plan, whose guest the gate has checked.
+        var id = run.Plan?.Binds[0] ?? app;
+        var target = await FindReachableAsync(id, guest, cluster, cancellationToken);
+        var handle = resolver.CreateHandle(target.Cluster, target.Guest);
+        var before = await ReadAgainAsync(cancellationToken);
+        var result = await shell.RunAsync(handle, AppCommands.Restart(before.App), RestartTimeout, cancellationToken);
+        if (result.ExitCode != 0)
+        {
+            await refresher.RefreshAsync(handle, cancellationToken);
+            RequireSuccess(result, $"Cannot restart {Describe(target)}");
+        }
+
+        await Task.Delay(SettleTime, time, cancellationToken);
+        var after = before;
+        await run.VerifyAsync(async token => CheckRestart(before, after = await ReadAgainAsync(token)));
+        return ToRow(after.Item);
+
+        async Task<CurrentApp> ReadAgainAsync(CancellationToken token)
+        {
+            await refresher.RefreshAsync(handle, token);
+            var guests = await reader.ReadAsync([target.Cluster], target.Guest.Vmid, token);
+            var current = AppLookup.FindOne([.. guests.SelectMany(g => g.Apps)], id);
+            return current.Item.State is AppState.Unknown
+                ? throw new ReadFailedException($"Cannot read {Describe(target)}. {current.Item.Detail}")
+                : current;
+        }
+    }
+
+    private async Task<Plan> PlanRestartAppAsync(
+        string app,
+        GuestRef? guest,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var target = await FindReachableAsync(app, guest, cluster, cancellationToken);
+        var command = AppCommands.Restart(target.App);
+        await TargetResolver.RequireUnlockedAsync(
+            resolver.CreateHandle(target.Cluster, target.Guest),
+            cancellationToken
+        );
+        var vmid = FormattableString.Invariant($"{target.Guest.Vmid}");
+        return new()
+        {
+            Summary = $"Restart {Describe(target)}.",
+            Changes = [new(target.App.Name, target.Item.State.ToString().ToLowerInvariant(), "restarted")],
+            Touches = [new(new(Kind.Guest, vmid, target.Cluster.Key), Effect.Changes)],
+            Warnings = [$"The app will be unavailable briefly. Jarvis runs this as root: {string.Join(' ', command)}"],
+            Binds = [target.Item.Id],
+        };
+    }
+
+    private static Verification CheckRestart(CurrentApp before, CurrentApp after)
+    {
+        var isSameRun =
+            before.App.Container?.StartedAt == after.App.Container?.StartedAt
+            && before.App.Service?.Instance == after.App.Service?.Instance;
+        var name = Describe(after);
+        if (after.App.IsRunning())
+        {
+            return isSameRun && before.App.IsRunning()
+                ? Verification.Contradicted($"{name} has been running since before the request")
+                : Verification.Verified($"{name} is running");
+        }
+
+        return after.Item.State switch
+        {
+            AppState.Finished when !isSameRun => Verification.Verified($"{name} ran once and exited without an error"),
+            AppState.Starting => Verification.NotConfirmed($"{name} is still starting"),
+            _ => Verification.Contradicted($"{name} is not running. Check its logs for the cause"),
+        };
+    }
+
+    /// <exception cref="WrongStateException">There is no such app, or no command can reach it.</exception>
+    private async Task<CurrentApp> FindReachableAsync(
+        string app,
+        GuestRef? guest,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var clusters = resolver.GetClusters(cluster);
+        var guests = await reader.ReadAsync(clusters, guest?.Id.Value, cancellationToken);
+        if (guests.Count == 0 && FindUncovered(clusters, guest, 0).FirstOrDefault() is { } uncovered)
+        {
+            throw new WrongStateException(uncovered.Reason);
+        }
+
+        var target = AppLookup.FindOne([.. guests.SelectMany(g => g.Apps)], app);
+        if (target.Guest.Status is not GuestStatus.Running)
+        {
+            throw new WrongStateException($"{target.Guest.DisplayName} is not running. Start it first.");
+        }
+
+        // A command would start a socket-activated daemon, and with it every container.
+        var record = guests.First(g => g.Apps.Contains(target)).Record;
+        return target.App.Kind is AppKind.Docker && record?.Docker is SectionStatus.Stopped
+            ? throw new WrongStateException($"Docker is not running in {target.Guest.DisplayName}. Start it first.")
+            : target;
+    }
+
+    private IEnumerable<UnreadSource> FindUncovered(
+        IReadOnlyList<LiveCluster> clusters,
+        GuestRef? guest,
+        int coveredGuests
+    )
+    {
+        const string Remedy = "An administrator can turn it on under Settings → Apps.";
+        if (guest is not null && coveredGuests == 0)
+        {
+            return [new($"guest {guest}", $"App discovery is off for this guest. {Remedy}")];
+        }
+
+        return clusters
+            .Where(c => !settings.Get(c.Key).Enabled)
+            .Select(c => new UnreadSource(c.Key, $"App discovery is off for {c.Entry.Name}. {Remedy}"));
+    }
+
+    private static void RequireSuccess(CommandOutput result, string problem)
+    {
+        if (result.ExitCode != 0)
+        {
+            var output = NodeShellService.Tail((result.Output + result.Errors).Trim());
+            throw new ShellFailedException(
+                result.ExitCode is KilledExitCode
+                    ? $"{problem}: the command did not finish in time."
+                    : $"{problem}. Output: {output}"
+            );
+        }
+    }
+
+    /// <summary>Only for an app whose name <see cref="AppCommands"/> has accepted.</summary>
+    private static string Describe(CurrentApp app) => $"the app {app.App.Name} in {app.Guest.DisplayName}";
+
+    private static AppRow ToRow(AppItem item) =>
+        new(
+            item.Name,
+            item.GuestName,
+            item.Kind,
+            item.State,
+            item.Health,
+            item.Detail,
+            item.Version,
+            item.Update,
+            item.Ports,
+            item.Url,
+            item.Id,
+            item.Cluster,
+            item.Vmid
+        );
+}

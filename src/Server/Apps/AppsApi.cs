@@ -1,0 +1,224 @@
+using System.Security.Claims;
+using System.Text.Json;
+using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Apps.Storage;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Jarvis.Server.Apps;
+
+/// <summary>The <c>/api/apps</c> endpoints.</summary>
+internal static class AppsApi
+{
+    private const int MaxSelectorTextLength = 100;
+
+    public static void MapAppsApi(this IEndpointRouteBuilder app)
+    {
+        var apps = app.MapGroup("/api/apps")
+            .WithTags("Apps")
+            .AddEndpointFilter(AlertsApi.HandleStoreErrorsAsync)
+            .WithMetadata(new RequestSizeLimitAttribute(32 * 1024))
+            .ProducesProblem(404)
+            .ProducesProblem(503);
+        apps.MapGet("", ListAsync)
+            .RequireAuthorization("viewer")
+            .AllowScoped()
+            .WithSummary("Lists the apps inside guests, and the guests that could not be read.");
+        apps.MapPost("/refresh", RefreshAsync)
+            .RequireAuthorization("operator")
+            .AllowScoped()
+            .ProducesProblem(400)
+            .ProducesProblem(409)
+            .ProducesProblem(429)
+            .WithSummary("Reads the apps of one guest now, and returns them.");
+        apps.MapGet("/settings", GetSettingsAsync)
+            .RequireAuthorization("admin")
+            .WithSummary("Returns the discovery settings of all clusters, and the script that discovery runs.");
+        apps.MapPut("/settings", SaveSettingsAsync)
+            .RequireAuthorization("admin")
+            .ProducesProblem(400)
+            .WithSummary("Turns app discovery on or off for a cluster.");
+    }
+
+    private static async Task<Results<Ok<AppList>, ProblemHttpResult>> ListAsync(
+        string? cluster,
+        int? vmid,
+        LiveClusters clusters,
+        AppReader reader,
+        CancellationToken cancellationToken
+    )
+    {
+        var selected = clusters.All;
+        if (!string.IsNullOrEmpty(cluster))
+        {
+            var lookup = MonitorApi.FindCluster(clusters, cluster);
+            if (lookup.Value is not { } match)
+            {
+                return lookup.Error!.ToProblem();
+            }
+
+            selected = [match];
+        }
+
+        return TypedResults.Ok(await reader.ListAsync(selected, vmid, cancellationToken));
+    }
+
+    private static async Task<Results<Ok<AppList>, ProblemHttpResult>> RefreshAsync(
+        RefreshAppsRequest request,
+        LiveClusters clusters,
+        TargetResolver resolver,
+        RefreshLimiter limiter,
+        AppRefresher refresher,
+        AppReader reader,
+        CancellationToken cancellationToken
+    )
+    {
+        var lookup = MonitorApi.FindCluster(clusters, request.Cluster);
+        if (lookup.Value is not { } cluster)
+        {
+            return lookup.Error!.ToProblem();
+        }
+
+        if (cluster.Current.Guest(request.Vmid) is not { Missing: false } guest)
+        {
+            return ApiError.NotFound("GUEST_UNKNOWN", $"{cluster.Entry.Name} has no guest {request.Vmid}.").ToProblem();
+        }
+
+        var isCovered = (await reader.ReadAsync([cluster], guest.Vmid, cancellationToken)).Count > 0;
+        if (FindObstacle(cluster, guest, isCovered) is { } obstacle)
+        {
+            return ApiError
+                .Conflict("APPS_UNREADABLE", $"Cannot read the apps of {guest.DisplayName}: {obstacle}.")
+                .ToProblem();
+        }
+
+        if (!limiter.TryAcquire(cluster.Key, guest.Vmid))
+        {
+            const string Detail = "The apps were refreshed a moment ago. Try again in 10 seconds.";
+            return new ApiError(StatusCodes.Status429TooManyRequests, "APPS_REFRESH_LIMIT", Detail).ToProblem();
+        }
+
+        await refresher.RefreshAsync(resolver.CreateHandle(cluster, guest), cancellationToken);
+        return TypedResults.Ok(await reader.ListAsync([cluster], guest.Vmid, cancellationToken));
+    }
+
+    private static string? FindObstacle(LiveCluster cluster, GuestView guest, bool isCovered) =>
+        guest switch
+        {
+            _ when !isCovered => "app discovery is off for this guest",
+            _ when cluster.Entry.Paused => "its cluster is paused",
+            { Status: not GuestStatus.Running } => "it is not running",
+            { Lock: not null } => "it is locked by another operation",
+            _ => null,
+        };
+
+    private static async Task<Ok<AppDiscoveryStatus>> GetSettingsAsync(
+        LiveClusters clusters,
+        AppDiscoveryStore store,
+        CancellationToken cancellationToken
+    )
+    {
+        await store.LoadAsync(cancellationToken);
+        var rows =
+            from cluster in clusters.All
+            let settings = store.Get(cluster.Key)
+            select new ClusterAppDiscovery(
+                cluster.Key,
+                settings.Enabled,
+                settings.Selector,
+                settings.IntervalMinutes,
+                (int)store.GetVmInterval(cluster).TotalMinutes,
+                cluster.Current.View.Guests.Count(settings.Matches)
+            );
+        return TypedResults.Ok(new AppDiscoveryStatus(GuestInspector.Statement, GuestInspector.Script, [.. rows]));
+    }
+
+    private static async Task<Results<Ok<AppDiscoveryStatus>, ProblemHttpResult>> SaveSettingsAsync(
+        AppDiscoveryRequest request,
+        LiveClusters clusters,
+        AppDiscoveryStore store,
+        EventLog events,
+        ClaimsPrincipal user,
+        ICallerResolver callers,
+        CancellationToken cancellationToken
+    )
+    {
+        // An API key may be in the hands of a model.
+        if (callers.ResolveOperator(user) is not { } caller)
+        {
+            return ApiError
+                .Forbidden("APPS_ADMIN", "Only a signed-in administrator can change app discovery.")
+                .ToProblem();
+        }
+
+        var lookup = MonitorApi.FindCluster(clusters, request.Cluster);
+        if (lookup.Value is not { } cluster)
+        {
+            return lookup.Error!.ToProblem();
+        }
+
+        if (Validate(request, cluster.Current.View) is { } error)
+        {
+            return ApiError.BadRequest("APPS_SETTINGS", error).ToProblem();
+        }
+
+        var settings = new AppDiscoverySettings(request.Enabled, request.Selector, request.IntervalMinutes);
+        await store.SaveAsync(cluster.Key, settings, cancellationToken);
+        var guests = settings.Selector is null
+            ? "all guests"
+            : Plural.Format(cluster.Current.View.Guests.Count(settings.Matches), "guest");
+        events.TryPost(
+            new()
+            {
+                Type = "app.settings",
+                Severity = Severity.Info,
+                Source = Source.User,
+                Actor = caller.User,
+                Cluster = cluster.Key,
+                Summary = settings.Enabled
+                    ? $"{caller.User} turned on app discovery for {guests} of {cluster.Entry.Name}."
+                    : $"{caller.User} turned off app discovery for {cluster.Entry.Name}.",
+                Data = JsonElement.Parse(AppJson.Serialize(settings)),
+            }
+        );
+        return await GetSettingsAsync(clusters, store, cancellationToken);
+    }
+
+    private static string? Validate(AppDiscoveryRequest request, ClusterView cluster)
+    {
+        if (request.IntervalMinutes is < 1 or > AppDiscoverySettings.MaxIntervalMinutes)
+        {
+            return $"The interval must be 1 to {AppDiscoverySettings.MaxIntervalMinutes} minutes.";
+        }
+
+        // Turning discovery off must work, whatever has become of the selected guests.
+        if (!request.Enabled || request.Selector is not { } selector)
+        {
+            return null;
+        }
+
+        if (selector == new GuestSelector() || selector.Names?.Count == 0)
+        {
+            return "The selection is empty. Specify a node, tag, pool or names, or omit it for all guests.";
+        }
+
+        if (new[] { selector.Tag, selector.Pool }.Any(text => text?.Length is 0 or > MaxSelectorTextLength))
+        {
+            return $"A tag or pool must have 1 to {MaxSelectorTextLength} characters.";
+        }
+
+        var unknown = (selector.Names ?? [])
+            .Where(name => !cluster.Guests.Any(new GuestSelector(Names: [name]).Matches))
+            .Select(name => name.ToString())
+            .ToList();
+        return unknown.Count == 0 ? null : $"There is no guest {NameList.Format(unknown, 5)}.";
+    }
+}

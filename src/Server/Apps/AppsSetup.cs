@@ -1,0 +1,27 @@
+using Jarvis.Server.Apps.Commands;
+using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Apps.Storage;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
+using Jarvis.Server.Search;
+
+namespace Jarvis.Server.Apps;
+
+internal static class AppsSetup
+{
+    public static void AddApps(this IHostApplicationBuilder builder) =>
+        builder
+            .Services.AddClusterData<AppDiscoveryStore>()
+            .AddGuestData<AppDiscoveryStore>()
+            .AddSingleton<IIntegrationStatus>(s => s.GetRequiredService<AppDiscoveryStore>())
+            .AddSingleton<GuestAppsStore>()
+            .AddClusterData<AppInventory>()
+            .AddGuestData<AppInventory>()
+            .AddSingleton<GuestAppShell>()
+            .AddSingleton<GuestInspector>()
+            .AddSingleton<AppRefresher>()
+            .AddSingleton<RefreshLimiter>()
+            .AddSingleton<IAppUpdateSource, UnknownAppUpdateSource>()
+            .AddSingleton<AppReader>()
+            .AddWorker<AppDiscoveryWorker>();
+}

@@ -1,0 +1,63 @@
+using System.Globalization;
+using Jarvis.Safety;
+using Jarvis.Server.Apps.Discovery;
+
+namespace Jarvis.Server.Apps.Commands;
+
+/// <summary>Builds the commands for a discovered app. Its name is validated, and is one argument after <c>--</c>.</summary>
+internal static class AppCommands
+{
+    /// <exception cref="WrongStateException">The app has no service, or its name is not safe.</exception>
+    public static string[] ReadLogs(GuestApp app, int lines)
+    {
+        var count = lines.ToString(CultureInfo.InvariantCulture);
+        var (kind, name) = GetTarget(app);
+        return kind switch
+        {
+            AppKind.Docker => ["docker", "logs", "--timestamps", "--tail", count, "--", name],
+            AppKind.Podman => ["podman", "logs", "--timestamps", "--tail", count, "--", name],
+            // The unit is the value of an option, so it cannot follow "--".
+            AppKind.Systemd => ["journalctl", "-u", name, "-n", count, "-o", "short-iso", "--no-pager", "--quiet"],
+            _ => ["tail", "-n", count, "--", $"/var/log/{name}.log"],
+        };
+    }
+
+    /// <exception cref="WrongStateException">The app has no service, or its name is not safe.</exception>
+    public static string[] Restart(GuestApp app)
+    {
+        // systemd removes the container of a unit when it stops, so Podman cannot restart it.
+        var (kind, name) = app.Container?.Unit is { } unit ? (AppKind.Systemd, RequireSafe(unit)) : GetTarget(app);
+        return kind switch
+        {
+            AppKind.Docker => ["docker", "restart", "--", name],
+            AppKind.Podman => ["podman", "restart", "--", name],
+            AppKind.Systemd => ["systemctl", "restart", "--", name],
+            // Debian's OpenRC cannot stop a service whose process is gone, so its state is reset instead.
+            _ when app.Service?.Status is ServiceStatus.Failed => ["rc-service", "--", name, "zap", "start"],
+            _ => ["rc-service", "--", name, "restart"],
+        };
+    }
+
+    private static (AppKind Kind, string Name) GetTarget(GuestApp app)
+    {
+        if (app.Container is { } container)
+        {
+            return (container.Kind, RequireSafe(container.Name));
+        }
+
+        // Other units, such as poweroff.target, are never apps.
+        return
+            app.Service is { } service
+            && (service.Kind is AppKind.Openrc || service.Name.EndsWith(".service", StringComparison.Ordinal))
+            ? (service.Kind, RequireSafe(service.Name))
+            : throw new WrongStateException("No service was found for this app.", "app");
+    }
+
+    private static string RequireSafe(string name) =>
+        AppText.IsSafeName(name)
+            ? name
+            : throw new WrongStateException(
+                "The app's name has characters that Jarvis does not pass to a command. Use the guest's console.",
+                "app"
+            );
+}

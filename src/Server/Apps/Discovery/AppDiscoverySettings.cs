@@ -1,0 +1,14 @@
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Apps.Discovery;
+
+/// <summary>The discovery settings of a cluster. Without a selector, all guests are read.</summary>
+internal sealed record AppDiscoverySettings(bool Enabled, GuestSelector? Selector = null, int IntervalMinutes = 3)
+{
+    public const int MaxIntervalMinutes = 60;
+
+    public bool Includes(GuestView guest) => Enabled && Matches(guest);
+
+    public bool Matches(GuestView guest) => !guest.Missing && !guest.Template && Selector?.Matches(guest) is not false;
+}

@@ -1,0 +1,133 @@
+using Jarvis.Proxmox;
+using Jarvis.Server.Apps.Commands;
+using Jarvis.Server.Apps.Storage;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
+
+namespace Jarvis.Server.Apps.Discovery;
+
+/// <summary>Reads one guest and updates the inventory.</summary>
+internal sealed class AppRefresher(
+    GuestInspector inspector,
+    GuestAppShell shell,
+    AppInventory inventory,
+    AppDiscoveryStore settings,
+    TimeProvider time
+)
+{
+    private long _sequence;
+
+    /// <summary>Reads the guest now. Returns null, and runs nothing, if discovery does not cover the guest.</summary>
+    public Task<GuestAppRecord?> RefreshAsync(GuestHandle handle, CancellationToken cancellationToken) =>
+        RefreshAsync(handle, null, cancellationToken);
+
+    /// <summary>Whether the next read also needs the configuration, which is read once per boot of a VM.</summary>
+    public bool NeedsConfig(string cluster, GuestView guest, GuestAppRecord? record) =>
+        guest.Type is GuestType.Vm
+        && !shell.IsSimulated(cluster)
+        && (record?.ConfigReadAt is not { } readAt || readAt < guest.StartedAt);
+
+    /// <param name="handle">The guest.</param>
+    /// <param name="waitBeforePoll">Paces the status requests to a guest agent.</param>
+    /// <param name="cancellationToken">Cancels the read without recording a result.</param>
+    public async Task<GuestAppRecord?> RefreshAsync(
+        GuestHandle handle,
+        Func<int, CancellationToken, Task>? waitBeforePoll,
+        CancellationToken cancellationToken
+    )
+    {
+        await settings.LoadAsync(cancellationToken);
+        await inventory.LoadAsync(cancellationToken);
+        var (cluster, guest) = (handle.Cluster.Key, handle.Guest);
+        if (!settings.Get(cluster).Includes(guest))
+        {
+            return null;
+        }
+
+        var sequence = Interlocked.Increment(ref _sequence);
+        var startedAt = time.GetUtcNow();
+        var earlier = inventory.Find(cluster, guest);
+        GuestConfig? config = null;
+        GuestInspection inspection;
+        try
+        {
+            if (NeedsConfig(cluster, guest, earlier))
+            {
+                config = await handle.Client.GetGuestConfigNowAsync(
+                    guest.Node,
+                    handle.Type,
+                    guest.Vmid,
+                    cancellationToken
+                );
+            }
+
+            inspection = IsWindows(config, earlier)
+                ? new(null, "The guest runs Windows, whose apps are not discovered.")
+                : await inspector.InspectAsync(handle, waitBeforePoll, cancellationToken);
+        }
+        catch (Exception e)
+            when (!cancellationToken.IsCancellationRequested && inspector.DescribeError(handle, e) is { } reason)
+        {
+            inspection = new(null, reason);
+        }
+
+        return await inventory.UpdateAsync(
+            handle.Cluster,
+            guest,
+            current =>
+            {
+                if (current?.Sequence > sequence)
+                {
+                    return current;
+                }
+
+                // As in GuestIdentity, a container is identified by its MAC address.
+                var identity = guest.Type is GuestType.Container ? inspection.Report?.MacAddress : GetIdentity(config);
+                var isReplaced = identity is not null && current?.Identity is not null && current.Identity != identity;
+                var record = current is null || isReplaced ? new(cluster, guest.Vmid, guest.Name, guest.Type) : current;
+                return Apply(record, inspection) with
+                {
+                    GuestName = guest.Name,
+                    Identity = identity ?? record.Identity,
+                    AttemptedAt = startedAt,
+                    Sequence = sequence,
+                    ConfigReadAt = config is null ? record.ConfigReadAt : startedAt,
+                    IsWindows = IsWindows(config, record),
+                };
+            },
+            cancellationToken
+        );
+    }
+
+    private static string? GetIdentity(GuestConfig? config) =>
+        config is null ? null : GuestIdentity.FromSettings(config.Settings);
+
+    private static bool IsWindows(GuestConfig? config, GuestAppRecord? record) =>
+        config is null ? record?.IsWindows is true : config.OsType is ['w', ..];
+
+    private GuestAppRecord Apply(GuestAppRecord record, GuestInspection inspection)
+    {
+        if (inspection.Report is not { } report)
+        {
+            return record with
+            {
+                Error = inspection.Error,
+                Failures = inspection.WasNotAttempted ? 0 : record.Failures + 1,
+            };
+        }
+
+        var now = time.GetUtcNow();
+        return record with
+        {
+            Apps = new AppListBuilder(report, record.Apps, now).Build(),
+            Address = report.Addresses.Count > 0 ? report.Addresses[0].ToString() : null,
+            CheckedAt = now,
+            Error = null,
+            Failures = 0,
+            UnknownSections = report.DescribeUnknownSections(),
+            Docker = report.Docker.Status,
+        };
+    }
+}

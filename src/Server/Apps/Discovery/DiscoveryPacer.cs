@@ -1,0 +1,63 @@
+using Jarvis.Server.Clusters.Polling;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Apps.Discovery;
+
+/// <summary>Keeps the discovery of one cluster within its part of the call budget. Only VMs cost calls.</summary>
+internal sealed class DiscoveryPacer
+{
+    /// <summary>The command and one status request.</summary>
+    public const int CallsPerVm = 2;
+
+    private static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxBackoff = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan MaxBusyTime = TimeSpan.FromMinutes(5);
+
+    /// <summary>Empties the budget's window, so that optional work that needs several spare calls gets its turn.</summary>
+    private static readonly TimeSpan RestTime = TimeSpan.FromSeconds(95);
+
+    private readonly Queue<(DateTimeOffset At, int Calls)> _recent = new();
+    private DateTimeOffset _busySince;
+    private DateTimeOffset _lastStart;
+
+    /// <summary>Lengthens the interval until the VMs need a third of the calls that background work may make.</summary>
+    public static TimeSpan GetVmInterval(ClusterView cluster, AppDiscoverySettings settings)
+    {
+        var vms = cluster.Guests.Count(g =>
+            g.Type is GuestType.Vm && g.Status is GuestStatus.Running && settings.Includes(g)
+        );
+        var minutes = vms * CallsPerVm * 3.0 / CallBudget.GetBackgroundShare(cluster.Nodes.Count);
+        return TimeSpan.FromMinutes(Math.Max(settings.IntervalMinutes, Math.Ceiling(minutes)));
+    }
+
+    /// <summary>Doubles the interval with each failure after the first.</summary>
+    public static TimeSpan AddBackoff(TimeSpan interval, int failures)
+    {
+        var doubled = interval * Math.Pow(2, Math.Clamp(failures - 1, 0, 10));
+        return TimeSpan.FromTicks(Math.Max(interval.Ticks, Math.Min(doubled.Ticks, MaxBackoff.Ticks)));
+    }
+
+    /// <summary>Takes calls from the allowance, which is half of the background share in any minute.</summary>
+    public bool TryStart(int calls, int spareCalls, int nodeCount, DateTimeOffset now)
+    {
+        while (_recent.TryPeek(out var oldest) && (now - oldest.At).Duration() >= Window)
+        {
+            _recent.Dequeue();
+        }
+
+        if ((now - _lastStart).Duration() >= RestTime)
+        {
+            _busySince = now;
+        }
+
+        var allowance = (CallBudget.GetBackgroundShare(nodeCount) / 2) - _recent.Sum(start => start.Calls);
+        if (calls > Math.Min(spareCalls, allowance) || now - _busySince > MaxBusyTime)
+        {
+            return false;
+        }
+
+        _recent.Enqueue((now, calls));
+        _lastStart = now;
+        return true;
+    }
+}

@@ -1,0 +1,101 @@
+using System.Text;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Apps.Commands;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Hosts.Tools;
+
+namespace Jarvis.Server.Apps.Discovery;
+
+/// <summary>A report, or the reason why there is none, with the remedy. The reason holds no text from the guest.</summary>
+internal sealed record GuestInspection(GuestReport? Report, string? Error)
+{
+    /// <summary>Nothing was sent, so another attempt costs nothing.</summary>
+    public bool WasNotAttempted { get; init; }
+}
+
+/// <summary>Runs the discovery script in one guest, whether or not discovery is turned on. It stores nothing.</summary>
+internal sealed class GuestInspector(GuestAppShell shell, TargetResolver resolver)
+{
+    public const string Statement =
+        "Jarvis runs one fixed, read-only script as root in each selected guest every few minutes: in a VM through "
+        + "the guest agent, and in a container through SSH to its node. The script lists containers, services, "
+        + "listening ports and addresses. It installs nothing, and never reads environment variables or command lines. "
+        + "Everyone who can see a guest can then see its apps and read their logs.";
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(75);
+
+    public static string Script { get; } = AppText.ReadResource("discover-apps.sh");
+
+    public Task<GuestInspection> InspectAsync(GuestHandle handle, CancellationToken cancellationToken) =>
+        InspectAsync(handle, null, cancellationToken);
+
+    /// <param name="handle">The guest.</param>
+    /// <param name="waitBeforePoll">See <see cref="GuestCommand.WaitBeforePoll"/>.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    public async Task<GuestInspection> InspectAsync(
+        GuestHandle handle,
+        Func<int, CancellationToken, Task>? waitBeforePoll,
+        CancellationToken cancellationToken
+    )
+    {
+        // As an argument, sudo would write the whole script to the node's journal with every run.
+        var command = new GuestCommand(["sh", "-s"], Timeout) { Input = Script, WaitBeforePoll = waitBeforePoll };
+        try
+        {
+            var result = await shell.RunAsync(handle, command, cancellationToken);
+            var report = result.Truncated ? null : GuestReportParser.Parse(result.Output);
+            return new(report, report is null ? DescribeOutput(handle, result) : null);
+        }
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested && DescribeError(handle, e) is { } reason)
+        {
+            return new(null, reason) { WasNotAttempted = e is WrongStateException };
+        }
+    }
+
+    /// <summary>Returns null for an unexpected error. The messages of errors can quote the guest, so they are not passed on.</summary>
+    public string? DescribeError(GuestHandle handle, Exception error) =>
+        error switch
+        {
+            ProxmoxException { Kind: ProxmoxFailure.Forbidden } denied => PermissionDenial
+                .FromRequest(denied, resolver.GetTokenId(handle.Cluster))
+                ?.Message
+                ?? "The API token may not run commands in this VM. See docs/privileges.md.",
+            ProxmoxException failure when Mentions(failure, "guest agent configured") =>
+                "The QEMU guest agent is not enabled. Enable it in the VM's options, and install qemu-guest-agent in the VM.",
+            ProxmoxException failure when Mentions(failure, "agent is not running") =>
+                "The QEMU guest agent is not running. Install and start qemu-guest-agent in the VM.",
+            ProxmoxException { Kind: ProxmoxFailure.ServerError } =>
+                "The guest agent could not run the command. Check that the VM has sh, and that its agent allows guest-exec.",
+            ProxmoxException or ObjectDisposedException or OperationCanceledException =>
+                "The Proxmox API is unavailable.",
+            WrongStateException => SshHostResolver.DescribeNotSetUp(handle.Guest.Node),
+            ShellFailedException =>
+                $"The command did not start or did not finish over SSH on {handle.Guest.Node}. Check the guest's load, "
+                    + "and test the connection under Settings → SSH.",
+            OutcomeUnknownException => "The guest did not finish the command in time. Check its load.",
+            _ => null,
+        };
+
+    private static bool Mentions(ProxmoxException failure, string text) =>
+        failure.Reason?.Contains(text, StringComparison.OrdinalIgnoreCase) is true;
+
+    private static string DescribeOutput(GuestHandle handle, CommandOutput result)
+    {
+        if (result.Truncated || Encoding.UTF8.GetByteCount(result.Output) >= GuestReportParser.MaxOutputLength)
+        {
+            return "The guest's report exceeds 250 kB. Remove unused containers.";
+        }
+
+        if (result.Output.StartsWith(GuestReportParser.Header, StringComparison.Ordinal))
+        {
+            return "The guest's report is incomplete.";
+        }
+
+        return result.Errors.StartsWith("sudo:", StringComparison.Ordinal)
+            ? $"sudo on {handle.Guest.Node} does not allow pct exec. Run the setup command under Settings → SSH again."
+            : "The script did not run. Check that the guest is running and has a POSIX shell.";
+    }
+}

@@ -1,0 +1,14 @@
+namespace Jarvis.Server.Apps;
+
+internal readonly record struct AppUpdate(AppUpdateStatus Status, string? Note = null);
+
+/// <summary>Answers whether an app has an update. It is asked for every listed app, so it answers from memory.</summary>
+internal interface IAppUpdateSource
+{
+    AppUpdate GetUpdate(GuestApp app);
+}
+
+internal sealed class UnknownAppUpdateSource : IAppUpdateSource
+{
+    public AppUpdate GetUpdate(GuestApp app) => new(AppUpdateStatus.Unknown);
+}

@@ -1,0 +1,76 @@
+using Jarvis.Server.Apps;
+using Jarvis.Server.Apps.Catalog;
+using Jarvis.Server.Apps.Discovery;
+
+namespace Jarvis.Server.Tests.Apps;
+
+public sealed class GuestReportTests
+{
+    private const string Sections = "section services ok\nsection ports ok\nsection docker ok\nsection podman absent";
+
+    [Theory]
+    [InlineData("\"status\":\"exited\",\"exitCode\":0", AppState.Finished)]
+    [InlineData("\"status\":\"exited\",\"exitCode\":143", AppState.Stopped)]
+    [InlineData("\"status\":\"exited\",\"exitCode\":137", AppState.Stopped)]
+    [InlineData("\"status\":\"exited\",\"exitCode\":137,\"oom\":true", AppState.Failed)]
+    [InlineData("\"status\":\"exited\",\"exitCode\":1", AppState.Failed)]
+    [InlineData("\"status\":\"exited\",\"exitCode\":1,\"restartPolicy\":\"always\"", AppState.Stopped)]
+    [InlineData("\"status\":\"exited\",\"error\":\"runc failed\",\"restartPolicy\":\"always\"", AppState.Failed)]
+    [InlineData("\"status\":\"restarting\"", AppState.Restarting)]
+    [InlineData("\"status\":\"new\"", AppState.Unknown)]
+    public void The_state_tells_a_stop_and_a_job_from_an_error(string fields, AppState expected) =>
+        Assert.Equal(expected, Assert.Single(Build(Container(fields))).LastStatus.State);
+
+    [Fact]
+    public void A_rising_restart_count_is_a_loop_until_the_container_stays_up()
+    {
+        const string Running = "\"status\":\"running\",\"startedAt\":\"1970-01-01T00:16:40Z\",\"restarts\":";
+        var first = Build($"time 1010\n{Container(Running + 1)}");
+        var second = Build($"time 1010\n{Container(Running + 4)}", first);
+        var third = Build($"time 2000\n{Container(Running + 4)}", second);
+
+        Assert.Equal(
+            [AppState.Running, AppState.Restarting, AppState.Running],
+            new[] { first, second, third }.Select(apps => apps[0].LastStatus.State)
+        );
+    }
+
+    [Fact]
+    public void A_failed_service_stays_an_app_and_infrastructure_is_none()
+    {
+        var first = Build(
+            """
+            unit shop.service active running
+            unit ssh.service active running
+            unit postfix@-.service active running
+            port tcp 00000000:1F90 9 node /system.slice/shop.service
+            port tcp 00000000:0016 8 sshd /system.slice/ssh.service
+            port tcp 0100007F:0019 7 master /system.slice/system-postfix.slice/postfix@-.service
+            """
+        );
+
+        var app = Assert.Single(Build("unit shop.service failed failed", first));
+
+        Assert.Equal(("shop", AppState.Failed), (Assert.Single(first).Name, app.LastStatus.State));
+        Assert.Equal("http://10.0.0.5:8080/", AppAddress.Find(app, "10.0.0.5")?.Url);
+    }
+
+    [Fact]
+    public void An_unreadable_section_or_report_removes_no_app()
+    {
+        var first = Build(Container("\"status\":\"running\""));
+
+        Assert.Equal(AppState.Unknown, Assert.Single(Build("container docker {\"id\":", first)).LastStatus.State);
+        Assert.Null(GuestReportParser.Parse($"jarvis-apps 1\n{Sections}\n"));
+    }
+
+    private static string Container(string fields) =>
+        $$"""container docker {"id":"1","name":"/tool","image":"example/tool:1",{{fields}}}""";
+
+    private static IReadOnlyList<GuestApp> Build(string records, IReadOnlyList<GuestApp>? previous = null) =>
+        new AppListBuilder(
+            GuestReportParser.Parse($"jarvis-apps 1\n{records}\n{Sections}\nend\n")!,
+            previous ?? [],
+            DateTimeOffset.UnixEpoch
+        ).Build();
+}
