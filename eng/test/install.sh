@@ -106,6 +106,7 @@ install_debian_programs() {
   unpack_debian_program caddy caddy /usr/bin/caddy || echo "Cannot install Caddy; its test will be skipped."
   unpack_glewlwyd || echo "Cannot install Glewlwyd; its tests will be skipped."
   unpack_container_programs || echo "Cannot install Podman; the tests of apps in real containers will be skipped."
+  unpack_debian_program docker-registry docker-registry /usr/bin/docker-registry || echo "Cannot install docker-registry; the tests of image updates will be skipped."
   install_debian_root || echo "Cannot create a Debian root; the package update tests will be skipped."
 }
 
