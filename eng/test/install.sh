@@ -88,6 +88,21 @@ unpack_container_programs() {
   mv "$folder.partial" "$folder"
 }
 
+# dnf, rpm and podman-compose, which the guest update tests copy into a ContainerGuest.
+unpack_update_programs() {
+  local folder="$test_tools/update-programs" package packages
+  if ((EUID != 0)) || [[ -d $folder ]]; then return 0; fi
+  mapfile -t packages < <(apt-get --simulate --no-install-recommends install dnf rpm createrepo-c | awk '$1 == "Inst" { print $2 }')
+  rm -rf "$folder.partial"
+  mkdir -p "$folder.partial"/usr/{bin,lib,sbin}
+  ln -s usr/bin usr/lib usr/sbin "$folder.partial"
+  (cd "$folder.partial" && timeout 600 apt-get download podman-compose python3-dotenv python3-yaml "${packages[@]}") || return 1
+  for package in "$folder.partial"/*.deb; do
+    dpkg-deb --fsys-tarfile "$package" | tar -x --keep-directory-symlink -C "$folder.partial" && rm "$package" || return 1
+  done
+  mv "$folder.partial" "$folder"
+}
+
 # A minimal Debian system. The package update tests run apt, dpkg and sudo in copies of it, which needs root.
 install_debian_root() {
   local root="$test_tools/debian-root"
@@ -107,6 +122,7 @@ install_debian_programs() {
   unpack_glewlwyd || echo "Cannot install Glewlwyd; its tests will be skipped."
   unpack_container_programs || echo "Cannot install Podman; the tests of apps in real containers will be skipped."
   unpack_debian_program docker-registry docker-registry /usr/bin/docker-registry || echo "Cannot install docker-registry; the tests of image updates will be skipped."
+  unpack_update_programs || echo "Cannot install dnf and podman-compose; their tests will be skipped."
   install_debian_root || echo "Cannot create a Debian root; the package update tests will be skipped."
 }
 
@@ -119,6 +135,7 @@ install_test_tools() {
   install_conda_program llama.cpp llama-server '9222=cpu_*' || echo "Cannot install llama.cpp; its test will be skipped."
   install_conda_program whisper.cpp whisper-server 1.8.3 || echo "Cannot install whisper.cpp; its test will be skipped."
   command -v docker >/dev/null || install_conda_program docker-cli docker 29.5.2 || echo "Cannot install the Docker CLI; its tests will be skipped."
+  install_conda_program docker-compose docker-compose 5.5.1 || echo "Cannot install Docker Compose; its test will be skipped."
   install_conda_program ntfy ntfy 2.21.0 || echo "Cannot install ntfy; its test will be skipped."
   install_conda_program traefik traefik 3.7.1 || echo "Cannot install Traefik; its test will be skipped."
 }

@@ -31,6 +31,8 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
         new("app-engine-hang", "guest", []),
         new("app-oversized", "guest", []),
         new("app-hostile", "guest", []),
+        new("app-compose-files-missing", "guest", []),
+        new("app-script-exit", "guest", ["code"]),
         new("node-load", "node", ["cpu", "load", "memory", "root", "arc"]),
         new("node-off", "node", []),
         new("node-reboot", "node", ["seconds"]),

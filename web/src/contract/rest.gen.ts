@@ -11809,6 +11809,8 @@ export interface components {
             readonly step: null | components["schemas"]["GuestUpdateStep"];
             /** @description The safety snapshot. Null if none was created, or if it was deleted after a verified update. */
             readonly snapshot: null | string;
+            /** @description The volume ID of the backup that took the place of the snapshot. Null if there is none. */
+            readonly backup: null | string;
             /**
              * Format: int32
              * @description The number of packages that apt listed for the upgrade.
@@ -13343,6 +13345,8 @@ export interface components {
             /** Format: int32 */
             readonly security: null | number;
             readonly error: null | string;
+            /** @description apk or dnf, whose updates only a guest update installs. Null for apt. */
+            readonly packageManager: null | string;
         };
         /** @description A resident. If the presence is unknown, the state is null and `why` gives the reason. */
         readonly PersonView: {

@@ -18,8 +18,8 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-test('updates a guest without a service check and reports it as not verified', async ({ page }) => {
-  test.setTimeout(120_000)
+test('verifies the update of a guest that has no service check', async ({ page }) => {
+  test.setTimeout(180_000)
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/automation/guest-updates')
   await expect(page.getByText('No updates installed yet')).toBeVisible()
@@ -29,15 +29,15 @@ test('updates a guest without a service check and reports it as not verified', a
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('checkbox', { name: 'ci (104)' }).check()
   await expect(dialog).toContainText('discards everything written to its disks since the snapshot')
-  await expect(dialog).toContainText('No service check exists for ci (104)')
+  await expect(dialog).toContainText('also discards the new data of all its containers: gitea')
   await checkAccessibility(page, 'guest update dialog')
   await dialog.getByRole('button', { name: 'Update guests' }).click()
   await dialog.getByLabel('Approval passphrase').fill(passphrase)
   await dialog.getByRole('button', { name: 'Approve' }).click()
 
   await page.getByRole('link', { name: /^Last update/ }).click()
-  await expect(page.getByRole('row', { name: /^ci \(104\)/ })).toContainText('Not verified', {
-    timeout: 90_000,
+  await expect(page.getByRole('row', { name: /^ci \(104\)/ })).toContainText('Running as before', {
+    timeout: 150_000,
   })
   await checkAccessibility(page, 'guest updates')
   expect(pageErrors).toEqual([])

@@ -77,6 +77,9 @@ internal sealed partial class ContainerParser(
                         Text("workingDir", 500),
                         string.Equals(Text("oneOff", 5), "true", StringComparison.OrdinalIgnoreCase)
                     )
+                    {
+                        EnvironmentFiles = Text("envFiles", 1000)?.Split(',') ?? [],
+                    }
                     : null,
             Unit = FindUnit(name, Text("unit", 200)),
         };

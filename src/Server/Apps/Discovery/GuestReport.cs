@@ -44,6 +44,17 @@ internal enum ServiceStatus
     Failed,
 }
 
+internal enum ServiceActivation
+{
+    Permanent,
+
+    /// <summary>A socket or D-Bus starts it, and it may exit when it is idle.</summary>
+    OnDemand,
+
+    /// <summary>A one-shot or transient unit, or one that a timer or path starts.</summary>
+    Job,
+}
+
 /// <summary>A systemd unit, with its suffix <c>.service</c>, or an OpenRC service.</summary>
 internal sealed record GuestService(AppKind Kind, string Name, ServiceStatus Status)
 {
@@ -53,6 +64,10 @@ internal sealed record GuestService(AppKind Kind, string Name, ServiceStatus Sta
 
     /// <summary>Changes with every start.</summary>
     public string? Instance { get; init; }
+
+    /// <summary>Known only while the service runs or has failed.</summary>
+    public bool StartsAtBoot { get; init; }
+    public ServiceActivation Activation { get; init; }
 }
 
 /// <summary>A listening socket. <c>Protocol</c> is <c>tcp</c> or <c>udp</c>.</summary>
@@ -74,7 +89,11 @@ internal sealed record ComposeLabels(
     IReadOnlyList<string> ConfigFiles,
     string? WorkingDirectory,
     bool IsOneOff
-);
+)
+{
+    /// <summary>The paths that were given with <c>--env-file</c>.</summary>
+    public IReadOnlyList<string> EnvironmentFiles { get; init; } = [];
+}
 
 /// <summary>A Docker or Podman container. Every text is untrusted, and has been reduced to one printable line.</summary>
 internal sealed record GuestContainer(AppKind Kind, string Id, string Name, string Image, string ImageId, string Status)

@@ -129,6 +129,7 @@ internal static partial class GuestReportParser
             )
             {
                 Instance = AppText.Clean($"{fields[2]} {fields[3]}", 64),
+                StartsAtBoot = fields.ElementAtOrDefault(4) is "boot",
             });
         return [.. units.Concat(scripts).DistinctBy(service => service.Name)];
     }
@@ -150,9 +151,25 @@ internal static partial class GuestReportParser
             OutOfMemory = Get("Result") == "oom-kill",
             RestartCount = ParseNumber(Get("NRestarts")) ?? 0,
             Instance = AppText.Clean(Get("InvocationID"), 64),
+            // A static or generated unit cannot be enabled, and starts if another unit pulls it in.
+            StartsAtBoot = Get("UnitFileState") switch
+            {
+                "enabled" => true,
+                "static" or "generated" or "enabled-runtime" or "indirect" => Has("WantedBy") || Has("RequiredBy"),
+                _ => false,
+            },
+            Activation = Path.GetExtension(Get("TriggeredBy")) switch
+            {
+                _ when Get("Type") is "oneshot" || Get("Transient") is "yes" => ServiceActivation.Job,
+                ".timer" or ".path" => ServiceActivation.Job,
+                ".socket" => ServiceActivation.OnDemand,
+                _ => Has("BusName") ? ServiceActivation.OnDemand : ServiceActivation.Permanent,
+            },
         };
 
         string? Get(string name) => properties?[name].FirstOrDefault();
+
+        bool Has(string name) => !string.IsNullOrEmpty(Get(name));
     }
 
     private static ServiceStatus ParseOpenrcStatus(string state) =>

@@ -60,8 +60,9 @@ read_systemd() {
   printf '%s\n' "$units" | sed 's/^/unit /'
   names=$(printf '%s\n' "$units" | awk 'NF && $2 != "inactive" && $3 != "exited" { print $1 }')
   [ -n "$names" ] || return 0
+  properties=Id,Result,NRestarts,ExecMainStatus,InvocationID,Type,Transient,TriggeredBy,BusName,UnitFileState,WantedBy,RequiredBy
   # shellcheck disable=SC2086
-  details=$(limit systemctl show --property=Id,Result,NRestarts,ExecMainStatus,InvocationID -- $names) || return
+  details=$(limit systemctl show --property=$properties -- $names) || return
   printf '%s\n\n' "$details" | awk 'NF { line = line " " $1; next } line { print "unit-details" line; line = "" }'
 }
 
@@ -82,7 +83,11 @@ read_openrc() {
       state=failed
     fi
     case $crashed in *" $name "*) state=crashed ;; esac
-    echo "openrc $name $state ${pid:-0} ${since:-0}"
+    start=manual
+    for link in /etc/runlevels/*/"$name"; do
+      if [ -L "$link" ]; then start=boot; fi
+    done
+    echo "openrc $name $state ${pid:-0} ${since:-0} $start"
   done
 }
 
@@ -150,6 +155,7 @@ container_template() {
   label service 100 com.docker.compose.service
   label configFiles 1000 com.docker.compose.project.config_files
   label workingDir 500 com.docker.compose.project.working_dir
+  label envFiles 1000 com.docker.compose.project.environment_file
   label oneOff 5 com.docker.compose.oneoff
   printf '%s' '"exitCode":{{json .State.ExitCode}},"oom":{{json .State.OOMKilled}},"restarts":{{json .RestartCount}},' \
     '"startedAt":{{json .State.StartedAt}},"finishedAt":{{json .State.FinishedAt}},' \

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using Jarvis.Safety;
+using Jarvis.Server.Apps.Commands;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Tools;
@@ -8,8 +9,8 @@ using Jarvis.Server.Operations.Packages;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
-/// <summary>A container or VM with systemd.</summary>
-internal sealed class GuestAptHost(GuestCommandRunner commands, GuestHandle handle, TimeProvider time) : AptHost
+/// <summary>A container or VM. A detached command needs systemd.</summary>
+internal sealed class GuestAptHost(GuestAppShell shell, GuestHandle handle, TimeProvider time) : AptHost
 {
     private static readonly TimeSpan MaxUnreachableTime = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
@@ -22,7 +23,7 @@ internal sealed class GuestAptHost(GuestCommandRunner commands, GuestHandle hand
         CancellationToken cancellationToken
     )
     {
-        var result = await commands.RunAsync(handle, command, timeout, cancellationToken);
+        var result = await shell.RunAsync(handle, new GuestCommand(command, timeout), cancellationToken);
         return new(result.ExitCode, TimedOut: false, result.Output, result.Errors, result.BytesLeftOut);
     }
 
@@ -56,8 +57,17 @@ internal sealed class GuestAptHost(GuestCommandRunner commands, GuestHandle hand
         return new(isKnown && code != 0 ? code : null, TimedOut: false, output, "", 0);
     }
 
+    /// <summary>Runs a command that answers with the exit code 0 or 1. Returns null for any other outcome.</summary>
+    public async Task<bool?> TestAsync(IReadOnlyList<string> command, CancellationToken cancellationToken) =>
+        (await TryQueryAsync(command, cancellationToken))?.ExitCode switch
+        {
+            0 => true,
+            1 => false,
+            _ => null,
+        };
+
     /// <summary>Returns null if the guest does not answer.</summary>
-    public async Task<CommandResult?> TryQueryAsync(IReadOnlyList<string> command, CancellationToken cancellationToken)
+    private async Task<CommandResult?> TryQueryAsync(IReadOnlyList<string> command, CancellationToken cancellationToken)
     {
         try
         {

@@ -1,13 +1,14 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Apps.Commands;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Packages;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
-/// <summary>The steps of a guest update that run inside the container or VM.</summary>
-internal sealed class GuestAptRunner(GuestCommandRunner commands, AptRunner apt, TimeProvider time)
+/// <summary>Reads a guest's operating system and pending updates, and restarts its outdated services.</summary>
+internal sealed class GuestAptRunner(GuestAppShell shell, AptRunner apt, TimeProvider time)
 {
     public static bool IsCommandError(Exception error) =>
         error is ProxmoxException or ShellFailedException or OutcomeUnknownException or WrongStateException;
@@ -35,40 +36,23 @@ internal sealed class GuestAptRunner(GuestCommandRunner commands, AptRunner apt,
     }
 
     /// <summary>Refreshes the package lists and returns all pending updates, for display.</summary>
-    public async Task<PendingUpgrade> CheckAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
+    public async Task<PendingUpgrade> CheckAsync(
+        GuestHandle handle,
+        GuestSystem system,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
     {
         var host = GetHost(handle);
+        if (system.OtherManager is { } manager)
+        {
+            await manager.RefreshAsync(host, run, cancellationToken);
+            return await manager.ListAsync(host, cancellationToken);
+        }
+
         await apt.RefreshAsync(host, skipThirdParty: false, run, cancellationToken);
         return await UpgradeSelector.ListAvailableAsync(host, cancellationToken);
     }
-
-    /// <summary>Refreshes the package lists and returns the available upgrades.</summary>
-    public Task<PendingUpgrade> PrepareAsync(
-        GuestUpdateJob job,
-        GuestHandle handle,
-        CancellationToken cancellationToken
-    ) => apt.PrepareAsync(GetHost(handle), job.Options, job.Run, cancellationToken);
-
-    /// <summary>Returns null on success, or the error if apt ended with one.</summary>
-    /// <exception cref="ShellFailedException">apt did not start.</exception>
-    /// <exception cref="OutcomeUnknownException">apt may still be running.</exception>
-    public async Task<string?> UpgradeAsync(
-        GuestUpdateJob job,
-        GuestHandle handle,
-        PendingUpgrade pending,
-        CancellationToken cancellationToken
-    ) => (await apt.InstallAsync(GetHost(handle), pending.Arguments, job.Run, cancellationToken)).Error;
-
-    /// <summary>Returns null if the guest does not answer.</summary>
-    public async Task<bool?> IsRebootRequiredAsync(GuestHandle handle, CancellationToken cancellationToken) =>
-        (
-            await GetHost(handle).TryQueryAsync(["test", "-e", "/run/reboot-required"], cancellationToken)
-        )?.ExitCode switch
-        {
-            0 => true,
-            1 => false,
-            _ => null,
-        };
 
     /// <summary>
     /// Restarts the services that use replaced libraries, so that the checks test the new code, and records what still
@@ -104,5 +88,5 @@ internal sealed class GuestAptRunner(GuestCommandRunner commands, AptRunner apt,
         return restarts.Error;
     }
 
-    private GuestAptHost GetHost(GuestHandle handle) => new(commands, handle, time);
+    private GuestAptHost GetHost(GuestHandle handle) => new(shell, handle, time);
 }

@@ -1,13 +1,17 @@
 using System.Text.RegularExpressions;
+using Jarvis.Server.Operations.Packages;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
-/// <summary>Whether a guest runs Debian, Ubuntu or a derivative, and the shares that it has mounted.</summary>
+/// <summary>The package manager of a guest, and the shares that it has mounted.</summary>
 internal sealed partial record GuestSystem(bool UsesApt, IReadOnlyList<string> SharedMounts)
 {
-    public const string UnsupportedReason = "It does not run Debian or Ubuntu.";
+    public const string UnsupportedReason = "It does not run Debian, Ubuntu, Alpine, Fedora, RHEL or a derivative.";
 
     public string OsRelease { get; init; } = "";
+
+    /// <summary>apk or dnf.</summary>
+    public GuestPackageManager? OtherManager => UsesApt ? null : GuestPackageManager.Find(OsRelease);
 
     /// <summary>Parses <c>/etc/os-release</c> followed by <c>/proc/mounts</c>.</summary>
     public static GuestSystem Parse(string output) =>

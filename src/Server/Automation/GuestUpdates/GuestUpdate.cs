@@ -28,6 +28,9 @@ public sealed record GuestUpdate
     /// <summary>The safety snapshot. Null if none was created, or if it was deleted after a verified update.</summary>
     public string? Snapshot { get; init; }
 
+    /// <summary>The volume ID of the backup that took the place of the snapshot. Null if there is none.</summary>
+    public string? Backup { get; init; }
+
     /// <summary>The number of packages that apt listed for the upgrade.</summary>
     public int? Packages { get; init; }
     public bool Rebooted { get; init; }
@@ -53,6 +56,8 @@ public sealed record GuestUpdate
             Message = message,
         };
 
+    internal string DescribeRestorePoint() => Snapshot is null ? $"backup {Backup}" : $"snapshot {Snapshot}";
+
     internal string Describe() => $"{ResourceRef.FormatGuest(Name, Vmid)}: {Message}";
 
     /// <summary>Describes how far an update got before its run ended.</summary>
@@ -63,19 +68,22 @@ public sealed record GuestUpdate
             return Finish(GuestUpdateState.Skipped, "Skipped, because the run was interrupted.");
         }
 
-        var advice = $"Jarvis did not roll back. Check the guest; snapshot {Snapshot} has its earlier state.";
+        var restorePoint = DescribeRestorePoint();
+        var advice = $"Jarvis did not roll back. Check the guest; {restorePoint} has its earlier state.";
         return Finish(
             GuestUpdateState.Interrupted,
             Step switch
             {
+                GuestUpdateStep.Snapshot when Snapshot is null =>
+                    "Interrupted during the backup. No package was changed.",
                 GuestUpdateStep.Snapshot => $"Interrupted while creating snapshot {Snapshot}. No package was changed.",
-                GuestUpdateStep.Upgrade => $"Interrupted during the upgrade; apt may still be running. {advice}",
+                GuestUpdateStep.Upgrade => $"Interrupted during the upgrade, which may still be running. {advice}",
                 GuestUpdateStep.Reboot => $"Interrupted during the reboot, so the update is not verified. {advice}",
                 GuestUpdateStep.Verify => $"Interrupted after the upgrade, so the update is not verified. {advice}",
                 GuestUpdateStep.Rollback =>
-                    $"Interrupted during the rollback to snapshot {Snapshot}. Check the guest's task history and lock.",
+                    $"Interrupted during the rollback to {restorePoint}. Check the guest's task history and lock.",
                 GuestUpdateStep.DeleteSnapshot =>
-                    $"Updated, and the service checks pass. Interrupted while deleting snapshot {Snapshot}, which may still exist.",
+                    $"Updated and verified. Interrupted while deleting {restorePoint}, which may still exist.",
                 _ => "Interrupted before the upgrade. No package was changed.",
             }
         );
@@ -88,22 +96,22 @@ public enum GuestUpdateState
     Pending,
     Running,
 
-    /// <summary>The packages were upgraded, and the service checks pass.</summary>
+    /// <summary>The guest was updated, and what worked before still works.</summary>
     Updated,
     UpToDate,
 
-    /// <summary>The packages were upgraded, but the guest has no service check.</summary>
+    /// <summary>The guest was updated, but has no service check and could not be compared.</summary>
     NotVerified,
     Skipped,
 
-    /// <summary>A check, the package lists or the snapshot failed, so no package was changed.</summary>
+    /// <summary>A check, a download, the snapshot or the backup failed, so nothing was changed.</summary>
     Blocked,
     RolledBack,
 
     /// <summary>The update failed, and no rollback was completed.</summary>
     Failed,
 
-    /// <summary>Jarvis could not determine the result of apt, the checks or the rollback.</summary>
+    /// <summary>Jarvis could not determine the result of the update, the verification or the rollback.</summary>
     Unknown,
 
     /// <summary>A restart, a cancellation or the kill switch ended the run.</summary>

@@ -1,6 +1,6 @@
+using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Packages;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
@@ -9,26 +9,44 @@ internal sealed class GuestUpdateJob
 {
     public required ToolRun Run { get; init; }
     public required LiveCluster Cluster { get; init; }
-    public required UpgradeOptions Options { get; init; }
-    public required bool MayReboot { get; init; }
-
-    /// <summary>Whether the update needs a reboot that was not allowed, so that parts of it are not checked.</summary>
-    public bool RebootPending { get; set; }
-
-    /// <summary>Sentences about restarts, for the result.</summary>
-    public List<string> Notes { get; } = [];
+    public required GuestUpdateRequest Request { get; init; }
 
     /// <summary>Distinguishes the approved guest from a later guest with the same VMID.</summary>
     public required string? Identity { get; init; }
 
     /// <summary>Explains why the approval does not cover a rollback. Null if it does.</summary>
     public required string? NoRollbackReason { get; init; }
+
+    /// <summary>
+    /// False on a schedule that has not opted in. The comparison is then reported, but rolls nothing back, skips no other
+    /// guest and deletes no snapshot.
+    /// </summary>
+    public required bool ActsOnComparison { get; init; }
+    public required bool MayRunScript { get; init; }
+
+    /// <summary>Where a backup takes the place of the snapshot. Null for a guest that gets a snapshot.</summary>
+    public required string? BackupStorage { get; init; }
     public required TimeSpan CheckTimeout { get; init; }
     public required GuestUpdate Update { get; set; }
 
-    /// <summary>Whether to delete the snapshot after a verified update.</summary>
-    public required bool DeleteSnapshot { get; init; }
+    /// <summary>The guest's configuration at the time of its backup.</summary>
+    public GuestConfig? BackedUpConfig { get; set; }
+
+    /// <summary>What has been changed, as phrases such as "upgraded 2 packages".</summary>
+    public List<string> Changes { get; } = [];
+
+    /// <summary>Sentences about restarts, for the result.</summary>
+    public List<string> Notes { get; } = [];
+
+    /// <summary>Sentences about what was left out, for the result.</summary>
+    public List<string> Omissions { get; } = [];
+
+    /// <summary>Whether the update needs a reboot that was not allowed, so that parts of it are not checked.</summary>
+    public bool RebootPending { get; set; }
 
     /// <summary>Whether the guest may be off because of the update's own reboot.</summary>
     public bool RebootFailed { get; set; }
+
+    /// <summary>Whether the result rests only on a comparison that the run must not act on.</summary>
+    public bool IsResultAdvisory { get; set; }
 }

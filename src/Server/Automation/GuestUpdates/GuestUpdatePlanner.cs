@@ -1,58 +1,70 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Apps.Commands;
+using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Automation.Bulk;
+using Jarvis.Server.Automation.GuestUpdates.Parts;
+using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Operations.Snapshots;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
-using ResourceRef = Jarvis.Server.Clusters.State.ResourceRef;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
-/// <summary>Finds the guests that can be updated, and describes what a rollback would and would not restore.</summary>
+/// <summary>Whether a backup may take the place of a snapshot, and on which storage. Null selects the default storage.</summary>
+internal sealed record BackupFallback(bool IsAllowed, StorageId? Storage);
+
+/// <summary>Finds the guests that can be updated, what will be updated in them, and what a rollback would restore.</summary>
 internal sealed class GuestUpdatePlanner(
     NodeShellService shellService,
+    GuestAppShell appShell,
     GuestAptRunner apt,
+    GuestInspector inspector,
+    UpdatePartFactory partFactory,
     ManagedSnapshotService snapshots,
     Lazy<IGuestServiceChecks> checks
 )
 {
     private const int MaxParallelReads = 4;
-    private const int MaxListedMounts = 20;
+
+    /// <summary>A plan has only a few seconds, so a larger selection does not list what runs in each guest.</summary>
+    private const int MaxGuestsWithReport = 10;
 
     /// <summary>Binds the approval to the guests for which the plan announced a rollback.</summary>
     public static string GetRollbackBinding(int vmid) => $"may roll back {PlanText.FormatNumber(vmid)}";
 
     public static string GetSkipBinding(int vmid) => $"skip {PlanText.FormatNumber(vmid)}";
 
+    /// <summary>Binds the approval to the guests whose app turned out to be a community script.</summary>
+    public static string GetScriptBinding(int vmid) => $"may run the script in {PlanText.FormatNumber(vmid)}";
+
+    /// <summary>The storage follows it.</summary>
+    public static string GetBackupBindingPrefix(int vmid) => $"back up {PlanText.FormatNumber(vmid)} to ";
+
     /// <exception cref="WrongStateException">None of the guests can be updated.</exception>
     public async Task<Plan> CreateAsync(
         IReadOnlyList<GuestHandle> guests,
-        UpgradeOptions options,
-        bool reboot,
-        bool rollback,
-        IReadOnlyList<VmId> scheduledRollback,
-        bool deleteSnapshot,
+        GuestUpdateRequest request,
+        BackupFallback fallback,
         CancellationToken cancellationToken
     )
     {
-        var candidates = guests.Select(handle => new Candidate(handle)).ToList();
-        var parallel = new ParallelOptions
-        {
-            MaxDegreeOfParallelism = MaxParallelReads,
-            CancellationToken = cancellationToken,
-        };
-        await Parallel.ForEachAsync(candidates, parallel, ReadConfigAsync);
+        var candidates = guests.Select(handle => new GuestUpdateCandidate(handle)).ToList();
+        await ForEachAsync(candidates, (c, token) => ReadConfigAsync(c, fallback, token), cancellationToken);
         await OptionalPlanRead.TryAsync(
             async token =>
             {
-                parallel.CancellationToken = token;
-                await Parallel.ForEachAsync(candidates.Where(c => c.SkipReason is null), parallel, InspectAsync);
+                await ForEachAsync(candidates, (c, t) => InspectAsync(c, request, t), token);
+                if (candidates.Count(c => c.SkipReason is null) <= MaxGuestsWithReport)
+                {
+                    await ForEachAsync(candidates, (c, t) => ReadAppsAsync(c, request, t), token);
+                }
+
                 return true;
             },
             OptionalPlanRead.Timeout,
@@ -64,24 +76,25 @@ internal sealed class GuestUpdatePlanner(
         if (planned.Count == 0)
         {
             throw new WrongStateException(
-                string.Join(
-                    ' ',
-                    skipped.Take(20).Select(c => $"Cannot update {c.Handle.Guest.DisplayName}. {c.SkipReason}")
-                )
+                string.Join(' ', skipped.Take(20).Select(c => $"Cannot update {c.Name}. {c.SkipReason}"))
             );
         }
 
         var retention = await snapshots.DescribeRetentionAsync(guests[0].Cluster.Key, cancellationToken);
-        var reversible = planned.FindAll(c => rollback && c.Checks > 0);
-        var subject = planned is [var only] ? only.Handle.DisplayName : $"{planned.Count} guests, one at a time";
+        var undo = planned.TrueForAll(c => c.BackupStorage is null)
+            ? "roll back to the snapshot (jarvis-…)"
+            : "roll back to the snapshot (jarvis-…), or restore the backup";
         return new()
         {
-            Summary =
-                $"Update {subject}: confirm that the service checks pass, create a snapshot, "
-                + (options.SecurityOnly ? "install the security updates, " : "upgrade all packages, ")
-                + (reboot ? "reboot if needed, " : "do not reboot, ")
-                + "and run the checks again.",
-            Changes = [.. planned.Select(c => new Change(c.Handle.DisplayName, null, DescribeChange(c, rollback)))],
+            Summary = GuestUpdatePlanText.Summarize(request, planned),
+            Changes =
+            [
+                .. planned.Select(c => new Change(
+                    c.Handle.DisplayName,
+                    null,
+                    GuestUpdatePlanText.DescribeChange(request, c)
+                )),
+            ],
             Touches =
             [
                 .. planned.Select(c => new PlannedTarget(
@@ -92,28 +105,18 @@ internal sealed class GuestUpdatePlanner(
             Warnings =
             [
                 .. planned.Select(c => c.ReleaseWarning).OfType<string>(),
-                .. options.Describe(),
-                .. DescribeRollback(
-                    rollback,
-                    [.. scheduledRollback.Select(id => ResourceRef.Guest(id.Value).Describe(guests[0].Cluster.Current))]
-                ),
-                .. planned.SelectMany(DescribeGuest),
-                deleteSnapshot
-                    ? "The snapshot is deleted once the service checks have verified the update. After any other "
-                        + $"result, or without a service check, it is kept {retention}."
-                    : $"The snapshot is kept {retention}.",
-                .. planned.SelectMany(c => c.SnapshotWarnings),
+                .. GuestUpdatePlanText.DescribePrograms(request, planned),
+                .. request.Packages ? request.Options.Describe() : [],
+                .. GuestUpdatePlanText.DescribeRollback(request, planned),
+                .. planned.SelectMany(c => GuestUpdatePlanText.DescribeGuest(c).Concat(c.RestorePointWarnings)),
+                .. GuestUpdatePlanText.DescribeRetention(request, planned, retention),
                 .. skipped.Select(c => BulkPreflight.SkipPrefix(c.Handle.Guest) + c.SkipReason),
-                "apt installs the updates that are available at run time and removes no package. Services that use them will restart.",
             ],
             Duration = "a few minutes per guest",
-            Undo = deleteSnapshot
-                ? "none after a verified update; otherwise, roll back to the snapshot (jarvis-…)"
-                : "roll back to the snapshot (jarvis-…)",
+            Undo = request.DeleteSnapshot ? $"none after a verified update; otherwise, {undo}" : undo,
             Binds =
             [
-                .. planned.Select(c => c.ReleaseWarning).OfType<string>(),
-                .. reversible.Select(c => GetRollbackBinding(c.Handle.Vmid)),
+                .. planned.SelectMany(c => GetBindings(c, request)).OfType<string>(),
                 .. skipped.Select(c => GetSkipBinding(c.Handle.Vmid)),
             ],
         };
@@ -130,49 +133,90 @@ internal sealed class GuestUpdatePlanner(
                 .Select(key => key is "lxc" ? "any lxc.mount.entry" : key),
         ];
 
-    private static string DescribeChange(Candidate candidate, bool rollback) =>
-        (candidate.Checks, rollback) switch
-        {
-            (0, _) => "upgraded, not verified",
-            (_, true) => "upgraded, or rolled back if a service check fails",
-            _ => "upgraded and checked, without automatic rollback",
-        };
-
-    private static string[] DescribeRollback(bool rollback, List<string> optedIn) =>
-        rollback
-            ?
-            [
-                "If a service check keeps failing afterwards, Jarvis rolls the guest back without asking again. "
-                    + "A rollback stops the guest and discards everything written to its disks since the snapshot.",
-                .. optedIn.Count == 0
-                    ? (string[])[]
-                    : [$"A scheduled run rolls back only these guests: {string.Join(", ", optedIn)}."],
-            ]
-            : ["Automatic rollback is off. A manual rollback discards everything written since the snapshot."];
-
-    private static IEnumerable<string> DescribeGuest(Candidate candidate)
+    /// <summary>Returns why no update can run in the guest, as far as its configuration shows.</summary>
+    internal static string? FindCommandObstacle(GuestHandle handle, GuestConfig config)
     {
-        var name = candidate.Handle.Guest.DisplayName;
-        if (candidate.Checks == 0)
+        // Every Windows OS type starts with a w, and no other type does.
+        if (config.OsType is ['w', ..])
         {
-            yield return $"No service check exists for {name}: its update will be reported as not verified, and never "
-                + "rolled back automatically.";
+            return GuestSystem.UnsupportedReason;
         }
 
-        List<string> uncovered = [.. candidate.ExternalSettings, .. candidate.System?.SharedMounts ?? []];
-        if (uncovered.Count > 0)
+        if (handle.Type is GuestType.Qemu && !config.HasAgent)
         {
-            var more = uncovered.Count > MaxListedMounts ? $" and {uncovered.Count - MaxListedMounts} more" : "";
-            yield return $"A rollback of {name} does not cover: {string.Join(", ", uncovered.Take(MaxListedMounts))}{more}.";
+            return "It has no guest agent. Install qemu-guest-agent and enable it in the VM's options.";
         }
 
-        if (candidate.System is null)
+        return null;
+    }
+
+    private static string?[] GetBindings(GuestUpdateCandidate candidate, GuestUpdateRequest request)
+    {
+        var vmid = candidate.Handle.Vmid;
+        return
+        [
+            candidate.ReleaseWarning,
+            request.Rollback && candidate.RestoreObstacle is null ? GetRollbackBinding(vmid) : null,
+            candidate.BackupStorage is { } storage ? GetBackupBindingPrefix(vmid) + storage : null,
+            candidate.Selection?.Script is not null && !request.CommunityScript ? GetScriptBinding(vmid) : null,
+        ];
+    }
+
+    private static Task ForEachAsync(
+        List<GuestUpdateCandidate> candidates,
+        Func<GuestUpdateCandidate, CancellationToken, ValueTask> read,
+        CancellationToken cancellationToken
+    ) =>
+        Parallel.ForEachAsync(
+            candidates.Where(c => c.SkipReason is null),
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
+            read
+        );
+
+    private static async Task PlanBackupAsync(
+        GuestUpdateCandidate candidate,
+        GuestConfig config,
+        string snapshotObstacle,
+        StorageId? requested,
+        CancellationToken cancellationToken
+    )
+    {
+        var (handle, name, warnings) = (candidate.Handle, candidate.Name, candidate.RestorePointWarnings);
+        var storage = BackupTools.SelectBackupStorage(handle, requested);
+        candidate.BackupStorage = storage.Name;
+        candidate.RestoreObstacle = InPlaceRestore.FindObstacle(handle, config);
+        candidate.Uncovered.AddRange(InPlaceRestore.FindUncovered(config));
+        warnings.Add(
+            $"{name} cannot have a snapshot: {snapshotObstacle}. It is backed up to {storage.Name} instead, "
+                + "and is not updated if the backup fails."
+        );
+        warnings.Add(
+            candidate.RestoreObstacle is { } obstacle
+                ? $"Jarvis never rolls {name} back automatically, because {obstacle}. "
+                    + "If the update breaks it, the result has the command that restores the backup."
+                : $"A rollback of {name} first tests the backup in a temporary guest, and restores it only if it boots."
+        );
+        if (await BackupPreflight.FindSuspendReasonAsync(handle, cancellationToken) is not null)
         {
-            yield return $"Could not read the mounts inside {name}. A rollback does not cover network shares.";
+            warnings.Add($"{name} is suspended during a part of the backup.");
+        }
+
+        warnings.AddRange(
+            from volume in GuestVolume.From(config)
+            where volume is { IsHostPath: true, IsBackedUp: true }
+            select $"The backup of {name} includes all of {volume.Source}, which can take hours."
+        );
+        if (BackupPreflight.DescribeLowSpace(storage, handle.Guest.MaxDisk) is { } lowSpace)
+        {
+            warnings.Add(lowSpace);
         }
     }
 
-    private async ValueTask ReadConfigAsync(Candidate candidate, CancellationToken cancellationToken)
+    private async ValueTask ReadConfigAsync(
+        GuestUpdateCandidate candidate,
+        BackupFallback fallback,
+        CancellationToken cancellationToken
+    )
     {
         var handle = candidate.Handle;
         if (handle.Guest.Status is not GuestStatus.Running)
@@ -189,11 +233,29 @@ internal sealed class GuestUpdatePlanner(
                 handle.Vmid,
                 cancellationToken
             );
-            candidate.SkipReason = FindAptObstacle(handle, config) ?? FindSnapshotObstacle(handle, config);
-            candidate.SnapshotWarnings = MigrationRules.WarnOfSnapshot(handle, config);
-            candidate.ExternalSettings = FindExternalSettings(config.Settings);
+            if (FindCommandObstacle(handle, config) is { } obstacle)
+            {
+                candidate.SkipReason = obstacle;
+                return;
+            }
+
+            if (SnapshotRules.FindObstacle(handle, config) is not { } snapshotObstacle)
+            {
+                candidate.RestorePointWarnings.AddRange(MigrationRules.WarnOfSnapshot(handle, config));
+            }
+            else if (fallback.IsAllowed)
+            {
+                await PlanBackupAsync(candidate, config, snapshotObstacle, fallback.Storage, cancellationToken);
+            }
+            else
+            {
+                candidate.SkipReason = $"Proxmox cannot create a snapshot of it: {snapshotObstacle}.";
+                return;
+            }
+
+            candidate.Uncovered.AddRange(FindExternalSettings(config.Settings));
             candidate.Checks = (await checks.Value.ListAsync(handle.Cluster.Key, handle.Vmid, cancellationToken)).Count;
-            if (candidate.SkipReason is null && handle.Type is GuestType.Lxc)
+            if (handle.Type is GuestType.Lxc && !appShell.IsSimulated(handle.Cluster.Key))
             {
                 shellService.GetContainerHostShell(handle);
             }
@@ -204,17 +266,22 @@ internal sealed class GuestUpdatePlanner(
         }
     }
 
-    private async ValueTask InspectAsync(Candidate candidate, CancellationToken cancellationToken)
+    private async ValueTask InspectAsync(
+        GuestUpdateCandidate candidate,
+        GuestUpdateRequest request,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
-            candidate.System = await apt.InspectAsync(candidate.Handle, cancellationToken);
-            candidate.SkipReason = candidate.System.UsesApt ? null : GuestSystem.UnsupportedReason;
-            if (candidate.System.UsesApt)
+            var system = await apt.InspectAsync(candidate.Handle, cancellationToken);
+            candidate.System = system;
+            candidate.SkipReason = request.IncludesApps ? null : UpdateSelection.FindPackageObstacle(request, system);
+            if (request.Packages && system.UsesApt)
             {
                 candidate.ReleaseWarning = await apt.FindReleaseWarningAsync(
                     candidate.Handle,
-                    candidate.System,
+                    system,
                     cancellationToken
                 );
             }
@@ -225,36 +292,39 @@ internal sealed class GuestUpdatePlanner(
         }
     }
 
-    /// <summary>Returns why apt cannot run in the guest, as far as its configuration shows.</summary>
-    internal static string? FindAptObstacle(GuestHandle handle, GuestConfig config)
+    private async ValueTask ReadAppsAsync(
+        GuestUpdateCandidate candidate,
+        GuestUpdateRequest request,
+        CancellationToken cancellationToken
+    )
     {
-        // Every Windows OS type starts with a w, and no other type does.
-        if (config.OsType is ['w', ..])
+        if (candidate.System is not { } system)
         {
-            return GuestSystem.UnsupportedReason;
+            return;
         }
 
-        if (handle.Type is GuestType.Qemu && !config.HasAgent)
+        var inspection = await inspector.InspectAsync(candidate.Handle, cancellationToken);
+        candidate.Report = inspection.Report;
+        if (UpdateSelection.DescribeUnread(inspection) is not null)
         {
-            return "It has no guest agent. Install qemu-guest-agent and enable it in the VM's options.";
+            return;
         }
 
-        return null;
-    }
-
-    private static string? FindSnapshotObstacle(GuestHandle handle, GuestConfig config) =>
-        SnapshotRules.FindObstacle(handle, config) is { } obstacle
-            ? $"Proxmox cannot create a snapshot of it: {obstacle}."
-            : null;
-
-    private sealed class Candidate(GuestHandle handle)
-    {
-        public GuestHandle Handle => handle;
-        public string? SkipReason { get; set; }
-        public int Checks { get; set; }
-        public List<string> ExternalSettings { get; set; } = [];
-        public IReadOnlyList<string> SnapshotWarnings { get; set; } = [];
-        public string? ReleaseWarning { get; set; }
-        public GuestSystem? System { get; set; }
+        try
+        {
+            var selection = await partFactory.SelectAsync(
+                request,
+                candidate.Handle,
+                system,
+                inspection.Report,
+                cancellationToken
+            );
+            candidate.Selection = selection;
+            candidate.SkipReason = selection.IsEmpty ? selection.SkipReason : null;
+        }
+        catch (Exception e) when (GuestAptRunner.IsCommandError(e))
+        {
+            // The run selects the apps again.
+        }
     }
 }

@@ -3,7 +3,7 @@ using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
-/// <summary>Reports the service checks that ran after each guest's update as the run's read-back.</summary>
+/// <summary>Reports the verification of each guest's update as the run's read-back.</summary>
 internal static class GuestUpdateReadBack
 {
     public static void Report(ToolRun run, IEnumerable<GuestUpdate> updates)
@@ -20,12 +20,14 @@ internal static class GuestUpdateReadBack
         return update.State switch
         {
             GuestUpdateState.Updated when update.RestartPending => Verification.Verified(
-                $"the service checks of {guest} pass, but a restart is pending"
+                $"{guest} works as before, but a restart is pending"
             ),
-            GuestUpdateState.Updated => Verification.Verified($"the service checks of {guest} pass"),
-            GuestUpdateState.NotVerified => Verification.Unverifiable($"{guest} has no service check"),
+            GuestUpdateState.Updated => Verification.Verified($"{guest} works as before"),
+            GuestUpdateState.NotVerified => Verification.Unverifiable(
+                $"{guest} has no service check and could not be compared"
+            ),
             GuestUpdateState.RolledBack => Verification.Contradicted(
-                $"a service check of {guest} failed after the update"
+                $"something in {guest} stopped working after the update"
             ),
             _ => null,
         };

@@ -3,10 +3,11 @@ using Jarvis.Server.Operations.Snapshots;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
-/// <summary>Deletes the snapshot of a verified update if that was approved, and otherwise reports that it is kept.</summary>
+/// <summary>Deletes the snapshot or backup of a verified update if that was approved, and otherwise reports that it is kept.</summary>
 internal sealed class GuestUpdateSnapshotCleaner(
     GuestUpdateSteps steps,
     ManagedSnapshotService snapshots,
+    GuestUpdateBackups backups,
     GuestUpdateStore store
 )
 {
@@ -17,40 +18,57 @@ internal sealed class GuestUpdateSnapshotCleaner(
         CancellationToken cancellationToken
     )
     {
-        // The messages of the other states already name the snapshot.
+        // The messages of the other states already name the snapshot or backup.
         if (
-            result.Snapshot is not { } name
+            (result.Snapshot ?? result.Backup) is null
             || result.State
-                is not (GuestUpdateState.Updated or GuestUpdateState.NotVerified or GuestUpdateState.Blocked)
+                is not (
+                    GuestUpdateState.Updated
+                    or GuestUpdateState.NotVerified
+                    or GuestUpdateState.Blocked
+                    or GuestUpdateState.Skipped
+                )
         )
         {
             return result;
         }
 
-        if (result.State is not GuestUpdateState.Updated || !job.DeleteSnapshot || job.RebootPending)
+        var name = result.DescribeRestorePoint();
+        if (
+            result.State is not GuestUpdateState.Updated
+            || !job.Request.DeleteSnapshot
+            || job.RebootPending
+            || job.IsResultAdvisory
+        )
         {
-            return result with { Message = $"{result.Message} Snapshot {name} is kept." };
+            return result with { Message = $"{result.Message} The {name} is kept." };
         }
 
         try
         {
-            await DeleteAsync(job, name, cancellationToken);
-            return result with { Snapshot = null, Message = $"{result.Message} Deleted snapshot {name}." };
+            await DeleteAsync(job, cancellationToken);
+            return result with { Snapshot = null, Backup = null, Message = $"{result.Message} Deleted {name}." };
         }
         catch (Exception e)
         {
             // The update itself has succeeded, which an error here must not hide.
             cancellationToken.ThrowIfCancellationRequested();
-            return result with { Message = $"{result.Message} Could not delete snapshot {name}. {e.Message}" };
+            return result with { Message = $"{result.Message} Could not delete {name}. {e.Message}" };
         }
     }
 
-    private async Task DeleteAsync(GuestUpdateJob job, string name, CancellationToken cancellationToken)
+    private async Task DeleteAsync(GuestUpdateJob job, CancellationToken cancellationToken)
     {
-        var progress = $"Deleting snapshot {name}.";
+        var progress = $"Deleting {job.Update.DescribeRestorePoint()}.";
         await store.SaveAsync(job.Update with { Step = GuestUpdateStep.DeleteSnapshot, Message = progress });
         job.Run.Progress(progress);
         var handle = await steps.RequireChangeableAsync(job, cancellationToken);
+        if (job.Update.Snapshot is not { } name)
+        {
+            await backups.DeleteAsync(job, handle, cancellationToken);
+            return;
+        }
+
         var all = await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken);
         var own = await snapshots.FindAsync(handle, all, cancellationToken);
         var snapshot = own.Find(s => s.Name == name)

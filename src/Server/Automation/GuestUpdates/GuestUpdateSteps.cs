@@ -7,16 +7,32 @@ using Jarvis.Server.Operations.Snapshots;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
-/// <summary>The steps of a guest update that call Proxmox.</summary>
+/// <summary>Records the steps of a guest update, and runs those that call Proxmox.</summary>
 internal sealed class GuestUpdateSteps(
     TargetResolver resolver,
     GuestUpdateGuard guard,
     GuestLockWaiter lockWaiter,
     SafetySnapshotService snapshots,
-    ProxmoxTaskRunner taskRunner
+    ProxmoxTaskRunner taskRunner,
+    GuestUpdateStore store
 )
 {
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromMinutes(3);
+
+    /// <summary>Stores the step before it starts, so that a report after a restart is accurate.</summary>
+    public async Task BeginAsync(
+        GuestUpdateJob job,
+        GuestUpdateStep step,
+        string progress,
+        CancellationToken cancellationToken
+    )
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        var update = job.Update with { State = GuestUpdateState.Running, Step = step, Message = progress };
+        await store.SaveAsync(update);
+        job.Update = update;
+        job.Run.Progress(progress);
+    }
 
     /// <summary>Finds the guest on its current node, and confirms that the run may still change it.</summary>
     /// <exception cref="WrongStateException">The guest must not be changed.</exception>

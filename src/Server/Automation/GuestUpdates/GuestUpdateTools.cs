@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using Jarvis.Safety;
+using Jarvis.Server.Apps;
 using Jarvis.Server.Automation.Bulk;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
@@ -35,8 +36,8 @@ internal sealed class GuestUpdateTools(
         ClusterWide
     ]
     [Description(
-        "Updates Debian or Ubuntu containers and VMs: snapshot, apt upgrade, reboot if needed, service checks, "
-            + "and a rollback if the checks fail. Specify guest or selector."
+        "Updates the packages, Compose services or community script of Linux containers and VMs: snapshot, update, "
+            + "reboot if needed, and a rollback if a service, container or port stops working. Specify guest or selector."
     )]
     [Examples(
         "safely update {guest}",
@@ -44,17 +45,32 @@ internal sealed class GuestUpdateTools(
         "patch {guest} with a snapshot first",
         "update the packages in the VM {guest}",
         "update all guests tagged {name}",
-        "upgrade {guest} and check that it still works"
+        "upgrade {guest} and check that it still works",
+        "pull the new Docker images in {guest} and recreate the Compose services",
+        "update the app {name} in {guest}"
     )]
-    [ReadBack("each guest's service checks", MayChangeNothing = true)]
+    [ReadBack("each guest's services, containers, ports and service checks", MayChangeNothing = true)]
     public async Task<GuestUpdateList> SafeUpdateGuestAsync(
         ToolRun run,
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef? guest = null,
         GuestSelector? selector = null,
-        [Description("roll back if the checks fail")] bool rollback = true,
+        [Description("update only this Compose container, Compose project or community script"), Length(1, 200)]
+            string? app = null,
+        [Description("upgrade the packages; ignored with app")] bool packages = true,
+        [Description("update the running Compose services; with app, its whole project")] bool compose = false,
+        [Description("run the community script's update, which is downloaded and runs as root")]
+            bool communityScript = false,
+        [Description("roll back if something stops working")] bool rollback = true,
         [Description("on a schedule, only these VMIDs are rolled back"), MaxLength(MaxGuests)]
             IReadOnlyList<VmId>? scheduledRollback = null,
-        [Description("delete the snapshot after a verified update")] bool deleteSnapshot = false,
+        [Description(
+            "on a schedule, act on the comparison of services, containers and ports, not only on service checks"
+        )]
+            bool scheduledComparison = false,
+        [Description("delete the snapshot or backup after a verified update")] bool deleteSnapshot = false,
+        [Description("back up a guest that cannot have a snapshot, instead of skipping it")] bool backupFallback = true,
+        [Description("for that backup; default: chosen automatically")] StorageId? backupStorage = null,
+        [Description("skip the packages of guests with apk or dnf")] bool aptOnly = false,
         [Description("reboot if the update requires it")] bool reboot = true,
         [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
         [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
@@ -68,15 +84,29 @@ internal sealed class GuestUpdateTools(
         var targets = run.Targets.Select(t => t.State).DistinctBy(s => s.Target).OrderBy(GetVmid).ToList();
         var liveCluster = resolver.GetClusters(cluster).Single(c => c.Key == targets[0].Target.Cluster);
         var startedAt = time.GetUtcNow();
+        var request = new GuestUpdateRequest(new(securityOnly, skipFailedRepositories), app, compose, communityScript)
+        {
+            Packages = packages,
+            AptOnly = aptOnly,
+            Reboot = reboot,
+            Rollback = rollback,
+            ScheduledRollback = scheduledRollback ?? [],
+            DeleteSnapshot = deleteSnapshot,
+        };
+        var isScheduled = run.Caller is Caller.Schedule;
         var jobs = targets.ConvertAll(target => new GuestUpdateJob
         {
             Run = run,
             Cluster = liveCluster,
-            Options = new(securityOnly, skipFailedRepositories) { Refresh = true, AllowRemoval = false },
-            MayReboot = reboot,
+            Request = request,
             Identity = target.Identity,
-            DeleteSnapshot = deleteSnapshot,
-            NoRollbackReason = FindNoRollbackReason(run, target, rollback, scheduledRollback ?? []),
+            NoRollbackReason = FindNoRollbackReason(run, target, request),
+            ActsOnComparison = !isScheduled || scheduledComparison,
+            // Nobody sees the plan of a scheduled run.
+            MayRunScript =
+                communityScript
+                || (!isScheduled && run.Plan!.Binds.Contains(GuestUpdatePlanner.GetScriptBinding(GetVmid(target)))),
+            BackupStorage = FindBackupStorage(run, target),
             CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
             Update = CreateUpdate(GetVmid(target), target.Name),
         });
@@ -133,10 +163,10 @@ internal sealed class GuestUpdateTools(
         }
 
         List<GuestUpdate> results = [];
+        GuestUpdate? failed = null;
         foreach (var (index, job) in jobs.Index())
         {
             job.Run.Step = $"Updating {job.Update.Name} ({index + 1} of {jobs.Count}).";
-            var failed = results.Find(u => u.NeedsAttention() && u.State is not GuestUpdateState.Blocked);
             var result =
                 stopAtFailure && failed is not null
                     ? job.Update.Finish(
@@ -145,6 +175,10 @@ internal sealed class GuestUpdateTools(
                     )
                     : await updater.RunAsync(job, cancellationToken);
             results.Add(await ReportAsync(result));
+            if (result.NeedsAttention() && result.State is not GuestUpdateState.Blocked && !job.IsResultAdvisory)
+            {
+                failed ??= result;
+            }
         }
 
         return results;
@@ -161,6 +195,13 @@ internal sealed class GuestUpdateTools(
     private Task<Plan> PlanSafeUpdateGuestAsync(
         GuestRef? guest,
         GuestSelector? selector,
+        string? app,
+        bool packages,
+        bool compose,
+        bool communityScript,
+        bool aptOnly,
+        bool backupFallback,
+        StorageId? backupStorage,
         bool reboot,
         bool securityOnly,
         bool skipFailedRepositories,
@@ -181,6 +222,33 @@ internal sealed class GuestUpdateTools(
             throw new WrongStateException("scheduled_rollback needs rollback to be on.", "scheduled_rollback");
         }
 
+        if (app is not null && !AppText.IsSafeName(app))
+        {
+            throw new WrongStateException(
+                "Specify the name of a container, Compose project or community script.",
+                "app"
+            );
+        }
+
+        if (!backupFallback && backupStorage is not null)
+        {
+            throw new WrongStateException("A backup storage needs the backup fallback to be on.", "backup_storage");
+        }
+
+        var request = new GuestUpdateRequest(new(securityOnly, skipFailedRepositories), app, compose, communityScript)
+        {
+            Packages = packages,
+            AptOnly = aptOnly,
+            Reboot = reboot,
+            Rollback = rollback,
+            ScheduledRollback = scheduledRollback ?? [],
+            DeleteSnapshot = deleteSnapshot,
+        };
+        if (!request.Packages && !request.IncludesApps)
+        {
+            throw new WrongStateException("Select packages, Compose services or the community script.", "packages");
+        }
+
         var (liveCluster, selected) = BulkTools.SelectGuests(
             resolver,
             selector ?? new(Names: [guest!.Value]),
@@ -195,33 +263,26 @@ internal sealed class GuestUpdateTools(
         }
 
         var handles = selected.Select(g => resolver.CreateHandle(liveCluster, g)).ToList();
-        return planner.CreateAsync(
-            handles,
-            new(securityOnly, skipFailedRepositories),
-            reboot,
-            rollback,
-            scheduledRollback ?? [],
-            deleteSnapshot,
-            cancellationToken
-        );
+        return planner.CreateAsync(handles, request, new(backupFallback, backupStorage), cancellationToken);
     }
 
-    private static string? FindNoRollbackReason(
-        ToolRun run,
-        TargetState target,
-        bool rollback,
-        IReadOnlyList<VmId> scheduledRollback
-    )
+    private static string? FindBackupStorage(ToolRun run, TargetState target)
+    {
+        var prefix = GuestUpdatePlanner.GetBackupBindingPrefix(GetVmid(target));
+        return run.Plan!.Binds.FirstOrDefault(b => b.StartsWith(prefix, StringComparison.Ordinal))?[prefix.Length..];
+    }
+
+    private static string? FindNoRollbackReason(ToolRun run, TargetState target, GuestUpdateRequest request)
     {
         var vmid = GetVmid(target);
-        if (!rollback)
+        if (!request.Rollback)
         {
             return "Automatic rollback is off.";
         }
 
         if (run.Plan?.Binds.Contains(GuestUpdatePlanner.GetRollbackBinding(vmid)) is not true)
         {
-            return "The guest had no service check when the update was approved.";
+            return "The approved plan had no automatic rollback for this guest.";
         }
 
         if (run.Caller is not Caller.Schedule schedule)
@@ -229,7 +290,7 @@ internal sealed class GuestUpdateTools(
             return null;
         }
 
-        if (!scheduledRollback.Any(id => id.Value == vmid))
+        if (!request.ScheduledRollback.Any(id => id.Value == vmid))
         {
             return "The guest has not opted in to automatic rollback on this schedule.";
         }

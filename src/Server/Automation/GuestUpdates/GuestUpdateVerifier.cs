@@ -6,7 +6,7 @@ namespace Jarvis.Server.Automation.GuestUpdates;
 /// <summary>The combined result of a guest's service checks. <c>Detail</c> names the checks that do not pass.</summary>
 internal sealed record GuestVerification(ServiceCheckStatus Status, string Detail);
 
-/// <summary>Repeats a guest's service checks until their result is stable.</summary>
+/// <summary>Repeats a guest's service checks, or its comparison, until the result is stable.</summary>
 internal sealed class GuestUpdateVerifier(Lazy<IGuestServiceChecks> checks, TimeProvider time)
 {
     /// <summary>A single result proves little: a crashing service can pass once, and a healthy one can fail once.</summary>
@@ -18,11 +18,7 @@ internal sealed class GuestUpdateVerifier(Lazy<IGuestServiceChecks> checks, Time
     /// <summary>Checks cannot run while a guest boots, so a short timeout alone must not make the result unknown.</summary>
     private static readonly TimeSpan MinUnknownTimeout = TimeSpan.FromMinutes(3);
 
-    /// <summary>
-    /// Returns Passing as soon as all checks have passed three times in a row. Returns Failing only after the timeout,
-    /// and only if one check failed in each of the last three rounds. Returns Unknown if neither has happened after the
-    /// timeout, or three minutes if that is longer.
-    /// </summary>
+    /// <summary>Runs the service checks as <see cref="RepeatAsync"/> describes.</summary>
     /// <param name="update">The guest.</param>
     /// <param name="baseline">The checks that passed before the update. Checks added since are ignored.</param>
     /// <param name="timeout">How long the services may take to start.</param>
@@ -39,12 +35,31 @@ internal sealed class GuestUpdateVerifier(Lazy<IGuestServiceChecks> checks, Time
             return new(ServiceCheckStatus.Unknown, "The guest has no service check.");
         }
 
+        return await RepeatAsync(token => RunRoundAsync(update, baseline, token), Describe, timeout, cancellationToken);
+    }
+
+    /// <summary>
+    /// Returns Passing as soon as all checks have passed three times in a row. Returns Failing only after the timeout,
+    /// and only if one check failed in each of the last three rounds. Returns Unknown if neither has happened after the
+    /// timeout, or three minutes if that is longer.
+    /// </summary>
+    /// <param name="runRound">Returns the same checks in the same order each time.</param>
+    /// <param name="describe">Describes the checks that do not pass.</param>
+    /// <param name="timeout">How long the services may take to start.</param>
+    /// <param name="cancellationToken">Cancels the verification.</param>
+    public async Task<GuestVerification> RepeatAsync(
+        Func<CancellationToken, Task<List<ServiceCheckRun>>> runRound,
+        Func<IEnumerable<ServiceCheckRun>, string> describe,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
+    {
         var startedAt = time.GetTimestamp();
         List<List<ServiceCheckRun>> rounds = [];
         var extraRounds = 0;
         while (true)
         {
-            var latest = await RunRoundAsync(update, baseline, cancellationToken);
+            var latest = await runRound(cancellationToken);
             rounds = [.. rounds.TakeLast(RequiredRounds - 1), latest];
             var isComplete = rounds.Count == RequiredRounds;
             if (isComplete && rounds.TrueForAll(AllPass))
@@ -60,14 +75,14 @@ internal sealed class GuestUpdateVerifier(Lazy<IGuestServiceChecks> checks, Time
                     .ToList();
                 if (failing.Count > 0)
                 {
-                    return new(ServiceCheckStatus.Failing, Describe(failing));
+                    return new(ServiceCheckStatus.Failing, describe(failing));
                 }
 
                 // A check that has just begun to pass or to fail gets its remaining rounds, unless it keeps changing.
                 var mayBeSettling = AllPass(latest) || latest.Exists(r => r.Status is ServiceCheckStatus.Failing);
                 if (elapsed >= MinUnknownTimeout && (!mayBeSettling || ++extraRounds > MaxExtraRounds))
                 {
-                    return new(ServiceCheckStatus.Unknown, Describe(rounds.FindLast(round => !AllPass(round))!));
+                    return new(ServiceCheckStatus.Unknown, describe(rounds.FindLast(round => !AllPass(round))!));
                 }
             }
 

@@ -2,33 +2,36 @@ using System.Data.Common;
 using System.Security.Cryptography;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Automation.GuestUpdates.Comparison;
+using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
 /// <summary>
-/// Updates one guest. A rollback destroys data, so it needs a check that passed before the update and keeps failing
+/// Updates one guest. A rollback destroys data, so it needs something that worked before the update and keeps failing
 /// after it. Every error or unknown result leaves the guest as it is.
 /// </summary>
 internal sealed class GuestUpdater(
     GuestUpdateSteps steps,
     GuestAptRunner apt,
+    UpdatePartFactory partFactory,
     Lazy<IGuestServiceChecks> checks,
     GuestUpdateVerifier verifier,
+    GuestComparer comparer,
+    GuestUpdateBackups backups,
+    GuestUpdateRollback rollback,
     GuestUpdateSnapshotCleaner cleaner,
     ManagedSnapshotService snapshots,
     GuestSnapshotLock snapshotLock,
-    GuestUpdateStore store
+    AppRefresher apps
 )
 {
-    private const int MaxListedPackages = 10;
-
     /// <summary>Returns the guest's result. Throws only if the run is cancelled.</summary>
     public async Task<GuestUpdate> RunAsync(GuestUpdateJob job, CancellationToken cancellationToken)
     {
@@ -47,130 +50,169 @@ internal sealed class GuestUpdater(
         {
             // A cancelled run is reported by the reconciler, from the last stored step.
             cancellationToken.ThrowIfCancellationRequested();
-            var update = job.Update.Step is null or GuestUpdateStep.Check or GuestUpdateStep.Snapshot
-                ? job.Update with
-                {
-                    Snapshot = null,
-                }
-                : job.Update;
-            return update.Step switch
-            {
-                null or GuestUpdateStep.Check or GuestUpdateStep.Snapshot => update.Finish(
-                    GuestUpdateState.Blocked,
-                    $"Not updated. {e.Message}"
-                ),
-                GuestUpdateStep.Upgrade when e is ShellFailedException => update.Finish(
-                    GuestUpdateState.Blocked,
-                    $"Not updated. {e.Message}"
-                ),
-                GuestUpdateStep.Rollback => update.Finish(
-                    e is TaskFailedException ? GuestUpdateState.Failed : GuestUpdateState.Unknown,
-                    $"A service check failed after the update, and the rollback to {update.Snapshot} did not finish. "
-                        + $"Check the guest. {e.Message}"
-                ),
-                _ => update.Finish(GuestUpdateState.Unknown, $"Not verified. {DescribeKept(update)} {e.Message}"),
-            };
+            return GuestUpdateResults.FromError(job, e);
         }
     }
 
     private async Task<GuestUpdate> UpdateAsync(GuestUpdateJob job, CancellationToken cancellationToken)
     {
-        await BeginAsync(job, GuestUpdateStep.Check, "Checking the guest.", cancellationToken);
+        await steps.BeginAsync(job, GuestUpdateStep.Check, "Checking the guest.", cancellationToken);
         var handle = await steps.RequireChangeableAsync(job, cancellationToken);
-        if (!(await apt.InspectAsync(handle, cancellationToken)).UsesApt)
+        var system = await apt.InspectAsync(handle, cancellationToken);
+        var sample = await comparer.SampleAsync(handle, cancellationToken);
+        var selection = await SelectAsync(job, handle, system, sample.Inspection, cancellationToken);
+        if (selection.IsEmpty)
         {
-            return job.Update.Finish(GuestUpdateState.Skipped, $"Skipped. {GuestSystem.UnsupportedReason}");
+            return job.Update.Finish(GuestUpdateState.Skipped, $"Skipped. {selection.SkipReason}");
         }
 
-        var pending = await apt.PrepareAsync(job, handle, cancellationToken);
-        job.Update = job.Update with { Packages = pending.Steps.Count };
-        if (pending.Steps.Count == 0)
+        job.Omissions.AddRange(selection.Refusals);
+        List<IUpdatePart> parts = [];
+        foreach (var part in partFactory.Create(job, handle, system, selection))
         {
-            var kind = job.Options.SecurityOnly ? "security updates" : "updates";
-            return job.Update.Finish(GuestUpdateState.UpToDate, $"No {kind} to install.{DescribeNotes(job, pending)}");
+            if (await part.PrepareAsync(cancellationToken))
+            {
+                parts.Add(part);
+            }
         }
 
-        var baseline = await checks.Value.RunAsync(job.Cluster.Key, handle.Vmid, cancellationToken);
-        if (!GuestUpdateVerifier.AllPass(baseline))
+        if (parts.Count == 0)
         {
-            throw new WrongStateException(
-                $"The service checks must pass before an update. {GuestUpdateVerifier.Describe(baseline)}"
-            );
+            return GuestUpdateResults.UpToDate(job);
         }
 
-        // Refreshing the package lists can take minutes.
+        var baseline = await RecordAsync(job, handle, sample, cancellationToken);
+        // Refreshing the package lists and pulling images can take minutes.
         handle = await steps.RequireChangeableAsync(job, cancellationToken);
+        // A backup can suspend the guest.
+        using var suppression = checks.Value.SuppressAlerts(job.Cluster.Key, handle.Vmid);
+        await CreateRestorePointAsync(job, handle, cancellationToken);
+        var error = await ApplyAsync(job, handle, parts, cancellationToken);
+        var result = await DecideAsync(job, handle, baseline, error, cancellationToken);
+        await RefreshAppsAsync(handle, cancellationToken);
+        return result;
+    }
+
+    private async Task<UpdateSelection> SelectAsync(
+        GuestUpdateJob job,
+        GuestHandle handle,
+        GuestSystem system,
+        GuestInspection inspection,
+        CancellationToken cancellationToken
+    )
+    {
+        if (job.Request.IncludesApps && UpdateSelection.DescribeUnread(inspection) is { } reason)
+        {
+            throw new WrongStateException($"Its apps could not be read. {reason}");
+        }
+
+        var selection = await partFactory.SelectAsync(
+            job.Request,
+            handle,
+            system,
+            inspection.Report,
+            cancellationToken
+        );
+        return selection.Script is null || job.MayRunScript
+            ? selection
+            : selection with
+            {
+                Script = null,
+                Refusals = [.. selection.Refusals, "The approval does not cover a community script."],
+            };
+    }
+
+    private async Task<Baseline> RecordAsync(
+        GuestUpdateJob job,
+        GuestHandle handle,
+        GuestSample sample,
+        CancellationToken cancellationToken
+    )
+    {
+        var results = await checks.Value.RunAsync(job.Cluster.Key, handle.Vmid, cancellationToken);
+        return GuestUpdateVerifier.AllPass(results)
+            ? new(results, await comparer.RecordAsync(handle, sample, cancellationToken))
+            : throw new WrongStateException(
+                $"The service checks must pass before an update. {GuestUpdateVerifier.Describe(results)}"
+            );
+    }
+
+    private async Task CreateRestorePointAsync(
+        GuestUpdateJob job,
+        GuestHandle handle,
+        CancellationToken cancellationToken
+    )
+    {
+        if (job.BackupStorage is { } storage)
+        {
+            await steps.BeginAsync(job, GuestUpdateStep.Snapshot, $"Backing up to {storage}.", cancellationToken);
+            await backups.CreateAsync(job, handle, cancellationToken);
+            // A backup can take hours.
+            await steps.RequireChangeableAsync(job, cancellationToken);
+            return;
+        }
+
         var snapshot = $"jarvis-{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
         job.Update = job.Update with { Snapshot = snapshot };
-        await BeginAsync(job, GuestUpdateStep.Snapshot, $"Creating snapshot {snapshot}.", cancellationToken);
+        await steps.BeginAsync(job, GuestUpdateStep.Snapshot, $"Creating snapshot {snapshot}.", cancellationToken);
         await steps.CreateSnapshotAsync(handle, snapshot, cancellationToken);
+    }
 
-        using var suppression = checks.Value.SuppressAlerts(job.Cluster.Key, handle.Vmid);
-        await BeginAsync(job, GuestUpdateStep.Upgrade, "Upgrading packages.", cancellationToken);
-        var error = await apt.UpgradeAsync(job, handle, pending, cancellationToken)
-            ?? await RestartAsync(job, handle, pending, cancellationToken);
-
-        await BeginAsync(job, GuestUpdateStep.Verify, "Running the service checks.", cancellationToken);
-        var result = await verifier.VerifyAsync(job.Update, baseline, job.CheckTimeout, cancellationToken);
-        if (result.Status is ServiceCheckStatus.Failing)
+    /// <summary>Stops at the first error, and returns it.</summary>
+    private async Task<string?> ApplyAsync(
+        GuestUpdateJob job,
+        GuestHandle handle,
+        List<IUpdatePart> parts,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var part in parts)
         {
-            return await RollBackAsync(job, baseline, $"{result.Detail} {error}".Trim(), cancellationToken);
+            await steps.BeginAsync(job, GuestUpdateStep.Upgrade, part.Progress, cancellationToken);
+            try
+            {
+                if (await part.ApplyAsync(cancellationToken) is { } error)
+                {
+                    return error;
+                }
+            }
+            catch (ShellFailedException e) when (job.Changes.Count > 0)
+            {
+                // The earlier parts have changed the guest, so it must be verified.
+                return e.Message;
+            }
         }
 
-        var update = job.Update;
-        var done =
-            $"Upgraded {Plural.Format(pending.Steps.Count, "package")}" + (update.Rebooted ? " and rebooted" : "");
-        return (error, result.Status, baseline.Count) switch
-        {
-            (not null, var status, _) => update.Finish(
-                GuestUpdateState.Failed,
-                $"The update did not finish. {DescribeKept(update)} "
-                    + $"{(status is ServiceCheckStatus.Passing ? "The service checks pass." : result.Detail)} {error}"
-            ),
-            (_, ServiceCheckStatus.Passing, _) => update.Finish(
-                GuestUpdateState.Updated,
-                $"{done}. The service checks pass.{DescribeNotes(job, pending)}"
-            ),
-            (_, _, 0) => update.Finish(
-                GuestUpdateState.NotVerified,
-                $"{done}, but not verified. {result.Detail}{DescribeNotes(job, pending)}"
-            ),
-            _ => update.Finish(
-                GuestUpdateState.Unknown,
-                $"{done}, but not verified: the service checks gave no clear result. {DescribeKept(update)} {result.Detail}"
-            ),
-        };
+        return parts[0] is IPackageUpdate packages
+            ? await RestartAsync(job, handle, packages, cancellationToken)
+            : null;
     }
 
     /// <summary>Reboots the guest if needed and allowed, or else restarts its outdated services. Returns the error.</summary>
     private async Task<string?> RestartAsync(
         GuestUpdateJob job,
         GuestHandle handle,
-        PendingUpgrade pending,
+        IPackageUpdate packages,
         CancellationToken cancellationToken
     )
     {
-        // Debian does not create /run/reboot-required for a new kernel unless unattended-upgrades is installed.
-        var isRequired =
-            handle.Type is GuestType.Qemu && pending.IncludesKernel
-                ? true
-                : await apt.IsRebootRequiredAsync(handle, cancellationToken);
-        if (isRequired is null)
+        if (await packages.NeedsRebootAsync(cancellationToken) is not { } isRequired)
         {
             return "Could not determine whether the guest needs a reboot.";
         }
 
-        if (!isRequired.Value || !job.MayReboot)
+        if (!isRequired || !job.Request.Reboot)
         {
-            return await apt.RestartServicesAsync(job, handle, isRequired.Value, cancellationToken);
+            return await apt.RestartServicesAsync(job, handle, isRequired, cancellationToken);
         }
 
-        await BeginAsync(job, GuestUpdateStep.Reboot, "Rebooting.", cancellationToken);
+        await steps.BeginAsync(job, GuestUpdateStep.Reboot, "Rebooting.", cancellationToken);
         var current = await steps.RequireChangeableAsync(job, cancellationToken);
         try
         {
             await steps.RebootAsync(current, job.Run, cancellationToken);
             job.Update = job.Update with { Rebooted = true };
+            job.Changes.Add("rebooted");
             return null;
         }
         catch (TaskFailedException e)
@@ -185,74 +227,63 @@ internal sealed class GuestUpdater(
         }
     }
 
-    private async Task<GuestUpdate> RollBackAsync(
+    private async Task<GuestUpdate> DecideAsync(
         GuestUpdateJob job,
-        IReadOnlyList<ServiceCheckRun> baseline,
-        string cause,
+        GuestHandle handle,
+        Baseline baseline,
+        string? error,
         CancellationToken cancellationToken
     )
     {
-        if (job.NoRollbackReason is { } reason)
+        await steps.BeginAsync(job, GuestUpdateStep.Verify, "Verifying the update.", cancellationToken);
+        var verdict = await VerifyAsync(
+            job,
+            handle,
+            baseline,
+            job.Update.Rebooted || job.RebootFailed,
+            cancellationToken
+        );
+        job.IsResultAdvisory = !job.ActsOnComparison && error is null && verdict.RestsOnComparison;
+        if (verdict.Status is not ServiceCheckStatus.Failing)
         {
-            return Refuse(reason);
+            return GuestUpdateResults.Kept(job, verdict, error);
         }
 
-        var snapshot = job.Update.Snapshot!;
-        GuestHandle handle;
+        var cause = UpdateText.JoinSentences(verdict.Describe(), error);
+        if (await rollback.TryRollBackAsync(job, handle, verdict, cancellationToken) is { } obstacle)
+        {
+            return GuestUpdateResults.NotRolledBack(job, handle, cause, obstacle);
+        }
+
+        var recovery = await VerifyAsync(job, handle, baseline, rebooted: true, cancellationToken);
+        return GuestUpdateResults.RolledBack(job, cause, recovery);
+    }
+
+    private async Task<UpdateVerdict> VerifyAsync(
+        GuestUpdateJob job,
+        GuestHandle handle,
+        Baseline baseline,
+        bool rebooted,
+        CancellationToken cancellationToken
+    )
+    {
+        var checking = verifier.VerifyAsync(job.Update, baseline.Checks, job.CheckTimeout, cancellationToken);
+        var comparing = comparer.CompareAsync(handle, baseline.Running, rebooted, job.CheckTimeout, cancellationToken);
+        await Task.WhenAll(checking, comparing);
+        return new(baseline.Checks.Count == 0 ? null : await checking, await comparing);
+    }
+
+    private async Task RefreshAppsAsync(GuestHandle handle, CancellationToken cancellationToken)
+    {
         try
         {
-            handle = await steps.RequireChangeableAsync(job, cancellationToken);
-            await GuestUpdateSteps.CheckRollbackAsync(handle, snapshot, cancellationToken);
-            await BeginAsync(job, GuestUpdateStep.Rollback, $"Rolling back to {snapshot}.", cancellationToken);
+            await apps.RefreshAsync(handle, cancellationToken);
         }
-        catch (Exception e) when (GuestAptRunner.IsCommandError(e) || e is DbException)
+        catch (Exception e) when (e is DbException or OperationCanceledException)
         {
-            return Refuse(e.Message);
+            // The update has its result, and the next discovery shows the new versions.
         }
-
-        await steps.RollBackAsync(handle, snapshot, job.Run, cancellationToken);
-        var result = await verifier.VerifyAsync(job.Update, baseline, job.CheckTimeout, cancellationToken);
-        var recovery = result.Status switch
-        {
-            ServiceCheckStatus.Passing => "The service checks pass again.",
-            ServiceCheckStatus.Failing => "The service checks still fail: check the guest.",
-            _ => "The service checks gave no clear result afterwards: check the guest.",
-        };
-        return job.Update.Finish(
-            GuestUpdateState.RolledBack,
-            $"Rolled back to snapshot {snapshot}; data written since was discarded. {recovery} After the update: {cause}"
-        );
-
-        GuestUpdate Refuse(string obstacle) =>
-            job.Update.Finish(
-                GuestUpdateState.Failed,
-                $"A service check fails after the update. {DescribeKept(job.Update)} {obstacle} {cause}"
-            );
     }
 
-    /// <summary>Stores the step before it starts, so that a report after a restart is accurate.</summary>
-    private async Task BeginAsync(
-        GuestUpdateJob job,
-        GuestUpdateStep step,
-        string progress,
-        CancellationToken cancellationToken
-    )
-    {
-        cancellationToken.ThrowIfCancellationRequested();
-        var update = job.Update with { State = GuestUpdateState.Running, Step = step, Message = progress };
-        await store.SaveAsync(update);
-        job.Update = update;
-        job.Run.Progress(progress);
-    }
-
-    private static string DescribeKept(GuestUpdate update) =>
-        $"Jarvis did not roll back to snapshot {update.Snapshot}.";
-
-    private static string DescribeNotes(GuestUpdateJob job, PendingUpgrade pending) =>
-        string.Concat(job.Notes.Concat(pending.Remarks).Select(note => $" {note}")) + DescribeKeptBack(pending);
-
-    private static string DescribeKeptBack(PendingUpgrade pending) =>
-        pending.KeptBack.Count == 0
-            ? ""
-            : $" apt kept back {pending.KeptBack.Count}: {string.Join(", ", pending.KeptBack.Take(MaxListedPackages))}.";
+    private sealed record Baseline(IReadOnlyList<ServiceCheckRun> Checks, GuestBaseline Running);
 }

@@ -1,3 +1,5 @@
+using Jarvis.Server.Automation.GuestUpdates.Comparison;
+using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Persistence;
 
@@ -16,6 +18,11 @@ internal static class GuestUpdatesSetup
             .AddSingleton<GuestAptRunner>()
             .AddSingleton<GuestUpdateSteps>()
             .AddSingleton<GuestUpdater>()
+            .AddSingleton<UpdatePartFactory>()
+            .AddSingleton<DetachedGuestRunner>()
+            .AddSingleton<GuestComparer>()
+            .AddSingleton<GuestUpdateBackups>()
+            .AddSingleton<GuestUpdateRollback>()
             .AddSingleton<GuestUpdateVerifier>()
             .AddSingleton<GuestUpdateSnapshotCleaner>()
             .AddSingleton<IRunReconciler, GuestUpdateReconciler>();

@@ -19,7 +19,7 @@ internal sealed class VmUpdateCheckTools(TargetResolver resolver, GuestAptRunner
             Plan = nameof(PlanRefreshAsync)
         ),
         Description(
-            "Refreshes the package lists (apt update) of a running Debian or Ubuntu VM through its guest agent, "
+            "Refreshes the package lists (apt update) of a running Linux VM through its guest agent, "
                 + "and counts its pending updates. Installs nothing."
         )
     ]
@@ -39,13 +39,15 @@ internal sealed class VmUpdateCheckTools(TargetResolver resolver, GuestAptRunner
     {
         var handle = resolver.GetGuest(guest, cluster);
         cache.Invalidate(handle.Cluster, handle.Vmid);
-        if (!(await apt.InspectAsync(handle, cancellationToken)).UsesApt)
+        var system = await apt.InspectAsync(handle, cancellationToken);
+        if (!system.UsesApt && system.OtherManager is null)
         {
             cache.SaveError(handle.Cluster, handle.Vmid, GuestSystem.UnsupportedReason);
             throw CreateRefusal(handle, GuestSystem.UnsupportedReason);
         }
 
-        return cache.Save(handle.Cluster, handle.Vmid, await apt.CheckAsync(handle, run, cancellationToken));
+        var pending = await apt.CheckAsync(handle, system, run, cancellationToken);
+        return cache.Save(handle.Cluster, handle.Vmid, pending, system.OtherManager);
     }
 
     private static WrongStateException CreateRefusal(GuestHandle handle, string reason) =>
@@ -58,7 +60,7 @@ internal sealed class VmUpdateCheckTools(TargetResolver resolver, GuestAptRunner
         {
             { Type: not GuestType.Qemu } => "It is a container. Check it on the Updates page.",
             { Guest.Status: not GuestStatus.Running } => "It is not running.",
-            _ => GuestUpdatePlanner.FindAptObstacle(handle, await handle.ReadConfigAsync(cancellationToken)),
+            _ => GuestUpdatePlanner.FindCommandObstacle(handle, await handle.ReadConfigAsync(cancellationToken)),
         };
         return obstacle is null
             ? new() { Summary = $"Refresh the package lists of {handle.DisplayName}, and count its updates." }

@@ -67,6 +67,14 @@ internal sealed class ScheduleAdvisor(
             warnings.Add("A scheduled run rolls back no guest. To allow it, list the guest under Scheduled rollback.");
         }
 
+        if (action.Tool is "safe_update_guest" && !action.IsTrue("scheduled_comparison"))
+        {
+            warnings.Add(
+                "A scheduled run only reports the comparison of services, containers and ports. It rolls back, and deletes "
+                    + "a snapshot, only because of a service check. To change that, turn on Scheduled comparison."
+            );
+        }
+
         if (action.FindGuests(resolver) is not { Cluster.Entry.Paused: false } found)
         {
             return warnings;

@@ -45,7 +45,9 @@ internal sealed class ScheduleEntity : IClusterOwned
     public string? PausedReason { get; set; }
 
     public ScheduleApproval GetApproval() =>
-        JsonSerializer.Deserialize(Approval, ScheduleApprovalJson.Default.ScheduleApproval)!;
+        StoredArguments.WithEarlierBehavior(
+            JsonSerializer.Deserialize(Approval, ScheduleApprovalJson.Default.ScheduleApproval)!
+        );
 
     /// <summary>Stops the schedule for good, because the account of its creator or approver was deleted.</summary>
     public void Disown(string user)

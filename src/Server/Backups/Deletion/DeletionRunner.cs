@@ -2,10 +2,9 @@ using System.Data.Common;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Backups.Deletion;
 
@@ -39,7 +38,14 @@ internal sealed class DeletionRunner(
             if (storage is not null)
             {
                 var before = await RequireUnchangedAsync(handle, run, cancellationToken);
-                backup = await BackUpAsync(handle, storage, run, cancellationToken);
+                backup = await taskRunner.CreateProtectedBackupAsync(
+                    handle,
+                    storage,
+                    "final backup",
+                    "Final backup of {{guestname}}",
+                    run,
+                    cancellationToken
+                );
 
                 // The approval has checked this, but a backup can take hours.
                 await sharedVolumes.RequireUnsharedAsync(handle, before.Config, cancellationToken);
@@ -147,56 +153,6 @@ internal sealed class DeletionRunner(
         var name = handle.Guest.DisplayName;
         var kept = DescribeKeptBackup(backup?.VolId);
         return $"{name} was not deleted. {reason.Replace($"Cannot delete {name}: ", "Now ", StringComparison.Ordinal)}{kept}";
-    }
-
-    /// <summary>A protected backup does not count against the storage's retention, and no pruning removes it.</summary>
-    private async Task<StorageVolume> BackUpAsync(
-        GuestHandle handle,
-        string storage,
-        ToolRun run,
-        CancellationToken cancellationToken
-    )
-    {
-        Task<IReadOnlyList<StorageVolume>> ListAsync(CancellationToken token) =>
-            handle.Client.GetGuestBackupsNowAsync(handle.Guest.Node, storage, handle.Vmid, token);
-
-        var earlier = (await ListAsync(cancellationToken)).Select(v => v.VolId).ToHashSet(StringComparer.Ordinal);
-        var request = new BackupRequest
-        {
-            Storage = storage,
-            // The guest is stopped. If a user starts it meanwhile, this mode does not shut it down.
-            Mode = "snapshot",
-            Compress = "zstd",
-            Notes = "Final backup of {{guestname}}",
-            Protected = true,
-            Prune = false,
-        };
-        await taskRunner.RunAsync(
-            handle,
-            $"The final backup to {storage}",
-            async token =>
-                await handle.Client.BackUpAsync(handle.Guest.Node, handle.Vmid, request, token)
-                ?? throw new TaskFailedException($"It is no longer on {handle.Guest.Node}."),
-            run,
-            cancellationToken
-        );
-
-        StorageVolume? backup = null;
-        var verification = await run.VerifyAsync(async token =>
-        {
-            backup = (await ListAsync(token))
-                .Where(volume => volume.Protected is true && !earlier.Contains(volume.VolId))
-                .Where(volume => BackupOwner.HasIdAndType(volume, handle.Guest) && !UnfinishedBackup.Matches(volume))
-                .MaxBy(volume => volume.CTime);
-            return Verification.FromRead(
-                backup is not null,
-                $"{storage} {(backup is null ? "does not list" : "lists")} the final backup"
-            );
-        });
-        cancellationToken.ThrowIfCancellationRequested();
-        return verification.State is VerificationState.Verified
-            ? backup!
-            : throw new TaskFailedException($"The final backup cannot be found: {verification.Detail}.");
     }
 
     private async Task DestroyAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)

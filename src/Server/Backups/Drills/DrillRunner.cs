@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
@@ -21,6 +22,11 @@ internal sealed class DrillRunner(
 {
     /// <summary>Proxmox gives up on a proxied request after 30 s.</summary>
     private static readonly TimeSpan MaxRequestAge = TimeSpan.FromMinutes(2);
+
+    private readonly ConcurrentDictionary<string, SemaphoreSlim> _clusterLocks = new(StringComparer.Ordinal);
+
+    /// <summary>One drill is planned and run per cluster at a time, so that two cannot count on the same free space.</summary>
+    public SemaphoreSlim GetClusterLock(string cluster) => _clusterLocks.GetOrAdd(cluster, _ => new(1, 1));
 
     public async Task<RestoreDrill> RunAsync(
         DrillSpec spec,

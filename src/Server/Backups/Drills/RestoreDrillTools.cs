@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox;
@@ -20,9 +19,6 @@ internal sealed class RestoreDrillTools(
 )
 {
     private const int TwelveHours = 43_200;
-
-    /// <summary>One drill runs per cluster at a time, so that two cannot count on the same free space.</summary>
-    private readonly ConcurrentDictionary<string, SemaphoreSlim> _clusterLocks = new(StringComparer.Ordinal);
 
     [Tool(
         Tier.Red,
@@ -61,7 +57,7 @@ internal sealed class RestoreDrillTools(
         var (backup, targetNode, targetStorage) = run.Plan?.Binds is [var first, var second, var third]
             ? (first, second, third)
             : (volume?.Value, node?.Value, storage?.Value);
-        var clusterLock = _clusterLocks.GetOrAdd(resolver.GetGuest(guest, cluster).Cluster.Key, _ => new(1, 1));
+        var clusterLock = runner.GetClusterLock(resolver.GetGuest(guest, cluster).Cluster.Key);
         if (clusterLock.CurrentCount == 0)
         {
             run.Progress("Waiting for another restore test to finish.");

@@ -5,7 +5,11 @@ using Jarvis.Server.Clusters.State;
 namespace Jarvis.Server.Operations.Packages;
 
 /// <summary>The latest check of a guest for updates. If the counts are null, <c>Error</c> has the reason.</summary>
-public sealed record PendingGuestUpdates(int Vmid, DateTimeOffset CheckedAt, int? Total, int? Security, string? Error);
+public sealed record PendingGuestUpdates(int Vmid, DateTimeOffset CheckedAt, int? Total, int? Security, string? Error)
+{
+    /// <summary>apk or dnf, whose updates only a guest update installs. Null for apt.</summary>
+    public string? PackageManager { get; init; }
+}
 
 /// <summary>The guests that were checked recently. The updates of all others are unknown.</summary>
 public sealed record PendingGuestUpdateList(IReadOnlyList<PendingGuestUpdates> Items);
@@ -17,8 +21,19 @@ internal sealed class PendingUpdateCache(TimeProvider time)
 
     private readonly ConditionalWeakTable<LiveCluster, ConcurrentDictionary<int, PendingGuestUpdates>> _checks = [];
 
-    public PendingGuestUpdates Save(LiveCluster cluster, int vmid, PendingUpgrade pending) =>
-        Save(cluster, new(vmid, time.GetUtcNow(), pending.Steps.Count, pending.SecurityCount, null));
+    public PendingGuestUpdates Save(
+        LiveCluster cluster,
+        int vmid,
+        PendingUpgrade pending,
+        GuestPackageManager? manager
+    ) =>
+        Save(
+            cluster,
+            new(vmid, time.GetUtcNow(), pending.Steps.Count, pending.SecurityCount, null)
+            {
+                PackageManager = manager?.Name,
+            }
+        );
 
     public void SaveError(LiveCluster cluster, int vmid, string error) =>
         Save(cluster, new(vmid, time.GetUtcNow(), null, null, error));

@@ -93,7 +93,11 @@ internal sealed class UpgradeTools(
     )
     {
         var (handle, host) = ResolveContainer(guest, cluster);
-        await apt.RefreshAsync(host, skipThirdParty: false, run, cancellationToken);
+        await (
+            await GuestPackageManager.FindAsync(host, cancellationToken) is { } manager
+                ? manager.RefreshAsync(host, run, cancellationToken)
+                : apt.RefreshAsync(host, skipThirdParty: false, run, cancellationToken)
+        );
         return await GetContainerUpdateAsync(host.Shell, handle.Guest, cancellationToken);
     }
 
@@ -269,7 +273,7 @@ internal sealed class UpgradeTools(
         return new()
         {
             Summary =
-                $"Query apt for updates, as root, in each running container on {shell.Node} "
+                $"Query the package manager for updates, as root, in each running container on {shell.Node} "
                 + $"({GetRunningContainers(shell).Count}). Nothing will be changed.",
         };
     }
@@ -300,6 +304,27 @@ internal sealed class UpgradeTools(
             : throw new WrongStateException($"Cannot run apt in {handle.DisplayName}: it is not running.");
     }
 
+    /// <summary>Tries apt first, so that most containers need a single command.</summary>
+    private static async Task<(PendingUpgrade Pending, GuestPackageManager? Manager)> ListAvailableAsync(
+        AptHost host,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return (await UpgradeSelector.ListAvailableAsync(host, cancellationToken), null);
+        }
+        catch (WrongStateException)
+        {
+            if (await GuestPackageManager.FindAsync(host, cancellationToken) is not { } manager)
+            {
+                throw;
+            }
+
+            return (await manager.ListAsync(host, cancellationToken), manager);
+        }
+    }
+
     private async Task<ContainerUpdate> GetContainerUpdateAsync(
         NodeShell shell,
         GuestView guest,
@@ -308,11 +333,9 @@ internal sealed class UpgradeTools(
     {
         try
         {
-            var pending = await UpgradeSelector.ListAvailableAsync(
-                upgrader.GetHost(shell, resolver.CreateHandle(shell.Cluster, guest)),
-                cancellationToken
-            );
-            pendingUpdates.Save(shell.Cluster, guest.Vmid, pending);
+            var host = upgrader.GetHost(shell, resolver.CreateHandle(shell.Cluster, guest));
+            var (pending, manager) = await ListAvailableAsync(host, cancellationToken);
+            pendingUpdates.Save(shell.Cluster, guest.Vmid, pending, manager);
             return new(
                 guest.Vmid,
                 guest.Name,

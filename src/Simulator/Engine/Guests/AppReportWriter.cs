@@ -21,7 +21,8 @@ internal sealed class AppReportWriter(VirtualCluster cluster, VirtualGuest guest
     {
         List<VirtualApp> all = [.. apps.All];
         Add($"jarvis-apps 1\ntime {cluster.Now.ToUnixTimeSeconds()}");
-        lines.Add(IsAlpine ? "init openrc\npackages apk" : "init systemd\npackages apt");
+        lines.Add(IsAlpine ? "init openrc" : "init systemd");
+        Add($"packages {GuestPackages.GetManager(guest)}");
         Add($"mac {cluster.Agent.GetContainerInterfaces(guest)[1].Mac}");
         if (guest.Ip is not null)
         {
@@ -30,7 +31,8 @@ internal sealed class AppReportWriter(VirtualCluster cluster, VirtualGuest guest
 
         if (all.Find(app => app.Spec.Script is not null) is { } scripted)
         {
-            Add($"script {scripted.Spec.Script} {scripted.Spec.Version}");
+            var patch = guest.AppVersions.Updated.Contains(scripted.Spec.Name) ? ".1" : "";
+            Add($"script {scripted.Spec.Script} {scripted.Spec.Version}{patch}");
         }
 
         var bootedAt = guest.StartedAt ?? cluster.Now;
@@ -57,7 +59,9 @@ internal sealed class AppReportWriter(VirtualCluster cluster, VirtualGuest guest
         if (IsAlpine)
         {
             var down = app.Condition is AppCondition.Failed or AppCondition.RestartLoop ? "crashed" : "stopped";
-            Add($"openrc {app.Spec.Name} {(app.IsUp ? "started" : down)} 0 {app.StartedAt.ToUnixTimeMilliseconds()}");
+            Add(
+                $"openrc {app.Spec.Name} {(app.IsUp ? "started" : down)} 0 {app.StartedAt.ToUnixTimeMilliseconds()} boot"
+            );
             return;
         }
 
@@ -71,7 +75,7 @@ internal sealed class AppReportWriter(VirtualCluster cluster, VirtualGuest guest
         var invocation = Hash($"{app.Spec.Name} {app.StartedAt:O}")[..32];
         Add($"unit {app.Spec.Unit} {state}");
         Add(
-            $"unit-details NRestarts={app.RestartCount} ExecMainStatus={app.ExitCode} Id={app.Spec.Unit} InvocationID={invocation}"
+            $"unit-details NRestarts={app.RestartCount} ExecMainStatus={app.ExitCode} Id={app.Spec.Unit} InvocationID={invocation} UnitFileState=enabled"
         );
     }
 
@@ -99,8 +103,9 @@ internal sealed class AppReportWriter(VirtualCluster cluster, VirtualGuest guest
         foreach (var app in containers)
         {
             var image = app.Spec.Image!;
-            var imageId = $"sha256:{Hash(image)}";
-            var digest = $"{image[..image.LastIndexOf(':')]}@sha256:{Hash($"manifest {image}")}";
+            var build = guest.AppVersions.Updated.Contains(app.Spec.Name) ? AppVersions.GetNewerBuild(image) : image;
+            var imageId = $"sha256:{Hash(build)}";
+            var digest = $"{image[..image.LastIndexOf(':')]}@sha256:{Hash($"manifest {build}")}";
             Add($"container {engine} {Describe(app, imageId).ToJsonString()}");
             Add($"image {engine} {new JsonArray(imageId, new JsonArray((JsonNode)digest)).ToJsonString()}");
         }
@@ -164,7 +169,7 @@ internal sealed class AppReportWriter(VirtualCluster cluster, VirtualGuest guest
         );
     }
 
-    private static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+    public static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
     private void Add(FormattableString line) => lines.Add(FormattableString.Invariant(line));
 }

@@ -68,6 +68,24 @@ internal sealed class GuestAgentService(VirtualCluster cluster)
                 "6.8.0-87-generic",
                 "#88-Ubuntu SMP PREEMPT_DYNAMIC"
             ),
+            "alpine" => new(
+                "alpine",
+                "Alpine Linux",
+                "Alpine Linux v3.22",
+                "3.22.2",
+                "3.22.2",
+                "6.12.56-0-virt",
+                "#1-Alpine SMP"
+            ),
+            "fedora" => new(
+                "fedora",
+                "Fedora Linux",
+                "Fedora Linux 43",
+                "43",
+                "43",
+                "6.17.7-300.fc43.x86_64",
+                "#1 SMP PREEMPT_DYNAMIC"
+            ),
             "haos" => new(
                 "haos",
                 "Home Assistant OS",

@@ -122,7 +122,7 @@ internal sealed class GuestApps(VirtualCluster cluster, VirtualGuest guest)
             return new(spec, AppCondition.Finished, startedAt, startedAt);
         }
 
-        if (!GuestServices.AreUp(cluster, guest))
+        if (!GuestServices.AreUp(cluster, guest) || guest.AppVersions.Broken.Contains(spec.Name))
         {
             var since = GetFaults("guest-service-down").FirstOrDefault()?.Since ?? guest.LibraryReplacedAt ?? startedAt;
             return new(spec, AppCondition.Failed, startedAt, since) { ExitCode = 1 };

@@ -19,7 +19,7 @@ internal enum PackageState
 }
 
 /// <summary>
-/// Simulates apt and dpkg inside a guest, and the transient systemd unit in which they run. A security update of a
+/// Simulates apt, apk and dnf inside a guest, and the transient systemd unit in which apt runs. A security update of a
 /// library and a new kernel are available.
 /// </summary>
 internal static class GuestPackages
@@ -41,8 +41,27 @@ internal static class GuestPackages
     /// <summary>Returns null for a command that is not part of an upgrade.</summary>
     public static (int Exit, string Out, string Err)? Run(VirtualCluster cluster, VirtualGuest guest, string[] words)
     {
+        if (
+            Array.Find(words, word => word is "apt-get" or "apk" or "dnf") is { } manager
+            && words[0] is "env" or "timeout" or "apk"
+        )
+        {
+            if (manager.Split('-')[0] != GetManager(guest))
+            {
+                return (127, "", $"{manager}: not found\n");
+            }
+
+            if (manager is not "apt-get")
+            {
+                return RunApkOrDnf(cluster, guest, words);
+            }
+        }
+
         switch (words)
         {
+            // The search for processes with a deleted library, without systemd.
+            case ["cat", "/proc/[0-9]*/maps", ..]:
+                return (guest.LibraryReplacedAt >= guest.StartedAt ? 0 : 1, "", "");
             case ["env", .., "update"] when words.Contains("apt-get"):
                 return Refresh(cluster, guest);
             case ["env", ..] when words.Contains("--simulate"):
@@ -84,6 +103,50 @@ internal static class GuestPackages
             default:
                 return null;
         }
+    }
+
+    public static string GetManager(VirtualGuest guest) =>
+        guest.Os switch
+        {
+            "alpine" => "apk",
+            "fedora" => "dnf",
+            _ => "apt",
+        };
+
+    private static (int Exit, string Out, string Err) RunApkOrDnf(
+        VirtualCluster cluster,
+        VirtualGuest guest,
+        string[] words
+    )
+    {
+        if (words[^1] is "update" or "makecache")
+        {
+            return HasFault(cluster, guest, "guest-dead-repository")
+                ? (1, "", $"Cannot reach {DeadRepository}\n")
+                : (0, "", "");
+        }
+
+        var hasLibrary = guest.Packages is PackageState.Outdated;
+        if (words.Contains("--simulate"))
+        {
+            return (
+                0,
+                (hasLibrary ? "(1/1) Upgrading libssl3 (3.5.1-r0 -> 3.5.4-r0)\n" : "") + "OK: 9 MiB in 25 packages\n",
+                ""
+            );
+        }
+
+        if (words.Contains("check-update"))
+        {
+            var hasKernel = guest.Packages is PackageState.Outdated or PackageState.Patched && !IsOnlyLibrary(words);
+            var rows =
+                (hasLibrary ? "openssl.x86_64  1:3.5.4-1.fc43  updates\n" : "")
+                + (hasKernel ? "kernel.x86_64  6.17.8-300.fc43  updates\n" : "");
+            return (rows.Length > 0 ? 100 : 0, rows, "");
+        }
+
+        Upgrade(cluster, guest, words);
+        return guest.Packages is PackageState.HalfConfigured ? (1, "", "A package's script failed\n") : (0, "", "");
     }
 
     private static (int Exit, string Out, string Err) Refresh(VirtualCluster cluster, VirtualGuest guest)
@@ -129,7 +192,7 @@ internal static class GuestPackages
         }
     }
 
-    private static bool IsOnlyLibrary(string[] words) => words is [.., "install", "openssl"];
+    private static bool IsOnlyLibrary(string[] words) => words is [.., "install", "openssl"] or [.., "--security"];
 
     private static bool HasFault(VirtualCluster cluster, VirtualGuest guest, string kind) =>
         cluster.Faults.OfKind(kind).Any(f => FaultKind.FindGuest(cluster, f.Target) == guest);

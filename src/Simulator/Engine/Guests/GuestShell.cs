@@ -17,6 +17,11 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
             return (0, new AppReportWriter(cluster, guest).Write(), "");
         }
 
+        if (new GuestAppUpdates(cluster, guest).Run(command, input) is { } updated)
+        {
+            return updated;
+        }
+
         // The wrapper's arguments are its own name, a timeout and the command.
         if (
             command is ["sh", "-c", var wrapper, _, _, _, ..]

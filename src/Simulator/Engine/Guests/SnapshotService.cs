@@ -45,6 +45,7 @@ internal sealed class SnapshotService(VirtualCluster cluster)
                 {
                     State = "prepare",
                     Packages = guest.Packages,
+                    AppVersions = guest.AppVersions,
                     WasMounted = guest is { Kind: GuestKind.Lxc, Running: true } && HasExt4Volume(guest),
                 };
                 guest.Snapshots.Add(snapshot);
@@ -136,6 +137,7 @@ internal sealed class SnapshotService(VirtualCluster cluster)
 
                     guest.ReplaceConfig(snapshot.Config.Copy());
                     guest.Packages = snapshot.Packages;
+                    guest.AppVersions = snapshot.AppVersions;
                     guest.NextMountWaits = snapshot.WasMounted;
                     guest.SnapshotParent = name;
                     guest.Lock = null;

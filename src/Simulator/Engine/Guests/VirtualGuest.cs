@@ -27,6 +27,7 @@ internal sealed record GuestSnapshot(
     public string? State { get; set; }
 
     public PackageState Packages { get; init; }
+    public AppVersions AppVersions { get; init; } = AppVersions.Initial;
 
     /// <summary>Whether it holds a container's ext4 file system in the mounted state.</summary>
     public bool WasMounted { get; init; }
@@ -48,7 +49,7 @@ internal sealed class VirtualGuest
     public required string Node { get; set; }
     public required GuestLoad Load { get; init; }
     public required DateTimeOffset Created { get; init; }
-    public string Os { get; init; } = "debian";
+    public string Os { get; set; } = "debian";
     public string? Ip { get; set; }
     public string? Pool { get; set; }
     public string? Lock { get; set; }
@@ -108,6 +109,10 @@ internal sealed class VirtualGuest
     public IReadOnlyList<GuestRun> Runs => runs;
     public Dictionary<int, AgentCommand> AgentCommands { get; } = [];
     public PackageState Packages { get; set; }
+    public AppVersions AppVersions { get; set; } = AppVersions.Initial;
+
+    /// <summary>The exit code and output of each detached command.</summary>
+    public Dictionary<string, (int Exit, string Out)> DetachedCommands => field ??= new(StringComparer.Ordinal);
     public IReadOnlyList<AppSpec> Apps { get; set; } = [];
 
     /// <summary>When a command last restarted each app.</summary>

@@ -144,6 +144,10 @@ internal sealed class BackupService(VirtualCluster cluster)
                 );
                 guest.Lock = "create";
                 guest.Pool = pool ?? existing?.Pool;
+                guest.Os = existing?.Os ?? guest.Os;
+                guest.Apps = existing?.Apps ?? [];
+                guest.Packages = backup.SavedPackages;
+                guest.AppVersions = backup.SavedAppVersions;
                 cluster.Add(guest);
                 guest.Unbootable = cluster.Faults.FindGuestFault("restore-unbootable", backup.VmId) is not null;
                 run.OnAbort(() => AbortRestore(guest));
@@ -255,6 +259,8 @@ internal sealed class BackupService(VirtualCluster cluster)
             Node = storage.Shared ? null : guest.Node,
             Notes = notes,
             SavedConfig = guest.Config.Copy(),
+            SavedPackages = guest.Packages,
+            SavedAppVersions = guest.AppVersions,
             Verification = storage.Type == "pbs" ? "ok" : null,
         };
 

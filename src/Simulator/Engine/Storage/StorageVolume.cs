@@ -24,6 +24,8 @@ internal sealed class StorageVolume
 
     /// <summary>The guest's configuration at the time of a backup.</summary>
     public GuestConfig? SavedConfig { get; init; }
+    public PackageState SavedPackages { get; init; }
+    public AppVersions SavedAppVersions { get; init; } = AppVersions.Initial;
 
     /// <summary>ok or failed on a backup server; null elsewhere.</summary>
     public string? Verification { get; set; }

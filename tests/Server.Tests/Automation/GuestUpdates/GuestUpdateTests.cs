@@ -2,17 +2,15 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Automation.Schedules;
-using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
+using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
 
 namespace Jarvis.Server.Tests.Automation.GuestUpdates;
 
 /// <summary>Updates of the simulated VMs 102 (db) and 104 (ci), and of the container 101 (dns).</summary>
 public sealed class GuestUpdateTests
 {
-    private const string Tool = "safe_update_guest";
-
     /// <summary>Answers for a container whose upgrade breaks its service. It runs none of the commands.</summary>
     private const string PctStub = """
         here=$(dirname "$0")
@@ -26,19 +24,22 @@ public sealed class GuestUpdateTests
         esac
         """;
 
-    private static readonly TimeSpan ClockStep = TimeSpan.FromSeconds(1);
     private static readonly object BothGuests = new { names = new[] { 102, 104 } };
 
     [Fact]
-    public async Task The_plan_warns_of_data_loss_and_names_the_guests_that_it_cannot_verify_or_update()
+    public async Task The_plan_warns_of_data_loss_and_names_what_it_compares_and_skips()
     {
         await using var rig = await StartAsync(102);
 
         var plan = await rig.PlanTextAsync(Tool, new { selector = new { names = new[] { 102, 104, 105 } } });
 
         Assert.Contains("discards everything written to its disks since the snapshot", plan, StringComparison.Ordinal);
-        Assert.Contains("No service check exists for ci (104)", plan, StringComparison.Ordinal);
-        Assert.DoesNotContain("No service check exists for db (102)", plan, StringComparison.Ordinal);
+        AssertContainsAll(
+            plan,
+            "compares these in ci (104) before and after the update: 2 services (ssh, nginx), 1 container (gitea)",
+            "Its 1 service check must pass",
+            "A rollback of ci (104) also discards the new data of all its containers: gitea."
+        );
         Assert.Contains("Skipped spare (105): It is not running.", plan, StringComparison.Ordinal);
         await rig.AssertRefusedAsync(Tool, new { guest = 105 }, "not running");
         await rig.AssertRefusedAsync(Tool, new { }, "either guest or selector");
@@ -54,7 +55,7 @@ public sealed class GuestUpdateTests
         };
         await rig.RunAsync("create_schedule", cleanup, confirmed: true);
         Assert.Contains(
-            "without a service check, it is kept for 7 days",
+            "After any other result, it is kept for 7 days",
             await rig.PlanTextAsync(Tool, new { guest = 102, delete_snapshot = true }),
             StringComparison.Ordinal
         );
@@ -62,12 +63,12 @@ public sealed class GuestUpdateTests
 
     [Theory]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    [InlineData(true, GuestUpdateState.RolledBack)]
-    [InlineData(false, GuestUpdateState.NotVerified)]
-    public async Task Only_a_verified_update_loses_its_snapshot(bool hasCheck, GuestUpdateState expected)
+    [InlineData("guest-bad-upgrade", GuestUpdateState.RolledBack)]
+    [InlineData("app-engine-hang", GuestUpdateState.NotVerified)]
+    public async Task Only_a_verified_update_loses_its_snapshot(string fault, GuestUpdateState expected)
     {
-        await using var rig = await StartAsync(hasCheck ? [102, 104] : [102]);
-        await rig.FaultAsync("guest-bad-upgrade", "104");
+        await using var rig = await StartAsync(102);
+        await rig.FaultAsync(fault, "104");
 
         await rig.ApproveAsync(
             Tool,
@@ -112,11 +113,12 @@ public sealed class GuestUpdateTests
 
     [Theory]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    [InlineData("guest-bad-upgrade", false, true, GuestUpdateState.NotVerified)]
+    [InlineData("guest-bad-upgrade", false, false, GuestUpdateState.Failed)]
+    [InlineData("guest-service-down", false, true, GuestUpdateState.Updated)]
     [InlineData("guest-bad-upgrade", true, false, GuestUpdateState.Failed)]
     [InlineData("guest-upgrade-fails", true, true, GuestUpdateState.Failed)]
     [InlineData("guest-service-down", true, true, GuestUpdateState.Blocked)]
-    public async Task A_rollback_needs_approval_and_a_check_that_the_update_broke(
+    public async Task A_rollback_needs_approval_and_something_that_the_update_broke(
         string fault,
         bool hasCheck,
         bool rollback,
@@ -231,6 +233,37 @@ public sealed class GuestUpdateTests
             await File.ReadAllLinesAsync(Path.Combine(host.Host.StubFolder, "pct.log"), ToolRig.Cancellation),
             line => Assert.StartsWith("exec 101 -- ", line, StringComparison.Ordinal)
         );
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_container_with_a_bind_mount_is_backed_up_and_left_for_root_to_restore()
+    {
+        await using var host = await HostRig.StartAsync(null, ("Auth:AccessMinutes", "60"));
+        var rig = host.Tools;
+        host.Host.AddStub("pct", PctStub);
+        rig.ConfigureAsRoot(101, ("mp0", "/tank/zones,mp=/srv/zones"));
+        await AddCheckAsync(rig, 101);
+        var args = new
+        {
+            guest = 101,
+            backup_storage = "nfs",
+            check_timeout_s = 30,
+        };
+        AssertContainsAll(
+            await rig.PlanTextAsync(Tool, args),
+            "The backup of dns (101) does not cover: mp0 (/tank/zones), /mnt/zones (nfs4).",
+            "never rolls dns (101) back automatically"
+        );
+
+        var update = await UpdateAsync(rig, args);
+
+        AssertResult(
+            update,
+            GuestUpdateState.Failed,
+            $"`pct stop 101; pct restore 101 {update.Backup} --storage local-lvm --force 1 && pct start 101`"
+        );
+        Assert.Equal(0, await CountRollbacksAsync(rig, "pve1", "vzrestore"));
     }
 
     [Fact]
@@ -380,78 +413,4 @@ public sealed class GuestUpdateTests
             run.GetProperty("why").GetString()
         );
     }
-
-    private static async Task<ToolRig> StartAsync(params int[] guestsWithCheck)
-    {
-        var rig = new ToolRig
-        {
-            Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
-        };
-        await rig.SetKeywordAsync();
-        foreach (var vmid in guestsWithCheck)
-        {
-            await AddCheckAsync(rig, vmid);
-        }
-
-        return rig;
-    }
-
-    private static async Task AddCheckAsync(ToolRig rig, int vmid)
-    {
-        var check = new
-        {
-            vmid,
-            settings = new
-            {
-                name = "Web",
-                kind = "systemd",
-                target = "nginx",
-                timeoutSeconds = 30,
-            },
-        };
-        var (status, _) = await rig.SendAsync(JsonSerializer.Serialize(check), path: "/api/service-checks");
-        Assert.Equal(HttpStatusCode.Created, status);
-    }
-
-    /// <summary>Starts an update that breaks the guest, and returns when its checks begin.</summary>
-    private static async Task<GuestUpdate> StartBadUpdateAsync(ToolRig rig, int vmid = 104)
-    {
-        await rig.FaultAsync("guest-bad-upgrade", $"{vmid}");
-        await rig.ApproveAsync(Tool, new { guest = vmid, check_timeout_s = 90 });
-        return await WaitForAsync(rig, u => u.Step is GuestUpdateStep.Verify);
-    }
-
-    private static Task<GuestUpdate> WaitForEndAsync(ToolRig rig, int vmid) =>
-        WaitForAsync(rig, u => u.Vmid == vmid && !u.IsUnfinished());
-
-    private static async Task<GuestUpdate> WaitForAsync(ToolRig rig, Func<GuestUpdate, bool> condition)
-    {
-        GuestUpdate? match = null;
-        await AdvanceUntilAsync(rig, "/api/guest-updates", response =>
-        {
-            match = response.Deserialize(GuestUpdatesJson.Default.GuestUpdateList)!.Items.FirstOrDefault(condition);
-            return match is not null;
-        });
-        return match!;
-    }
-
-    private static Task WaitForEventAsync(ToolRig rig, string type) =>
-        AdvanceUntilAsync(rig, "/api/events", response =>
-            response.GetRawText().Contains(type, StringComparison.Ordinal)
-        );
-
-    private static async Task AdvanceUntilAsync(ToolRig rig, string path, Func<JsonElement, bool> condition)
-    {
-        var time = rig.Cluster.Server.Time;
-        var deadline = time.GetUtcNow().AddMinutes(20);
-        while (await rig.Cluster.RequestAsync(path) is var response && !condition(response))
-        {
-            Assert.True(time.GetUtcNow() < deadline, response.ToString());
-            await rig.TickAsync();
-            time.Advance(ClockStep);
-        }
-    }
-
-    private static async Task<int> CountRollbacksAsync(ToolRig rig, string node, string type = "qmrollback") =>
-        (await rig.GetFromProxmoxAsync($"/nodes/{node}/tasks?source=all&typefilter={type}")).GetArrayLength();
 }

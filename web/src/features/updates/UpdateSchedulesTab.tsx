@@ -12,7 +12,10 @@ const UPDATE_TOOLS = [
   'upgrade_node',
 ]
 
-const GUEST_PRESET = { label: 'Schedule guest updates…', draft: { tool: 'safe_update_guest', args: {} } }
+const GUEST_PRESET = {
+  label: 'Schedule guest updates…',
+  draft: { tool: 'safe_update_guest', args: { scheduled_comparison: true } },
+}
 
 const NODE_PRESET = {
   label: 'Schedule node updates…',

@@ -7,7 +7,15 @@ import type { FormValues, JsonSchema } from '../../tools/schema.ts'
 import { fitsGuest } from './scheduleActions.ts'
 
 /** Optional arguments that most users set. */
-const COMMON_ARGUMENTS = ['guest', 'keep', 'delete_snapshot', 'prune']
+const COMMON_ARGUMENTS = [
+  'guest',
+  'keep',
+  'compose',
+  'community_script',
+  'scheduled_comparison',
+  'delete_snapshot',
+  'prune',
+]
 
 interface Props {
   readonly cluster: string

@@ -6,25 +6,74 @@ import { scopedPath } from '../../../lib/paths.ts'
 import { UpgradeOptions } from '../../actions/dialogs/UpgradeOptions.tsx'
 import { getUpgradeArgs } from '../../actions/dialogs/upgradeArgs.ts'
 import { ActionForm } from '../../actions/form/ActionForm.tsx'
-import { useFormModel } from '../../actions/form/FormModel.ts'
+import { type FormModel, useFormModel } from '../../actions/form/FormModel.ts'
 import { CheckboxInput, NumberInput, TextInput } from '../../actions/form/inputs.tsx'
 import { formatGuest } from '../../actions/resourceActions.ts'
 import { useClusterStore } from '../../clusters/store.ts'
+
+/** An item of the Apps page fits. */
+interface App {
+  readonly name: string
+  readonly kind: 'docker' | 'podman' | 'systemd' | 'openrc' | 'script'
+  readonly title?: string
+}
 
 interface Props {
   readonly cluster: string
   readonly name: string
   /** Updates only this guest, instead of offering a choice. */
   readonly guest?: GuestView
+  /** Updates only this app of `guest`. A service is updated with the guest's packages. */
+  readonly app?: App | undefined
   readonly onClose: () => void
 }
 
 const selectField = (vmid: number) => `select ${vmid}`
 const optInField = (vmid: number) => `opt in ${vmid}`
 
-export function GuestUpdateDialog({ cluster, name, guest: onlyGuest, onClose }: Props) {
+function getScopeArgs(form: FormModel, app: App | undefined) {
+  if (app?.kind === 'script') {
+    return { app: app.name, packages: false, community_script: true }
+  }
+  if (app?.kind === 'docker' || app?.kind === 'podman') {
+    return { app: app.name, packages: false, compose: form.flag('compose') }
+  }
+  return {
+    packages: form.flag('packages'),
+    compose: form.flag('compose'),
+    community_script: form.flag('community_script'),
+  }
+}
+
+function getLabels({ name, guest, app }: Props) {
+  if (!guest) {
+    return { title: `Update guests in ${name}`, submitLabel: 'Update guests' }
+  }
+  return app
+    ? { title: `Update ${app.title ?? app.name} in ${formatGuest(guest)}`, submitLabel: 'Update app' }
+    : { title: `Upgrade ${formatGuest(guest)}`, submitLabel: 'Install updates' }
+}
+
+function ScopeFields({ app }: { readonly app: App | undefined }) {
+  if (app) {
+    const isContainer = app.kind === 'docker' || app.kind === 'podman'
+    return isContainer && <CheckboxInput name="compose" label="Update all services of its Compose project" />
+  }
+  return (
+    <>
+      <CheckboxInput name="packages" label="Upgrade packages" />
+      <CheckboxInput name="compose" label="Update Compose services" />
+      <CheckboxInput name="community_script" label="Run the community script's update" />
+    </>
+  )
+}
+
+export function GuestUpdateDialog(props: Props) {
+  const { cluster, guest: onlyGuest, app, onClose } = props
   const form = useFormModel({
     filter: '',
+    packages: true,
+    backup_fallback: true,
     reboot: true,
     rollback: true,
     stop_at_failure: true,
@@ -47,9 +96,12 @@ export function GuestUpdateDialog({ cluster, name, guest: onlyGuest, onClose }: 
   }
   const rollback = form.flag('rollback')
   const vmids = selected.map(({ vmid }) => vmid)
+  const scope = getScopeArgs(form, app)
   const args = {
     selector: { names: vmids },
-    ...getUpgradeArgs(form),
+    ...scope,
+    ...(scope.packages && getUpgradeArgs(form)),
+    backup_fallback: form.flag('backup_fallback'),
     reboot: form.flag('reboot'),
     rollback,
     delete_snapshot: form.flag('delete_snapshot'),
@@ -60,23 +112,29 @@ export function GuestUpdateDialog({ cluster, name, guest: onlyGuest, onClose }: 
   const optedIn = rollback ? vmids.filter((vmid) => form.flag(optInField(vmid))) : []
   const query = new URLSearchParams({
     new: 'safe_update_guest',
-    args: JSON.stringify({ ...args, scheduled_rollback: optedIn }),
+    args: JSON.stringify({ ...args, scheduled_rollback: optedIn, scheduled_comparison: true }),
   })
   const scheduleUrl = `${scopedPath(cluster, 'updates')}/schedules?${query}`
-  const title = onlyGuest ? `Upgrade ${formatGuest(onlyGuest)}` : `Update guests in ${name}`
+  const { title, submitLabel } = getLabels(props)
   return (
     <TitledDialog title={title} wide onClose={onClose}>
       <ActionForm
         form={form}
         request={{ title, tool: 'safe_update_guest', args }}
-        submitLabel={onlyGuest ? 'Install updates' : 'Update guests'}
+        submitLabel={submitLabel}
         onClose={onClose}
       >
-        <UpgradeOptions />
-        <CheckboxInput name="reboot" label="Reboot if required" />
-        <CheckboxInput name="rollback" label="Roll back if a service check fails" />
-        <CheckboxInput name="delete_snapshot" label="Delete the snapshot after a verified update" />
-        <NumberInput name="check_timeout_s" label="Time for the checks to pass (seconds)" />
+        <ScopeFields app={app} />
+        {scope.packages && (
+          <>
+            <UpgradeOptions />
+            <CheckboxInput name="reboot" label="Reboot if required" />
+          </>
+        )}
+        <CheckboxInput name="rollback" label="Roll back if something stops working" />
+        <CheckboxInput name="backup_fallback" label="Create a backup if a snapshot is not possible" />
+        <CheckboxInput name="delete_snapshot" label="Delete the snapshot or backup after a verified update" />
+        <NumberInput name="check_timeout_s" label="Time for the services to start (seconds)" />
         {!onlyGuest && (
           <>
             <CheckboxInput name="stop_at_failure" label="Skip the remaining guests after a failure" />

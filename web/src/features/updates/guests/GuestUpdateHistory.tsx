@@ -41,7 +41,13 @@ const columns: readonly Column<GuestUpdate>[] = [
     width: 180,
     hideBelow: 'sm',
   },
-  { id: 'snapshot', header: 'Snapshot', value: ({ snapshot }) => snapshot, width: 150, hideBelow: 'md' },
+  {
+    id: 'snapshot',
+    header: 'Snapshot',
+    value: ({ snapshot, backup }) => snapshot ?? (backup && 'Backup instead'),
+    width: 150,
+    hideBelow: 'md',
+  },
   { id: 'message', header: 'Details', cell: ({ message }) => message, wrap: true },
 ]
 

@@ -87,6 +87,8 @@ function GuestRow(props: RowProps) {
   const isOperator = useHasRole('operator')
   const [isDialogOpen, setDialogOpen] = useState(false)
   const hasUpdates = (check?.total ?? 0) > 0
+  // The plain upgrade of a container runs apt.
+  const needsDialog = guest.type === 'vm' || Boolean(check?.packageManager)
   return (
     <li className="updates-row">
       <Link to={guestPath(cluster, guest.vmid)}>
@@ -104,9 +106,9 @@ function GuestRow(props: RowProps) {
         <div className="inline">
           <ActionButtons
             label={`Update actions for ${formatGuest(guest)}`}
-            actions={getGuestUpdateActions(cluster, guest, hasUpdates)}
+            actions={getGuestUpdateActions(cluster, guest, hasUpdates && !needsDialog)}
           />
-          {isOperator && hasUpdates && guest.type === 'vm' && (
+          {isOperator && hasUpdates && needsDialog && (
             <button type="button" className="btn" onClick={() => setDialogOpen(true)}>
               Upgrade…
             </button>

@@ -1,0 +1,176 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using Jarvis.Server.Apps;
+using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Monitoring.ServiceChecks;
+
+namespace Jarvis.Server.Automation.GuestUpdates.Comparison;
+
+/// <summary>A service, container or port that worked before an update, and should work after it.</summary>
+internal abstract class WatchedItem(string kind, string name)
+{
+    /// <summary>An app that had restarted this often before the update restarts by design.</summary>
+    private const int RoutineRestarts = 3;
+
+    /// <summary>service, container or port.</summary>
+    public string Kind => kind;
+    public string Name => name;
+    public required bool StartsAtBoot { get; init; }
+
+    /// <summary>Whether a restart of the Docker daemon ends it for good, because it has no restart policy.</summary>
+    public bool EndsWithDocker { get; init; }
+
+    /// <param name="report">The guest's current report.</param>
+    /// <param name="previous">The report of the previous round, if any.</param>
+    public abstract ServiceCheckRun Check(GuestReport report, GuestReport? previous);
+
+    public ServiceCheckRun Pass() => new(Name, Name, ServiceCheckStatus.Passing, "");
+
+    public ServiceCheckRun Unknown(string reason) => new(Name, Name, ServiceCheckStatus.Unknown, reason);
+
+    protected ServiceCheckRun Fail(string predicate) =>
+        new(Name, Name, ServiceCheckStatus.Failing, $"The {Kind} {Name} {predicate}.");
+
+    /// <summary>An app that crashes every few seconds is running at most moments, but its restart count rises.</summary>
+    protected static bool IsLooping(int beforeUpdate, int? previous, int current) =>
+        beforeUpdate < RoutineRestarts && current > previous;
+}
+
+/// <param name="before">The service before the update.</param>
+/// <param name="hasPorts">Whether it listened on a port.</param>
+/// <param name="runningBefore">The names of all services that ran before the update.</param>
+internal sealed partial class WatchedService(GuestService before, bool hasPorts, IReadOnlySet<string> runningBefore)
+    : WatchedItem("service", UpdateText.ShowName(AppText.GetShortName(before.Name)))
+{
+    [GeneratedRegex(@"[0-9]+(?:\.[0-9]+)*")]
+    private static partial Regex Version { get; }
+
+    /// <summary>It exits when it is idle, or it is a job that a user started.</summary>
+    private bool MayExit => before.Activation is ServiceActivation.OnDemand || !(StartsAtBoot || hasPorts);
+
+    public override ServiceCheckRun Check(GuestReport report, GuestReport? previous)
+    {
+        if (report.Services.Status is not SectionStatus.Ok)
+        {
+            return Unknown("The services could not be read.");
+        }
+
+        var current = report.Services.Items.FirstOrDefault(service => service.Name == before.Name);
+        if (current?.Status is not ServiceStatus.Running)
+        {
+            current = report.Services.Items.FirstOrDefault(IsSuccessor) ?? current;
+        }
+
+        var earlierCount = previous?.Services.Items.FirstOrDefault(s => s.Name == current?.Name)?.RestartCount;
+        return current?.Status switch
+        {
+            ServiceStatus.Failed => Fail("has failed"),
+            ServiceStatus.Restarting when hasPorts || current.ExitCode is not 0 => Fail("keeps restarting"),
+            ServiceStatus.Running when IsLooping(before.RestartCount, earlierCount, current.RestartCount) => Fail(
+                "keeps restarting"
+            ),
+            ServiceStatus.Starting when !MayExit => Fail("has not finished starting"),
+            ServiceStatus.Stopped when !MayExit => Fail("is not running"),
+            // An upgrade can remove or rename a service on purpose. Its ports are compared by themselves.
+            _ => Pass(),
+        };
+    }
+
+    /// <summary>Such as php8.3-fpm for php8.2-fpm. worker@2 does not replace worker@1 if both were running.</summary>
+    private bool IsSuccessor(GuestService service) =>
+        service.Status is ServiceStatus.Running
+        && !runningBefore.Contains(service.Name)
+        && Version.Replace(service.Name, "") == Version.Replace(before.Name, "");
+}
+
+internal sealed class WatchedContainer(GuestContainer before)
+    : WatchedItem("container", UpdateText.ShowName(before.Name))
+{
+    /// <summary>Nothing marks it as a server, so it can be a job that ends, and is then removed.</summary>
+    private bool MayExit =>
+        before.RestartPolicy is not ("always" or "unless-stopped")
+        && before.Unit is null
+        && before.Ports.Count == 0
+        && before.Health is AppHealth.None;
+
+    public override ServiceCheckRun Check(GuestReport report, GuestReport? previous)
+    {
+        var section = before.Kind is AppKind.Docker ? report.Docker : report.Podman;
+        if (section.Status is SectionStatus.Stopped)
+        {
+            return Fail("is down, because Docker is not running");
+        }
+
+        if (!section.IsKnown)
+        {
+            return Unknown(report.DescribeUnknown(before.Kind)!);
+        }
+
+        if (Find(report) is not { } current)
+        {
+            return MayExit && before.Compose is null ? Pass() : Fail("no longer exists");
+        }
+
+        var earlierCount = previous is null ? null : Find(previous)?.RestartCount;
+        if (current.Status is "restarting" || IsLooping(before.RestartCount, earlierCount, current.RestartCount))
+        {
+            return Fail("keeps restarting");
+        }
+
+        if (current.Status is not "running")
+        {
+            var hasFinished = current.Status is "exited" or "stopped" && current.ExitCode == 0 && current.Error is null;
+            return MayExit && hasFinished ? Pass() : Fail("is not running");
+        }
+
+        return (before.Health, current.Health) switch
+        {
+            (AppHealth.Healthy, AppHealth.Unhealthy) => Fail("is unhealthy"),
+            (AppHealth.Healthy, AppHealth.Starting) => Unknown($"The health check of {Name} has no result yet."),
+            _ => Pass(),
+        };
+    }
+
+    /// <summary>Compose can give the container of a service another name when it creates it again.</summary>
+    private GuestContainer? Find(GuestReport report) =>
+        report.Containers.FirstOrDefault(c => c.Kind == before.Kind && c.Name == before.Name)
+        ?? report.Containers.FirstOrDefault(c =>
+            c.Compose is { IsOneOff: false } labels
+            && labels.Project == before.Compose?.Project
+            && labels.Service == before.Compose.Service
+        );
+}
+
+/// <param name="protocol">tcp or udp.</param>
+/// <param name="port">The port number.</param>
+/// <param name="wasExposed">Whether it listened on another address than loopback.</param>
+internal sealed class WatchedPort(string protocol, int port, bool wasExposed)
+    : WatchedItem("port", FormattableString.Invariant($"{port}/{protocol}"))
+{
+    public override ServiceCheckRun Check(GuestReport report, GuestReport? previous)
+    {
+        if (!report.Ports.IsKnown)
+        {
+            return Unknown("The listening ports could not be read.");
+        }
+
+        // An engine can publish a port with a firewall rule instead of a socket.
+        var addresses = report
+            .Ports.Items.Where(p => p.Protocol == protocol && p.Port == port)
+            .Select(p => p.Address)
+            .Concat(
+                report
+                    .Containers.Where(container => container.Status is "running")
+                    .SelectMany(container => container.Ports)
+                    .Where(p => p.Protocol == protocol && p.Port == port)
+                    .Select(p => IPAddress.Parse(p.Address))
+            )
+            .ToList();
+        if (addresses.Count == 0)
+        {
+            return Fail("is closed");
+        }
+
+        return wasExposed && addresses.TrueForAll(IPAddress.IsLoopback) ? Fail("listens only on loopback") : Pass();
+    }
+}

@@ -1,0 +1,30 @@
+using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Automation.GuestUpdates.Parts;
+using Jarvis.Server.Clusters.Actions;
+
+namespace Jarvis.Server.Automation.GuestUpdates;
+
+/// <summary>What the plan has found out about a guest. The parts that could not be read in time are null.</summary>
+internal sealed class GuestUpdateCandidate(GuestHandle handle)
+{
+    public GuestHandle Handle => handle;
+    public string Name => handle.Guest.DisplayName;
+    public string? SkipReason { get; set; }
+    public int Checks { get; set; }
+
+    /// <summary>The disks, devices and settings whose data the snapshot or backup does not contain.</summary>
+    public List<string> Uncovered { get; } = [];
+
+    /// <summary>Sentences about its snapshot or backup.</summary>
+    public List<string> RestorePointWarnings { get; } = [];
+
+    /// <summary>Null if it gets a snapshot.</summary>
+    public string? BackupStorage { get; set; }
+
+    /// <summary>Why Jarvis would not restore its backup.</summary>
+    public string? RestoreObstacle { get; set; }
+    public string? ReleaseWarning { get; set; }
+    public GuestSystem? System { get; set; }
+    public GuestReport? Report { get; set; }
+    public UpdateSelection? Selection { get; set; }
+}

@@ -1,0 +1,22 @@
+using Jarvis.Safety;
+using Jarvis.Server.Operations.Packages;
+
+namespace Jarvis.Server.Automation.GuestUpdates;
+
+/// <summary>The arguments that the plan and the run of a guest update share.</summary>
+internal sealed record GuestUpdateRequest(UpgradeOptions Options, string? App, bool Compose, bool CommunityScript)
+{
+    /// <summary>An update of one app leaves the packages alone.</summary>
+    public required bool Packages
+    {
+        get => field && App is null;
+        init;
+    }
+    public required bool AptOnly { get; init; }
+    public required bool Reboot { get; init; }
+    public required bool Rollback { get; init; }
+    public required IReadOnlyList<VmId> ScheduledRollback { get; init; }
+    public required bool DeleteSnapshot { get; init; }
+
+    public bool IncludesApps => App is not null || Compose || CommunityScript;
+}

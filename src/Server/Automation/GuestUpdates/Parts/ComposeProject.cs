@@ -1,0 +1,113 @@
+using System.Text.RegularExpressions;
+using Jarvis.Server.Apps;
+using Jarvis.Server.Apps.Discovery;
+
+namespace Jarvis.Server.Automation.GuestUpdates.Parts;
+
+/// <summary>
+/// A Compose project, from the labels of its running containers. The labels are untrusted: use the project only if
+/// <see cref="FindObstacle"/> returns null.
+/// </summary>
+/// <param name="Running">All of its running containers.</param>
+/// <param name="Selected">The containers to update.</param>
+internal sealed partial record ComposeProject(
+    IReadOnlyList<GuestContainer> Running,
+    IReadOnlyList<GuestContainer> Selected
+)
+{
+    private static readonly string Script = AppText.ReadResource("compose.sh");
+
+    public string Name => Labels.Project;
+    public bool UsesPodman => Running[0].Kind is AppKind.Podman;
+    public string Engine => UsesPodman ? "podman" : "docker";
+
+    /// <summary>The folder and the files that Compose needs.</summary>
+    public IEnumerable<string> Paths => [Folder, .. Resolve(Labels.ConfigFiles), .. Resolve(Labels.EnvironmentFiles)];
+
+    /// <summary>The selected containers whose image comes from a registry, by a tag that can move.</summary>
+    public IEnumerable<GuestContainer> Pullable =>
+        Selected.Where(container => container.RepoDigests.Count > 0 && TaggedImage.IsMatch(container.Image));
+
+    private ComposeLabels Labels => Running[0].Compose!;
+    private string Folder => Labels.WorkingDirectory ?? "";
+
+    [GeneratedRegex(@"\A[A-Za-z0-9][A-Za-z0-9_.-]{0,98}\z")]
+    private static partial Regex SafeName { get; }
+
+    [GeneratedRegex(@"\A(?!.*/\.\.(?:/|\z))/[A-Za-z0-9_./@+ -]{1,400}\z")]
+    private static partial Regex SafePath { get; }
+
+    [GeneratedRegex(@"\A(?!localhost/|sha256:|[0-9a-f]{12,64}\z)[a-z0-9][A-Za-z0-9_./:-]{0,280}\z")]
+    private static partial Regex TaggedImage { get; }
+
+    [GeneratedRegex(@"\A(?:sha256:)?(?<hex>[0-9a-f]{64})\z")]
+    private static partial Regex ImageId { get; }
+
+    public static List<ComposeProject> FindAll(GuestReport report) =>
+        [
+            .. from container in report.Containers
+            where container.Status is "running" or "restarting" && container.Compose is { IsOneOff: false }
+            group container by (container.Kind, container.Compose!.Project) into project
+            orderby project.Key.Project
+            select new ComposeProject([.. project], [.. project]),
+        ];
+
+    /// <summary>Returns the hexadecimal part of an image ID, or null for another text.</summary>
+    public static string? ParseImageId(string text) =>
+        ImageId.Match(text.Trim()) is { Success: true } match ? match.Groups["hex"].Value : null;
+
+    public static string[] GetServices(IEnumerable<GuestContainer> containers) =>
+        [.. containers.Select(c => c.Compose!.Service).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+
+    /// <summary>Selects one container, with those that share its image, because a tag moves for all of them.</summary>
+    public ComposeProject Select(GuestContainer container) =>
+        this with
+        {
+            Selected = [.. Running.Where(other => other.Image == container.Image)],
+        };
+
+    /// <summary>Returns a clause that explains why the project cannot be updated, or null.</summary>
+    public string? FindObstacle()
+    {
+        if (Labels.ConfigFiles.Count == 0)
+        {
+            return "its containers do not name their Compose files";
+        }
+
+        if (
+            !GetServices(Running).Append(Name).All(SafeName.IsMatch)
+            || !Paths.All(SafePath.IsMatch)
+            || Running.Any(container => ParseImageId(container.ImageId) is null)
+        )
+        {
+            return "its name, a service or a path has characters that Jarvis does not pass to a command";
+        }
+
+        if (Running.Any(container => !new ComposeProject([container], []).Paths.SequenceEqual(Paths)))
+        {
+            return "its containers were started from different files. Create all of them again from the same files";
+        }
+
+        return Pullable.Any() ? null : "its images are built locally or pinned to a digest";
+    }
+
+    public string[] CreateCommand(params IEnumerable<string> arguments) =>
+        [
+            "sh",
+            "-c",
+            Script,
+            "sh",
+            Engine,
+            Name,
+            Folder,
+            .. Resolve(Labels.ConfigFiles).SelectMany(file => (string[])["--file", file]),
+            .. Resolve(Labels.EnvironmentFiles).SelectMany(file => (string[])["--env-file", file]),
+            .. arguments,
+        ];
+
+    public string Describe() => $"the Compose project {UpdateText.ShowName(Name)}";
+
+    /// <summary>podman-compose and Compose 1 store relative paths.</summary>
+    private IEnumerable<string> Resolve(IReadOnlyList<string> files) =>
+        files.Select(file => file.StartsWith('/') ? file : $"{Folder}/{file}");
+}

@@ -1,0 +1,196 @@
+using Jarvis.Safety;
+using Jarvis.Server.Apps.Commands;
+using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Hosts.Tools;
+
+namespace Jarvis.Server.Automation.GuestUpdates.Parts;
+
+/// <summary>
+/// Pulls the images of a Compose project, and creates its running services again. The pull comes before the snapshot, so
+/// the tags are moved back until the update starts. Otherwise the next <c>up</c> after a rollback would use the bad image.
+/// </summary>
+internal sealed class ComposeUpdate(
+    GuestUpdateJob job,
+    GuestHandle handle,
+    ComposeProject project,
+    GuestAppShell shell,
+    DetachedGuestRunner detached,
+    GuestInspector inspector
+) : IUpdatePart
+{
+    /// <summary>Prints a fixed word, so that long labels cannot push the answer out of the output.</summary>
+    private const string FindPathLabels =
+        "{{range $key, $value := .Config.Labels}}{{if eq $key \"com.docker.compose.project.config_files\" "
+        + "\"com.docker.compose.project.working_dir\" \"com.docker.compose.project.environment_file\"}}labeled{{end}}{{end}}";
+
+    private static readonly TimeSpan QueryTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Limit = TimeSpan.FromHours(1);
+
+    /// <summary>The ID of the newer image for each tag.</summary>
+    private readonly Dictionary<string, string> _newImages = new(StringComparer.Ordinal);
+
+    public string Progress => $"Updating {project.Describe()}.";
+
+    public async Task<bool> PrepareAsync(CancellationToken cancellationToken)
+    {
+        await RequireUsableAsync(cancellationToken);
+        job.Run.Progress($"Pulling the images of {project.Describe()}.");
+        var tags = project.Pullable.Select(container => container.Image).Distinct(StringComparer.Ordinal).ToList();
+        Dictionary<string, string> earlier = new(StringComparer.Ordinal);
+        foreach (var tag in tags)
+        {
+            earlier[tag] = await ReadImageIdAsync(tag, cancellationToken)
+                ?? ComposeProject.ParseImageId(project.Pullable.First(c => c.Image == tag).ImageId)!;
+        }
+
+        var error = await PullAsync(tags, cancellationToken);
+        foreach (var tag in tags)
+        {
+            var pulled = await ReadImageIdAsync(tag, cancellationToken);
+            if (pulled is null)
+            {
+                error ??= $"The image {tag} could not be read after the pull.";
+                continue;
+            }
+
+            if (pulled != earlier[tag])
+            {
+                var tagError = await TagAsync(earlier[tag], tag, cancellationToken);
+                error ??= tagError;
+            }
+
+            if (project.Running.Any(container => container.Image == tag && !Runs(container, pulled)))
+            {
+                _newImages[tag] = pulled;
+            }
+        }
+
+        if (ComposeProject.GetServices(project.Selected.Except(project.Pullable)) is { Length: > 0 } pinned)
+        {
+            job.Omissions.Add($"Built locally or pinned to a digest, so not pulled: {string.Join(", ", pinned)}.");
+        }
+
+        return error is null ? _newImages.Count > 0 : throw new ShellFailedException(error);
+    }
+
+    public async Task<string?> ApplyAsync(CancellationToken cancellationToken)
+    {
+        var changed = ComposeProject.GetServices(project.Running.Where(IsOutdated));
+        foreach (var (tag, id) in _newImages)
+        {
+            if (await TagAsync(id, tag, cancellationToken) is { } error)
+            {
+                return error;
+            }
+        }
+
+        // A container in another's network must be created again with it. podman-compose cannot replace a single service.
+        var services = ComposeProject.GetServices(
+            project.Running.Where(container =>
+                project.UsesPodman
+                || project.Selected.Any(s => s.Id == container.Id || container.NetworkMode == $"container:{s.Id}")
+            )
+        );
+        var command = project.CreateCommand(["up", "--detach", "--no-build", .. services]);
+        var result = await detached.RunAsync(handle, command, Limit, cancellationToken);
+        job.Changes.Add($"updated {string.Join(", ", changed)} in {project.Describe()}");
+        if (result.DescribeFailure("Compose") is { } failure)
+        {
+            return failure;
+        }
+
+        // podman-compose can succeed without replacing a container.
+        var report = (await inspector.InspectAsync(handle, cancellationToken)).Report;
+        var outdated = report?.Containers.Where(c =>
+            c.Status is "running"
+            && c.Compose is { IsOneOff: false } labels
+            && labels.Project == project.Name
+            && IsOutdated(c)
+        );
+        return outdated?.FirstOrDefault() is { } left
+            ? $"The container {UpdateText.ShowName(left.Name)} still runs its old image. "
+                + $"Output: {UpdateText.ShowOutput(result.Output)}"
+            : null;
+    }
+
+    private static bool Runs(GuestContainer container, string imageId) =>
+        ComposeProject.ParseImageId(container.ImageId) == imageId;
+
+    private bool IsOutdated(GuestContainer container) =>
+        _newImages.TryGetValue(container.Image, out var id) && !Runs(container, id);
+
+    private async Task RequireUsableAsync(CancellationToken cancellationToken)
+    {
+        // A container inherits its image's labels, so an image could name a Compose file that it has written itself.
+        var imageIds = project
+            .Running.Select(c => ComposeProject.ParseImageId(c.ImageId)!)
+            .Distinct(StringComparer.Ordinal);
+        var labels = await RunAsync(
+            [project.Engine, "image", "inspect", "--format", FindPathLabels, "--", .. imageIds],
+            cancellationToken
+        );
+        if (labels.ExitCode != 0)
+        {
+            throw Refuse($"its images cannot be read. Output: {UpdateText.ShowOutput(labels.Output)}");
+        }
+
+        if (labels.Output.Contains("labeled", StringComparison.Ordinal))
+        {
+            throw Refuse("one of its images names Compose files in its own labels, which cannot be trusted.");
+        }
+
+        var loaded = await RunAsync(project.CreateCommand("ps", "--quiet"), cancellationToken);
+        if (loaded.ExitCode != 0)
+        {
+            throw Refuse($"Compose cannot load it. Output: {UpdateText.ShowOutput(loaded.Output)}");
+        }
+
+        // Compose would create the containers with an empty password or volume path.
+        if (loaded.Output.Contains("variable is not set", StringComparison.Ordinal))
+        {
+            throw Refuse("its files use a variable that is not set. Define every variable in the project's .env file.");
+        }
+
+        WrongStateException Refuse(string reason) => new($"Cannot update {project.Describe()}: {reason}");
+    }
+
+    private async Task<string?> PullAsync(List<string> tags, CancellationToken cancellationToken)
+    {
+        // podman-compose ignores a pull that fails.
+        List<string[]> commands = project.UsesPodman
+            ? tags.ConvertAll(tag => (string[])["podman", "pull", "--quiet", "--", tag])
+            : [project.CreateCommand(["pull", "--quiet", .. ComposeProject.GetServices(project.Pullable)])];
+        foreach (var command in commands)
+        {
+            var result = await detached.RunAsync(handle, command, Limit, cancellationToken);
+            if (result.DescribeFailure($"The pull for {project.Describe()}") is { } error)
+            {
+                return error;
+            }
+        }
+
+        return null;
+    }
+
+    private async Task<string?> ReadImageIdAsync(string tag, CancellationToken cancellationToken)
+    {
+        var result = await RunAsync(
+            [project.Engine, "image", "inspect", "--format", "{{.ID}}", "--", tag],
+            cancellationToken
+        );
+        // Warnings can precede the ID.
+        return result.ExitCode == 0 ? ComposeProject.ParseImageId(result.Output.Trim().Split('\n')[^1]) : null;
+    }
+
+    private async Task<string?> TagAsync(string id, string tag, CancellationToken cancellationToken)
+    {
+        var result = await RunAsync([project.Engine, "tag", "--", id, tag], cancellationToken);
+        return result.ExitCode == 0
+            ? null
+            : $"Could not set the tag {tag}. Output: {UpdateText.ShowOutput(result.Output)}";
+    }
+
+    private Task<CommandOutput> RunAsync(IReadOnlyList<string> command, CancellationToken cancellationToken) =>
+        shell.RunAsync(handle, command, QueryTimeout, cancellationToken);
+}

@@ -1,0 +1,134 @@
+using Jarvis.Server.Apps.Catalog;
+using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Operations.Packages;
+
+namespace Jarvis.Server.Automation.GuestUpdates.Parts;
+
+/// <summary>What a request updates in one guest. <c>Refusals</c> has a sentence for each part that it must leave out.</summary>
+internal sealed record UpdateSelection(
+    bool Packages,
+    IReadOnlyList<ComposeProject> Projects,
+    CommunityScript? Script,
+    IReadOnlyList<string> Refusals
+)
+{
+    public bool IsEmpty => !Packages && Projects.Count == 0 && Script is null;
+
+    /// <summary>Explains an empty selection.</summary>
+    public string SkipReason =>
+        Refusals.Count > 0 ? string.Join(' ', Refusals) : "It has no such Compose project or community script.";
+
+    /// <summary>Explains why the apps in a guest are not known. Returns null if they are.</summary>
+    public static string? DescribeUnread(GuestInspection inspection) =>
+        inspection.Report switch
+        {
+            null => inspection.Error,
+            { Docker.Status: SectionStatus.Stopped } report => report.DescribeUnknown(Apps.AppKind.Podman),
+            var report => report.DescribeUnknown(Apps.AppKind.Docker) ?? report.DescribeUnknown(Apps.AppKind.Podman),
+        };
+
+    /// <summary>Explains why the packages of a guest cannot be upgraded. Returns null if they can.</summary>
+    public static string? FindPackageObstacle(GuestUpdateRequest request, GuestSystem system) =>
+        system.OtherManager switch
+        {
+            _ when system.UsesApt => null,
+            null => GuestSystem.UnsupportedReason,
+            var manager when request.AptOnly =>
+                $"It uses {manager.Name}, and this update is limited to guests with apt.",
+            ApkPackageManager when request.Options.SecurityOnly => "apk cannot install only security updates.",
+            _ => null,
+        };
+
+    /// <param name="request">The request.</param>
+    /// <param name="system">The guest's operating system.</param>
+    /// <param name="report">Null if the request includes no apps.</param>
+    public static UpdateSelection Create(GuestUpdateRequest request, GuestSystem system, GuestReport? report)
+    {
+        var obstacle = request.Packages ? FindPackageObstacle(request, system) : null;
+        var selection = new UpdateSelection(
+            request.Packages && obstacle is null,
+            [],
+            null,
+            obstacle is null ? [] : [obstacle]
+        );
+        if (report is null)
+        {
+            return selection;
+        }
+
+        var projects = ComposeProject.FindAll(report);
+        var script = Infrastructure.Contains("script", report.Script?.Name) ? null : report.Script;
+        selection = request.App is { } app
+            ? SelectApp(app, request.Compose, projects, script)
+            : selection with
+            {
+                Projects = request.Compose ? projects : [],
+                Script = request.CommunityScript ? script : null,
+            };
+        return selection.Refuse(project => project.FindObstacle());
+    }
+
+    /// <summary>Leaves out the projects for which the function returns a reason.</summary>
+    public UpdateSelection Refuse(Func<ComposeProject, string?> findObstacle)
+    {
+        var results = Projects.Select(project => (Project: project, Obstacle: findObstacle(project))).ToList();
+        return this with
+        {
+            Projects = [.. results.Where(result => result.Obstacle is null).Select(result => result.Project)],
+            Refusals =
+            [
+                .. Refusals,
+                .. from result in results
+                where result.Obstacle is not null
+                select $"Jarvis cannot update {result.Project.Describe()}: {result.Obstacle}.",
+            ],
+        };
+    }
+
+    /// <summary>Matches a container, then a project, a community script and a service.</summary>
+    private static UpdateSelection SelectApp(
+        string app,
+        bool wholeProject,
+        List<ComposeProject> projects,
+        CommunityScript? script
+    )
+    {
+        var matches = FindContainers(container => container.Name);
+        if (matches.Count == 0)
+        {
+            matches = projects.FindAll(project => IsApp(project.Name));
+        }
+
+        if (matches.Count == 0 && IsApp(script?.Name))
+        {
+            return new(false, [], script, []);
+        }
+
+        if (matches.Count == 0)
+        {
+            matches = FindContainers(container => container.Compose!.Service);
+        }
+
+        return matches.Count switch
+        {
+            1 => new(false, matches, null, []),
+            0 => new(false, [], null, [$"It has no running Compose service and no community script named {app}."]),
+            _ => new(
+                false,
+                [],
+                null,
+                [$"Several of its Compose projects have a service named {app}. Specify the container."]
+            ),
+        };
+
+        bool IsApp(string? name) => string.Equals(name, app, StringComparison.OrdinalIgnoreCase);
+
+        List<ComposeProject> FindContainers(Func<GuestContainer, string> getName) =>
+            [
+                .. from project in projects
+                let container = project.Running.FirstOrDefault(c => IsApp(getName(c)))
+                where container is not null
+                select wholeProject ? project : project.Select(container),
+            ];
+    }
+}

@@ -1,0 +1,35 @@
+using Jarvis.Server.Automation.GuestUpdates.Comparison;
+using Jarvis.Server.Monitoring.ServiceChecks;
+
+namespace Jarvis.Server.Automation.GuestUpdates;
+
+/// <summary>The two verifications of an update. <c>Checks</c> is null for a guest without service checks.</summary>
+internal sealed record UpdateVerdict(GuestVerification? Checks, ComparisonResult Comparison)
+{
+    public bool ChecksFail => Checks?.Status is ServiceCheckStatus.Failing;
+
+    /// <summary>The worse of the two results. Null if nothing could verify the update.</summary>
+    public ServiceCheckStatus? Status
+    {
+        get
+        {
+            ServiceCheckStatus?[] order =
+            [
+                ServiceCheckStatus.Failing,
+                ServiceCheckStatus.Unknown,
+                ServiceCheckStatus.Passing,
+            ];
+            return Array.Find(order, status => Checks?.Status == status || Comparison.Status == status);
+        }
+    }
+
+    /// <summary>Whether the service checks alone would have led to another result.</summary>
+    public bool RestsOnComparison => Status != Checks?.Status && Checks?.Status is not ServiceCheckStatus.Unknown;
+
+    /// <param name="passing">The sentence for service checks that pass.</param>
+    public string Describe(string passing = "The service checks pass.") =>
+        UpdateText.JoinSentences(
+            Checks?.Status is ServiceCheckStatus.Passing ? passing : Checks?.Detail,
+            Comparison.Detail
+        );
+}

@@ -1,0 +1,113 @@
+using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Automation.GuestUpdates.Comparison;
+using Jarvis.Server.Monitoring.ServiceChecks;
+
+namespace Jarvis.Server.Tests.Automation.GuestUpdates;
+
+public sealed class GuestComparisonTests
+{
+    private const string Web = "unit web.service active running\nunit-details Id=web.service ";
+    private const string Enabled = Web + "UnitFileState=enabled ";
+    private const string Stopped = "unit web.service inactive dead";
+    private const string Failed = "unit web.service failed failed";
+    private const string Port = "\nport tcp 00000000:0050 9 web /system.slice/web.service";
+    private const string Container = "container docker {\"id\":\"1\",\"name\":\"/shop\",\"image\":\"example/a:1\",";
+    private const string Running = Container + "\"status\":\"running\"";
+    private const string Always = ",\"restartPolicy\":\"always\"";
+    private const string Docker = "\nunit docker.service active running\nunit-details Id=docker.service InvocationID=";
+
+    [Theory]
+    [InlineData(Enabled, Failed, "The service web has failed.")]
+    [InlineData(Enabled, Stopped, "The service web is not running.")]
+    [InlineData(Enabled + "TriggeredBy=web.socket", Failed, "The service web has failed.")]
+    [InlineData(Enabled + Port, Enabled, "The port 80/tcp is closed.")]
+    [InlineData(Web + Port, "", "The port 80/tcp is closed.")]
+    [InlineData(
+        Enabled + Port,
+        Enabled + "\nport tcp 0100007F:0050 9 web /",
+        "The port 80/tcp listens only on loopback."
+    )]
+    [InlineData("openrc web started 0 1 boot", "openrc web crashed 0 1 boot", "The service web has failed.")]
+    [InlineData(Running + Always + "}", "", "The container shop no longer exists.")]
+    [InlineData(
+        Running + "}",
+        Container + "\"status\":\"exited\",\"exitCode\":1}",
+        "The container shop is not running."
+    )]
+    [InlineData(
+        Running + ",\"health\":\"healthy\"}",
+        Running + ",\"health\":\"unhealthy\"}",
+        "The container shop is unhealthy."
+    )]
+    [InlineData(
+        Running + Always + "}",
+        "section docker stopped",
+        "The container shop is down, because Docker is not running."
+    )]
+    public void What_stops_working_is_named(string before, string after, string expected) =>
+        Assert.Equal([expected], Compare(before, after).Select(result => result.Message));
+
+    [Theory]
+    [InlineData(Enabled + "Type=oneshot", Failed)]
+    [InlineData(Enabled + "Transient=yes", Failed)]
+    [InlineData(Enabled + "TriggeredBy=web.timer", Failed)]
+    [InlineData(Enabled + "TriggeredBy=web.socket", Stopped)]
+    [InlineData(Enabled + "BusName=org.example", Stopped)]
+    [InlineData(Web + "UnitFileState=static BusName=org.example", Failed)]
+    [InlineData(Web + "UnitFileState=disabled", Stopped)]
+    [InlineData(Failed, Failed)]
+    [InlineData("unit user@0.service active running", "unit user@0.service failed failed")]
+    [InlineData("unit jarvis-1.service active running", "unit jarvis-1.service failed failed")]
+    [InlineData(
+        "unit php8.2-fpm.service active running",
+        "unit php8.2-fpm.service failed failed\nunit php8.3-fpm.service active running"
+    )]
+    [InlineData(Enabled + "\nport tcp 00000000:9C40 9 web /system.slice/web.service", Enabled)]
+    [InlineData(Enabled + "\nport udp 00000000:2710 9 web /system.slice/web.service", Enabled)]
+    [InlineData(Enabled + "\nport udp 00000000:0044 9 web /system.slice/web.service", Enabled)]
+    [InlineData("port tcp 00000000:1F40 9 python /user.slice/session-1.scope", "")]
+    [InlineData(Running + "}", Container + "\"status\":\"exited\",\"exitCode\":0}")]
+    [InlineData(Running + "}", "")]
+    [InlineData(Running + Always + ",\"health\":\"unhealthy\"}", "")]
+    [InlineData(Running + "}" + Docker + "1", Container + "\"status\":\"exited\",\"exitCode\":143}" + Docker + "2")]
+    public void What_can_end_for_another_reason_is_no_regression(string before, string after) =>
+        Assert.Empty(Compare(before, after));
+
+    [Theory]
+    [InlineData(Web + "UnitFileState=disabled" + Port, 0)]
+    [InlineData(Enabled + Port, 2)]
+    [InlineData(Web + "UnitFileState=generated WantedBy=multi-user.target" + Port, 2)]
+    [InlineData(Running + ",\"health\":\"healthy\"}", 0)]
+    [InlineData(Running + Always + "}", 1)]
+    public void After_a_reboot_only_what_starts_at_boot_is_expected(string before, int regressions) =>
+        Assert.Equal(regressions, Compare(before, Stopped, rebooted: true).Count);
+
+    [Theory]
+    [InlineData(Enabled, "section services timeout")]
+    [InlineData(Running + "}", "section docker timeout")]
+    [InlineData(Running + ",\"health\":\"healthy\"}", Running + ",\"health\":\"starting\"}")]
+    public void What_cannot_be_read_is_unknown(string before, string after) =>
+        Assert.Equal(ServiceCheckStatus.Unknown, Assert.Single(Compare(before, after)).Status);
+
+    [Fact]
+    public void A_restart_loop_is_ignored_before_the_update_and_found_after_it()
+    {
+        Assert.Empty(GuestBaseline.Create(Parse(Enabled + "InvocationID=1"), Parse(Enabled + "InvocationID=2")).Items);
+
+        var comparison = new GuestComparison(GuestBaseline.Create(Parse(Enabled), Parse(Enabled)), rebooted: false);
+        comparison.Compare(new(Parse(Enabled + "NRestarts=1"), null));
+
+        var result = Assert.Single(comparison.Compare(new(Parse(Enabled + "NRestarts=2"), null)));
+        Assert.Equal("The service web keeps restarting.", result.Message);
+    }
+
+    private static List<ServiceCheckRun> Compare(string before, string after, bool rebooted = false) =>
+        new GuestComparison(GuestBaseline.Create(Parse(before), Parse(before)), rebooted)
+            .Compare(new(Parse(after), null))
+            .FindAll(result => result.Status is not ServiceCheckStatus.Passing);
+
+    private static GuestReport Parse(string records) =>
+        GuestReportParser.Parse(
+            $"jarvis-apps 1\ninit systemd\nsection services ok\nsection ports ok\nsection docker ok\nsection podman absent\n{records}\nend\n"
+        )!;
+}

@@ -1,0 +1,301 @@
+using System.Text.Json.Nodes;
+using Jarvis.Server.Automation.GuestUpdates;
+using Jarvis.Server.Automation.Schedules;
+using Jarvis.Server.Tests.Operations;
+using Jarvis.Simulator.Engine.Guests;
+using Microsoft.Extensions.DependencyInjection;
+using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+
+namespace Jarvis.Server.Tests.Automation.GuestUpdates;
+
+/// <summary>Updates of simulated guests that have no service check, with app discovery off.</summary>
+[Trait(TestLevel.Name, TestLevel.Full)]
+public sealed class VerifiedUpdateTests
+{
+    [Theory]
+    [InlineData("debian", "Upgraded 2 packages and rebooted.")]
+    [InlineData("alpine", "Upgraded 1 package and rebooted.")]
+    [InlineData("fedora", "Upgraded 2 packages and rebooted.")]
+    public async Task A_bad_upgrade_is_rolled_back_and_a_good_one_is_kept(string os, string expected)
+    {
+        await using var rig = await StartAsync();
+        Access(rig, 104, guest => guest.Os = os);
+        var fault = await rig.FaultAsync("guest-bad-upgrade", "104");
+        var args = new { guest = 104, check_timeout_s = 30 };
+
+        AssertResult(
+            await UpdateAsync(rig, args),
+            GuestUpdateState.RolledBack,
+            "The service nginx has failed. The port 80/tcp is closed.",
+            "do not start automatically: 1 container (gitea)",
+            "After the rollback: Running as before"
+        );
+        await rig.Cluster.Simulators[0].RemoveFaultAsync(fault, ToolRig.Cancellation);
+        var pending = await rig.ReadAsync("refresh_vm_updates", new { guest = 104 });
+        var update = await UpdateAsync(rig, args);
+
+        AssertResult(update, GuestUpdateState.Updated, expected, "Running as before: 2 services (ssh, nginx)");
+        Assert.Equal(update.Packages, pending.GetProperty("total").GetInt32());
+        Assert.Equal(1, await CountRollbacksAsync(rig, "pve3"));
+    }
+
+    [Fact]
+    public async Task Security_updates_are_selected_by_dnf_and_refused_for_apk()
+    {
+        await using var rig = await StartAsync();
+        Access(rig, 102, guest => guest.Os = "alpine");
+        Access(rig, 104, guest => guest.Os = "fedora");
+
+        await rig.AssertRefusedAsync(
+            Tool,
+            new { guest = 102, security_only = true },
+            "apk cannot install only security"
+        );
+        var update = await UpdateAsync(rig, new { guest = 104, security_only = true });
+
+        AssertResult(update, GuestUpdateState.Updated, "Upgraded 1 package.", "Left out 1 other update.");
+    }
+
+    [Fact]
+    public async Task A_guest_that_cannot_be_read_afterwards_is_neither_verified_nor_rolled_back()
+    {
+        await using var rig = await StartAsync();
+        await StartBadUpdateAsync(rig);
+
+        await rig.FaultAsync("guest-hang", "104");
+
+        AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.Unknown, "could not be read");
+        Assert.Equal(0, await CountRollbacksAsync(rig, "pve3"));
+    }
+
+    [Fact]
+    public async Task A_schedule_of_an_earlier_release_only_reports_the_comparison()
+    {
+        await using var rig = await StartAsync();
+        await rig.FaultAsync("guest-bad-upgrade", "102");
+        rig.ConfigureAsRoot(100, ("scsi1", "/dev/sdb,backup=0"));
+        await ScheduleAsync(
+            rig,
+            new
+            {
+                selector = new { names = new[] { 100, 102, 104 } },
+                scheduled_rollback = new[] { 100, 102 },
+                delete_snapshot = true,
+                check_timeout_s = 30,
+            }
+        );
+        var store = rig.Cluster.Server.Services.GetRequiredService<ScheduleStore>();
+        var schedule = Assert.Single(await store.ListAsync(ToolRig.Cancellation));
+        var approval = JsonNode.Parse(schedule.Approval)!.AsObject();
+        var key = approval.Single(p => p.Key.Equals("arguments", StringComparison.OrdinalIgnoreCase)).Key;
+        var arguments = JsonNode.Parse((string)approval[key]!)!.AsObject();
+        string[] added =
+        [
+            "packages",
+            "compose",
+            "community_script",
+            "scheduled_comparison",
+            "backup_fallback",
+            "apt_only",
+        ];
+        Assert.All(added, name => Assert.True(arguments.Remove(name)));
+        approval[key] = arguments.ToJsonString();
+        schedule.Approval = approval.ToJsonString();
+        await store.SaveNarrowedAsync(schedule, ToolRig.Cancellation);
+
+        AssertResult(await WaitForEndAsync(rig, 100), GuestUpdateState.Skipped, "cannot create a snapshot");
+        AssertResult(
+            await WaitForEndAsync(rig, 102),
+            GuestUpdateState.Failed,
+            "only after a failed service check",
+            "has failed"
+        );
+        AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.Updated, "is kept");
+        Assert.Equal(0, await CountRollbacksAsync(rig, "pve2"));
+    }
+
+    [Fact]
+    public async Task A_schedule_that_opted_in_rolls_back_on_the_comparison()
+    {
+        await using var rig = await StartAsync();
+        await rig.FaultAsync("guest-bad-upgrade", "104");
+
+        await ScheduleAsync(
+            rig,
+            new
+            {
+                guest = 104,
+                scheduled_rollback = new[] { 104 },
+                scheduled_comparison = true,
+                check_timeout_s = 30,
+            }
+        );
+
+        AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.RolledBack);
+    }
+
+    [Fact]
+    public async Task Compose_services_are_updated_and_a_failed_pull_or_a_rollback_leaves_the_old_tags()
+    {
+        await using var rig = await StartAsync();
+        var simulator = rig.Cluster.Simulators[0];
+        var project = new
+        {
+            guest = 100,
+            packages = false,
+            compose = true,
+            check_timeout_s = 30,
+        };
+        var app = new
+        {
+            guest = 100,
+            app = "shop-cache",
+            check_timeout_s = 30,
+        };
+
+        var fault = await rig.FaultAsync("guest-dead-repository", "100");
+        var blocked = await UpdateAsync(rig, project);
+        AssertResult(blocked, GuestUpdateState.Blocked, "no such host");
+        Assert.Null(blocked.Snapshot);
+        Access(rig, 100, guest => Assert.Empty(guest.AppVersions.MovedTags));
+        await simulator.RemoveFaultAsync(fault, ToolRig.Cancellation);
+
+        fault = await rig.FaultAsync("guest-bad-upgrade", "100");
+        AssertResult(
+            await UpdateAsync(rig, project),
+            GuestUpdateState.RolledBack,
+            "The container shop is not running."
+        );
+        Access(rig, 100, guest => Assert.Empty(guest.AppVersions.MovedTags));
+        await simulator.RemoveFaultAsync(fault, ToolRig.Cancellation);
+
+        AssertResult(
+            await UpdateAsync(rig, app),
+            GuestUpdateState.Updated,
+            "Updated cache in the Compose project shop."
+        );
+        AssertResult(await UpdateAsync(rig, app), GuestUpdateState.UpToDate);
+        Access(rig, 100, guest =>
+            Assert.Equal((PackageState.Outdated, "shop-cache"), (guest.Packages, guest.AppVersions.Updated.Single()))
+        );
+    }
+
+    [Fact]
+    public async Task Projects_with_hostile_labels_or_without_files_are_left_out()
+    {
+        await using var rig = await StartAsync();
+        await rig.FaultAsync("app-hostile", "100");
+
+        var plan = await rig.PlanTextAsync(Tool, new { guest = 100, compose = true });
+
+        AssertContainsAll(
+            plan,
+            "updates cache, shop of the Compose project shop",
+            "Compose project (invalid name): its name"
+        );
+        Assert.DoesNotContain("$(reboot)", plan, StringComparison.Ordinal);
+        await rig.AssertRefusedAsync(Tool, new { guest = 100, app = "--help" }, "Specify the name");
+        await rig.AssertRefusedAsync(Tool, new { guest = 100, app = "nginx" }, "no running Compose service");
+        await rig.AssertRefusedAsync(Tool, new { guest = 100, packages = false }, "Select packages");
+        await rig.FaultAsync("app-compose-files-missing", "100");
+        await rig.AssertRefusedAsync(Tool, new { guest = 100, app = "shop" }, "Portainer");
+    }
+
+    [Fact]
+    public async Task A_community_script_is_announced_and_runs_on_a_schedule_only_by_choice()
+    {
+        await using var rig = await StartAsync();
+        var simulator = rig.Cluster.Simulators[0];
+        Access(rig, 104, guest => guest.Apps = [
+                new()
+                {
+                    Name = "jellyfin",
+                    Script = "jellyfin",
+                    Version = "10.1",
+                    Ports = ["8096"],
+                },
+            ]);
+        var args = new { guest = 104, app = "jellyfin" };
+        AssertContainsAll(await rig.PlanTextAsync(Tool, args), "downloaded from the internet", "runs as root");
+
+        await ScheduleAsync(rig, args);
+        AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.Skipped, "does not cover a community script");
+        var fault = await rig.FaultAsync("guest-dead-repository", "104");
+        AssertResult(await UpdateAsync(rig, args), GuestUpdateState.Blocked, "could not be downloaded");
+        await simulator.RemoveFaultAsync(fault, ToolRig.Cancellation);
+        fault = await rig.FaultAsync("app-script-exit", "104", ("code", "113"));
+        AssertResult(await UpdateAsync(rig, args), GuestUpdateState.Skipped, "too little CPU or memory");
+        await simulator.RemoveFaultAsync(fault, ToolRig.Cancellation);
+        AssertResult(await UpdateAsync(rig, args), GuestUpdateState.Updated, "of jellyfin (10.1 to 10.1.1)");
+    }
+
+    [Theory]
+    [InlineData(true, GuestUpdateState.RolledBack, 2, "After the rollback: Running as before")]
+    [InlineData(false, GuestUpdateState.Failed, 1, "--force 1 && qm start 104")]
+    public async Task A_backup_is_restored_over_its_guest_only_after_a_restore_test(
+        bool boots,
+        GuestUpdateState expected,
+        int restores,
+        string text
+    )
+    {
+        await using var rig = await StartAsync();
+        Access(rig, 104, guest => guest.Config["scsi0"] = "nfs:104/vm-104-disk-0.raw,size=1G");
+        await rig.FaultAsync("guest-bad-upgrade", "104");
+        if (!boots)
+        {
+            await rig.FaultAsync("restore-fail", "104");
+        }
+
+        var update = await UpdateAsync(rig, new { guest = 104, check_timeout_s = 30 });
+
+        AssertResult(update, expected, $"backup {update.Backup}", text);
+        Assert.Equal(restores, await CountRollbacksAsync(rig, "pve3", "qmrestore"));
+        Access(rig, 104, guest =>
+            Assert.Equal((true, boots), (guest.Running, guest.Packages is PackageState.Outdated))
+        );
+    }
+
+    [Fact]
+    public async Task Nothing_is_updated_without_the_backup_and_no_other_backup_is_deleted()
+    {
+        const string Backups = "/nodes/pve1/storage/nfs/content?content=backup&vmid=100";
+        await using var rig = await StartAsync();
+        rig.ConfigureAsRoot(100, ("scsi1", "/dev/sdb,backup=0"));
+        var before = (await rig.GetFromProxmoxAsync(Backups)).GetRawText();
+        var args = new { guest = 100, delete_snapshot = true };
+        AssertContainsAll(await rig.PlanTextAsync(Tool, args), "create a backup", "does not cover: scsi1 (/dev/sdb)");
+        var fault = await rig.FaultAsync("backup-fail", "100");
+
+        AssertResult(await UpdateAsync(rig, args), GuestUpdateState.Blocked, "The backup to nfs");
+        Access(rig, 100, guest => Assert.Equal(PackageState.Outdated, guest.Packages));
+        await rig.Cluster.Simulators[0].RemoveFaultAsync(fault, ToolRig.Cancellation);
+
+        AssertResult(await UpdateAsync(rig, args), GuestUpdateState.Updated, "Deleted backup nfs:backup/");
+        Assert.Equal(before, (await rig.GetFromProxmoxAsync(Backups)).GetRawText());
+    }
+
+    private static void Access(ToolRig rig, int vmid, Action<VirtualGuest> action)
+    {
+        var cluster = rig.Cluster.Simulators[0].Cluster;
+        using var scope = cluster.Enter();
+        action(cluster.FindGuest(vmid)!);
+    }
+
+    private static async Task ScheduleAsync(ToolRig rig, object args)
+    {
+        var schedule = $"{rig.Cluster.Server.Time.GetUtcNow().AddMinutes(2):yyyy-MM-ddTHH:mm}";
+        await rig.WaitForSuccessAsync(
+            await rig.ApproveAsync(
+                "create_schedule",
+                new
+                {
+                    tool = Tool,
+                    args,
+                    schedule,
+                    time_zone = "UTC",
+                }
+            )
+        );
+    }
+}
