@@ -1,4 +1,5 @@
 using Jarvis.Server.Apps;
+using Jarvis.Server.Apps.Suggestions;
 using Jarvis.Server.Assistant;
 using Jarvis.Server.Assistant.Hubs;
 using Jarvis.Server.Assistant.Memory;
@@ -124,6 +125,7 @@ internal static class Product
         app.MapSearch();
         app.MapMonitoring();
         app.MapAppsApi();
+        app.MapSuggestedChecksApi();
         app.MapInvestigationApi();
         app.MapStorageOutlookApi();
         app.MapHaApi();

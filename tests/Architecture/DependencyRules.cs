@@ -50,6 +50,7 @@ internal static class DependencyRules
     /// </summary>
     public static readonly Dictionary<string, string> WritesOutsideTools = new()
     {
+        ["Apps.Commands.AppLogReader"] = "Runs one fixed, read-only command that prints the log of a discovered app.",
         ["Apps.Discovery.GuestInspector"] = "Runs one fixed, read-only script that lists a guest's apps.",
         ["Backups.Drills.DrillCleanupWorker"] = "Only removes the temporary guest of a drill that was approved.",
         ["Backups.HostConfig.HostConfigService"] = "Runs one fixed command that reads a node's configuration files.",

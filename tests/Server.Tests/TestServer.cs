@@ -92,6 +92,7 @@ internal sealed class TestServer : IAsyncDisposable
             TestServices.RemovePolicyCache(builder);
             TestServices.WaitForChatActions(builder);
             TestServices.WaitForSsh(builder);
+            TestServices.KeepCheckTrialsOnLoopback(builder);
             TestServices.WaitForConnectionTests(builder);
             configure?.Invoke(builder);
         }) ?? throw new InvalidOperationException(startupOutput.ToString());

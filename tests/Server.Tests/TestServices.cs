@@ -1,9 +1,11 @@
 using Jarvis.Safety;
+using Jarvis.Server.Apps.Suggestions;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Tests.Apps;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
@@ -96,6 +98,9 @@ internal static class TestServices
                 VersionTimeout = TestTimeout.Hang,
             })
         );
+
+    public static void KeepCheckTrialsOnLoopback(WebApplicationBuilder builder) =>
+        builder.Services.Replace(ServiceDescriptor.Singleton<ICheckTrial, LoopbackCheckTrial>());
 
     /// <summary>Restores the product's waits, for tests of actions that continue in the background.</summary>
     public static void UseDefaultActionWaits(WebApplicationBuilder builder) =>

@@ -24,6 +24,13 @@ internal static class AppLookup
         bool Is(string? name) => string.Equals(name, text, StringComparison.OrdinalIgnoreCase);
     }
 
+    /// <summary>Returns the matches, followed by the other containers of a Compose project with that name.</summary>
+    public static IReadOnlyList<CurrentApp> FindWithProject(IReadOnlyList<CurrentApp> apps, string text) =>
+        [
+            .. Find(apps, text)
+                .Union(apps.Where(app => string.Equals(app.Item.Project, text, StringComparison.OrdinalIgnoreCase))),
+        ];
+
     /// <exception cref="WrongStateException">No app or several apps match.</exception>
     public static CurrentApp FindOne(IReadOnlyList<CurrentApp> apps, string text)
     {

@@ -7,7 +7,7 @@ namespace Jarvis.Server.Apps;
 /// <summary>The one place that derives the state and health of an app.</summary>
 internal static class AppStateRules
 {
-    private const int LoopRestarts = 3;
+    public const int LoopRestarts = 3;
     private static readonly TimeSpan LoopWindow = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan StableTime = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan JustStarted = TimeSpan.FromMinutes(1);

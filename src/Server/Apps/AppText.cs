@@ -9,6 +9,7 @@ namespace Jarvis.Server.Apps;
 internal static partial class AppText
 {
     private const int MaxNameLength = 200;
+    private const int MaxDisplayNameLength = 50;
 
     [GeneratedRegex(@"\A[A-Za-z0-9_](?:[A-Za-z0-9_.@:-]|\\x[0-9a-f]{2}){0,199}\z")]
     private static partial Regex SafeName { get; }
@@ -24,6 +25,10 @@ internal static partial class AppText
         string.IsNullOrWhiteSpace(text) ? null : PlainText.Shown(text, maxLength);
 
     public static string CleanName(string? name) => Clean(name, MaxNameLength) ?? "(unnamed)";
+
+    /// <summary>Returns a short name for a sentence, without spaces or markup. It is still untrusted text.</summary>
+    public static string GetDisplayName(string name) =>
+        IsSafeName(name) ? PlainText.Shown(name, MaxDisplayNameLength) : "an app with an invalid name";
 
     /// <summary>Returns an ID that needs no escaping in a URL, and that survives the recreation of a container.</summary>
     public static string CreateId(string cluster, int vmid, AppKind kind, string name)

@@ -7,7 +7,7 @@ using Jarvis.Server.Apps.Storage;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 
@@ -46,6 +46,8 @@ internal sealed class AppTools(
     AppDiscoveryStore settings,
     AppRefresher refresher,
     GuestAppShell shell,
+    AppLogReader logs,
+    Lazy<IGuestServiceChecks> serviceChecks,
     TargetResolver resolver,
     TimeProvider time
 )
@@ -53,8 +55,6 @@ internal sealed class AppTools(
     /// <summary>So many rows fit into a tool's result.</summary>
     private const int MaxRows = 120;
     private const int MaxUnread = 20;
-    private const int KilledExitCode = 137;
-    private static readonly TimeSpan LogTimeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan RestartTimeout = TimeSpan.FromMinutes(3);
 
     /// <summary>An app that fails at its start is briefly running.</summary>
@@ -84,7 +84,7 @@ internal sealed class AppTools(
         var clusters = resolver.GetClusters(cluster);
         var guests = await reader.ReadAsync(clusters, guest?.Id.Value, cancellationToken);
         List<CurrentApp> all = [.. guests.SelectMany(g => g.Apps)];
-        var apps = app is null ? all : AppLookup.Find(all, app);
+        var apps = app is null ? all : AppLookup.FindWithProject(all, app);
         var unread = guests
             .Where(g => g.IsPending || g.UnreadReason is not null)
             .Select(g => new UnreadSource(g.Guest.DisplayName, g.UnreadReason ?? "The guest has not been read yet."))
@@ -93,6 +93,7 @@ internal sealed class AppTools(
             .OrderBy(item =>
                 item.State is not (AppState.Failed or AppState.Restarting) && item.Health is not AppHealth.Unhealthy
             )
+            .ThenBy(item => item.Update is not AppUpdateStatus.Available)
             .Take(MaxRows)
             .Select(ToRow);
         return new([.. rows], Math.Max(0, apps.Count - MaxRows), [.. unread.Take(MaxUnread)]);
@@ -117,16 +118,7 @@ internal sealed class AppTools(
     {
         var target = await FindReachableAsync(app, guest, cluster, cancellationToken);
         var handle = resolver.CreateHandle(target.Cluster, target.Guest);
-        var result = await shell.RunAsync(
-            handle,
-            AppCommands.ReadLogs(target.App, lines),
-            LogTimeout,
-            cancellationToken
-        );
-        RequireSuccess(result, $"Cannot read the logs of {Describe(target)}");
-        // Before the text is split, because a private key spans several lines.
-        var text = SecretRedactor.Default.Redact(PlainText.Stripped(result.Output));
-        var all = text.Split('\n', StringSplitOptions.RemoveEmptyEntries).TakeLast(lines).ToArray();
+        var all = await logs.ReadAsync(handle, target.App, lines, cancellationToken);
         var shown = NodeSystemTools.TakeNewestLines(all);
         return new(
             target.Cluster.Key,
@@ -169,12 +161,13 @@ internal sealed class AppTools(
         var id = run.Plan?.Binds[0] ?? app;
         var target = await FindReachableAsync(id, guest, cluster, cancellationToken);
         var handle = resolver.CreateHandle(target.Cluster, target.Guest);
+        using var suppression = serviceChecks.Value.SuppressAlerts(target.Cluster.Key, target.Guest.Vmid);
         var before = await ReadAgainAsync(cancellationToken);
         var result = await shell.RunAsync(handle, AppCommands.Restart(before.App), RestartTimeout, cancellationToken);
         if (result.ExitCode != 0)
         {
             await refresher.RefreshAsync(handle, cancellationToken);
-            RequireSuccess(result, $"Cannot restart {Describe(target)}");
+            AppCommands.RequireSuccess(result, $"Cannot restart {Describe(target)}");
         }
 
         await Task.Delay(SettleTime, time, cancellationToken);
@@ -281,19 +274,6 @@ internal sealed class AppTools(
         return clusters
             .Where(c => !settings.Get(c.Key).Enabled)
             .Select(c => new UnreadSource(c.Key, $"App discovery is off for {c.Entry.Name}. {Remedy}"));
-    }
-
-    private static void RequireSuccess(CommandOutput result, string problem)
-    {
-        if (result.ExitCode != 0)
-        {
-            var output = NodeShellService.Tail((result.Output + result.Errors).Trim());
-            throw new ShellFailedException(
-                result.ExitCode is KilledExitCode
-                    ? $"{problem}: the command did not finish in time."
-                    : $"{problem}. Output: {output}"
-            );
-        }
     }
 
     /// <summary>Only for an app whose name <see cref="AppCommands"/> has accepted.</summary>

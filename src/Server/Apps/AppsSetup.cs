@@ -1,6 +1,11 @@
+using Jarvis.Server.Apps.Alerts;
+using Jarvis.Server.Apps.Chat;
 using Jarvis.Server.Apps.Commands;
 using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Apps.Storage;
+using Jarvis.Server.Apps.Suggestions;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
 using Jarvis.Server.Search;
@@ -23,5 +28,13 @@ internal static class AppsSetup
             .AddSingleton<RefreshLimiter>()
             .AddSingleton<IAppUpdateSource, UnknownAppUpdateSource>()
             .AddSingleton<AppReader>()
+            .AddSingleton<AppLogReader>()
+            .AddSingleton<AppNameSource>()
+            .AddSingleton<IGuestContentSource>(s => s.GetRequiredService<AppNameSource>())
+            .AddSingleton<IIntentSource, AppIntentSource>()
+            .AddSingleton<ICheckTrial, CheckTrial>()
+            .AddSingleton<CheckSuggester>()
+            .AddSingleton<AppIncidentUpdater>()
+            .AddWorker<AppAlertWorker>()
             .AddWorker<AppDiscoveryWorker>();
 }

@@ -28,6 +28,7 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
         new("app-exit", "guest", ["app", "code", "persistent"]),
         new("app-stopped", "guest", ["app"]),
         new("app-discovery-hang", "guest", []),
+        new("app-engine-down", "guest", []),
         new("app-engine-hang", "guest", []),
         new("app-oversized", "guest", []),
         new("app-hostile", "guest", []),

@@ -1,6 +1,7 @@
 using System.Net;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Tests.Apps;
 using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Gate;
@@ -11,7 +12,7 @@ namespace Jarvis.Server.Tests.Access;
 
 /// <summary>
 /// A server with a user and an API key that are scoped to the pool <c>prod</c>. The guests outside it are named
-/// <c>hidden-VMID</c> and have events, tasks, backups, alerts, incidents and approval requests.
+/// <c>hidden-VMID</c> and have apps, events, tasks, backups, alerts, incidents and approval requests.
 /// </summary>
 public sealed class ScopeFixture : IAsyncLifetime
 {
@@ -84,6 +85,7 @@ public sealed class ScopeFixture : IAsyncLifetime
         await Rig.Cluster.WaitForViewAsync(Rig.Cluster.Clusters.All[0], view =>
             view.Guests.Count(g => g.Name == $"hidden-{g.Vmid}") == HiddenGuests.Length
         );
+        await DiscoverAppsAsync();
         await CreateActivityAsync();
         await AddUserAsync("pat");
         Key = await ApiKeyTests.AddAsync(
@@ -129,6 +131,16 @@ public sealed class ScopeFixture : IAsyncLifetime
         Assert.Equal(HttpStatusCode.Created, response.StatusCode);
     }
 
+    /// <summary>The second report of the hidden guest has a changed app, which posts an event.</summary>
+    private async Task DiscoverAppsAsync()
+    {
+        await Rig.EnableDiscoveryAsync(new { names = (int[])[100, 104] });
+        await Rig.RefreshAppsAsync(100);
+        await Rig.RefreshAppsAsync(104);
+        await Rig.AddAppFaultAsync("app-exit", 104, "nginx");
+        await Rig.RefreshAppsAsync(104);
+    }
+
     private async Task CreateActivityAsync()
     {
         var backup = await Rig.RunAsync(
@@ -149,10 +161,11 @@ public sealed class ScopeFixture : IAsyncLifetime
 
         HiddenIds.AddRange(await RaiseAsync("guest/101", "hidden-101"));
         HiddenIds.AddRange(await RaiseAsync("node/pve1", "pve1, which runs hidden-101,"));
+        HiddenIds.AddRange(await RaiseAsync("guest/104", "nginx in hidden-104", AlertKinds.AppFailed));
         await RaiseAsync("guest/100", "web");
     }
 
-    private async Task<string[]> RaiseAsync(string target, string name)
+    private async Task<string[]> RaiseAsync(string target, string name, string kind = AlertKinds.BackupFailed)
     {
         var (alerts, incidents) = (
             Server.Services.GetRequiredService<AlertStore>(),
@@ -162,7 +175,7 @@ public sealed class ScopeFixture : IAsyncLifetime
             new()
             {
                 Id = alerts.NewId(),
-                Kind = AlertKinds.BackupFailed,
+                Kind = kind,
                 Cluster = Cluster,
                 Target = target,
                 Name = name,

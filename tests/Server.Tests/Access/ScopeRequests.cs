@@ -59,6 +59,7 @@ internal sealed partial class ScopeRequests(ScopeFixture fixture)
             "storage" => "nfs",
             "upid" => fixture.HiddenTask,
             "target" => string.Create(CultureInfo.InvariantCulture, $"guest/{vmid}"),
+            "query" when vmid is 101 => "gitea",
             "query" => vmid is InsideVm ? "hidden" : vmid.ToString(CultureInfo.InvariantCulture),
             "time" => Now,
             "metric" => "cpu",

@@ -82,7 +82,14 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
         }
 
         Assert.Superset(
-            new HashSet<string>(["GET /api/cluster", "GET /api/events", "GET /api/alerts", "GET /api/incidents/{}"]),
+            new HashSet<string>([
+                "GET /api/cluster",
+                "GET /api/events",
+                "GET /api/alerts",
+                "GET /api/incidents/{}",
+                "GET /api/apps",
+                "GET /api/service-checks/suggestions",
+            ]),
             routesWithHiddenNames
         );
     }
@@ -197,7 +204,16 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
     {
         var user = (await fixture.SignInAsync()).Access;
         foreach (
-            var message in (string[])["list the containers", "how is hiden-104", "what is wrong", "is 104 running"]
+            var message in (string[])
+                [
+                    "list the containers",
+                    "how is hiden-104",
+                    "what is wrong",
+                    "is 104 running",
+                    "is gitea running?",
+                    "why is nginx down?",
+                    "which apps have updates?",
+                ]
         )
         {
             AssertNothingHidden(message, await ChatAsync(new { message }, user));

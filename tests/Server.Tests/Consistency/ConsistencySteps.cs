@@ -48,6 +48,9 @@ internal static class ConsistencySteps
         PatrolSteps.HangNetworkAdapterAsync,
         HaSteps.ToggleHaAsync,
         HaSteps.RunReplicationAsync,
+        AppSteps.BreakAsync,
+        AppSteps.BreakAsync,
+        AppSteps.RestartAsync,
         HardwareSteps.MoveDiskAsync,
         HardwareSteps.ApplyRecommendationAsync,
     ];

@@ -65,6 +65,23 @@ public sealed class ConsistencyTests
         await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);
     }
 
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Apps_and_their_problems_follow_their_guest()
+    {
+        Func<ConsistencyWorld, Task<string?>>[] steps =
+        [
+            world => AppSteps.BreakAsync(world, "app-exit", 102),
+            AppSteps.RestartAsync,
+            world => AppSteps.BreakAsync(world, "app-unhealthy", 104),
+            AppSteps.MigrateGuestAsync,
+            AppSteps.StopGuestAsync,
+            AppSteps.DeleteGuestAsync,
+        ];
+        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
+        await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);
+    }
+
     private static async Task PlayAsync(
         ConsistencyWorld world,
         int seed,
@@ -74,6 +91,7 @@ public sealed class ConsistencyTests
     {
         var checks = new ConsistencyChecks(world);
         List<string> timeline = [];
+        await AppSteps.EnableDiscoveryAsync(world);
         while (timeline.Count < stepCount)
         {
             if (await getStep(timeline.Count)(world) is not { } step)

@@ -7673,6 +7673,45 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/service-checks/suggestions": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists service checks that suit the discovered apps and pass now. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                    readonly vmid?: number | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["SuggestedCheckList"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/service-checks/{id}/history": {
         readonly parameters: {
             readonly query?: never;
@@ -14555,6 +14594,17 @@ export interface components {
         /** @enum {string} */
         readonly StorageTrend: "unknown" | "stable" | "growing";
         readonly Stream: Blob;
+        readonly SuggestedCheck: {
+            readonly cluster: string;
+            readonly vmid: number;
+            readonly guestName: string;
+            readonly appId: string;
+            readonly settings: components["schemas"]["ServiceCheckSettings"];
+        };
+        readonly SuggestedCheckList: {
+            readonly items: readonly components["schemas"]["SuggestedCheck"][];
+            readonly pending: number;
+        };
         /**
          * @description What was observed. A cause is reported only if it can produce the symptom.
          * @enum {string}
@@ -15699,6 +15749,8 @@ export type StorageResponse = components['schemas']['StorageResponse'];
 export type StorageStatus = components['schemas']['StorageStatus'];
 export type StorageTrend = components['schemas']['StorageTrend'];
 export type Stream = components['schemas']['Stream'];
+export type SuggestedCheck = components['schemas']['SuggestedCheck'];
+export type SuggestedCheckList = components['schemas']['SuggestedCheckList'];
 export type Symptom = components['schemas']['Symptom'];
 export type Target = components['schemas']['Target'];
 export type TargetRule = components['schemas']['TargetRule'];

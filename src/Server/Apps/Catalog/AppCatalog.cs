@@ -10,7 +10,7 @@ namespace Jarvis.Server.Apps.Catalog;
 /// <param name="Port">The default port, inside the container.</param>
 /// <param name="Scheme">http, https or tcp.</param>
 /// <param name="Path">The path of the web UI, or null if the app has none.</param>
-/// <param name="HealthPath">A path that answers without a sign-in, or null if only the port can be checked.</param>
+/// <param name="HealthPath">A path that answers without a sign-in, or null if none is known.</param>
 internal sealed record KnownApp(
     string Title,
     string? Icon,

@@ -1,12 +1,15 @@
 using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Hosts.Tools;
 
 namespace Jarvis.Server.Apps.Commands;
 
 /// <summary>Builds the commands for a discovered app. Its name is validated, and is one argument after <c>--</c>.</summary>
 internal static class AppCommands
 {
+    private const int KilledExitCode = 137;
+
     /// <exception cref="WrongStateException">The app has no service, or its name is not safe.</exception>
     public static string[] ReadLogs(GuestApp app, int lines)
     {
@@ -36,6 +39,19 @@ internal static class AppCommands
             _ when app.Service?.Status is ServiceStatus.Failed => ["rc-service", "--", name, "zap", "start"],
             _ => ["rc-service", "--", name, "restart"],
         };
+    }
+
+    public static void RequireSuccess(CommandOutput result, string problem)
+    {
+        if (result.ExitCode != 0)
+        {
+            var output = NodeShellService.Tail((result.Output + result.Errors).Trim());
+            throw new ShellFailedException(
+                result.ExitCode is KilledExitCode
+                    ? $"{problem}: the command did not finish in time."
+                    : $"{problem}. Output: {output}"
+            );
+        }
     }
 
     private static (AppKind Kind, string Name) GetTarget(GuestApp app)

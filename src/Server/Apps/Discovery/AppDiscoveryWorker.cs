@@ -3,6 +3,8 @@ using Jarvis.Server.Apps.Commands;
 using Jarvis.Server.Apps.Storage;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Apps.Discovery;
@@ -18,6 +20,7 @@ internal sealed class AppDiscoveryWorker(
     GuestAppShell shell,
     LiveClusters clusters,
     ClusterClients clients,
+    IncidentStore incidents,
     TimeProvider time,
     WorkerSupervisor supervisor
 ) : PeriodicWorker(supervisor, "app discovery")
@@ -32,6 +35,9 @@ internal sealed class AppDiscoveryWorker(
 
     /// <summary>The time that a guest gets to start its agent and its apps.</summary>
     private static readonly TimeSpan BootTime = TimeSpan.FromMinutes(1);
+
+    /// <summary>The interval of a guest while the fix for one of its apps is verified.</summary>
+    private static readonly TimeSpan VerificationInterval = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan FirstPollDelay = TimeSpan.FromSeconds(4);
 
     private readonly ConditionalWeakTable<LiveCluster, DiscoveryPacer> _pacers = [];
@@ -146,6 +152,10 @@ internal sealed class AppDiscoveryWorker(
         }
 
         var vmInterval = settings.GetVmInterval(cluster);
+        var verifying = incidents
+            .Open.Where(i => i.Cluster == cluster.Key && i.State is IncidentState.Verifying && AlertKinds.IsApp(i.Kind))
+            .Select(incident => incident.Target)
+            .ToList();
         return
         [
             .. cluster
@@ -166,6 +176,11 @@ internal sealed class AppDiscoveryWorker(
 
             var interval = guest.Type is GuestType.Vm ? vmInterval : TimeSpan.FromMinutes(selection.IntervalMinutes);
             var age = (now - record.AttemptedAt!.Value).Duration();
+            if (record.Failures == 0 && verifying.Contains(guest.Ref))
+            {
+                return age >= VerificationInterval;
+            }
+
             return !record.IsWindows && age >= DiscoveryPacer.AddBackoff(interval, record.Failures);
         }
     }

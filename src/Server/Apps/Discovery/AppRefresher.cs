@@ -128,6 +128,9 @@ internal sealed class AppRefresher(
             Failures = 0,
             UnknownSections = report.DescribeUnknownSections(),
             Docker = report.Docker.Status,
+            DockerService = report
+                .Services.Items.FirstOrDefault(s => AppText.GetShortName(s.Name) is "docker" or "snap.docker.dockerd")
+                ?.Status,
         };
     }
 }

@@ -39,9 +39,9 @@ internal sealed class AgentTurnFactory(
 
         // Built once for all rounds of the answer, so that providers can cache the prompt.
         var systemPrompt = prompt.Build(chat.Memory, summaryText);
-        if (chat.PageDescription is { } page)
+        foreach (var section in new[] { chat.PageDescription, chat.ModelHint }.OfType<string>())
         {
-            systemPrompt = systemPrompt with { CurrentState = $"{systemPrompt.CurrentState}\n\n{page}" };
+            systemPrompt = systemPrompt with { CurrentState = $"{systemPrompt.CurrentState}\n\n{section}" };
         }
 
         if (chat.TimeZone is { } zone)

@@ -24,6 +24,7 @@ internal sealed class ChatMessageInterpreter(
     ApprovalWithdrawalService withdrawals,
     ActiveRequests activeRequests,
     HomeDeviceDirectory homeDevices,
+    IEnumerable<IIntentSource> intentSources,
     TimeProvider time,
     IScheduleSource? schedules = null
 )
@@ -79,6 +80,10 @@ internal sealed class ChatMessageInterpreter(
         {
             var canCreateJobs = caller.Access?.HasWholeClusters() is not false;
             intent = ScheduleIntentParser.Parse(message, intent, Parse, now, canCreateJobs) ?? intent;
+            foreach (var source in intent.BypassesModel ? [] : intentSources)
+            {
+                intent = await source.ResolveAsync(message, intent, context, cancellationToken) ?? intent;
+            }
         }
 
         return new(message, intent, context, homeNames);

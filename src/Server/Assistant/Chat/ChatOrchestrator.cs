@@ -155,6 +155,7 @@ internal sealed class ChatOrchestrator(
                 SummaryProvider = summaryProvider,
                 Memory = memory,
                 PageDescription = request.Page?.Describe(message.Context),
+                ModelHint = message.Intent.ModelHint,
                 TimeZone = request.TimeZone,
                 Stored = stored,
                 History = history,
@@ -198,7 +199,8 @@ internal sealed class ChatOrchestrator(
         }
         else if (answerBuilder.Provider != RuleBasedChatClient.Name)
         {
-            next = next with { Target = (intent as Intent.ToolCalls)?.Target ?? intent.Subject ?? next.Target };
+            var earlier = intent is Intent.ToolCalls { HasOwnSubject: true } ? null : next.Target;
+            next = next with { Target = (intent as Intent.ToolCalls)?.Target ?? intent.Subject ?? earlier };
         }
 
         // A reply that led to nothing, such as "yes", leaves the waiting approvals as the subject.

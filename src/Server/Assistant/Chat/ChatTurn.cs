@@ -26,6 +26,9 @@ internal sealed record ChatTurn
     /// <summary>The page that the user is viewing, formatted for the prompt.</summary>
     public string? PageDescription { get; init; }
 
+    /// <inheritdoc cref="Intent.ModelHint"/>
+    public string? ModelHint { get; init; }
+
     /// <summary>The user's time zone, if the client sent one that the server knows.</summary>
     public string? TimeZone { get; init; }
 

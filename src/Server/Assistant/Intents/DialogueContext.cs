@@ -64,6 +64,7 @@ internal sealed record DialogueContext
         return intent switch
         {
             Intent.ToolCalls { Action: not null, IsExact: false } offer => next.After(offer) with { Proposal = offer },
+            Intent.ToolCalls { HasOwnSubject: true } own => next.After(own) with { Target = null, OtherTargets = [] },
             Intent.ToolCalls calls => next.After(calls),
             Intent.Hypothetical hypothetical => next.After(hypothetical.Proposal) with
             {

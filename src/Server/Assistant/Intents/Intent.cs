@@ -36,6 +36,9 @@ internal abstract record Intent
     /// <summary>Whether the parser has no way to do what was asked, so that a match from the index is preferred.</summary>
     public bool IsDeadEnd { get; init; }
 
+    /// <summary>A section for a model's prompt that says what the message refers to. It must hold no untrusted text.</summary>
+    public string? ModelHint { get; init; }
+
     /// <summary>Set if the intent comes from the capability index instead of the parser.</summary>
     public MatchState? Match { get; init; }
 
@@ -74,6 +77,12 @@ internal abstract record Intent
 
         /// <summary>Creates the answer from the results, if the lookup only finds an argument for an offer.</summary>
         public Func<IReadOnlyList<ToolAnswer>, Suggestion>? Then { get; init; }
+
+        /// <summary>Formats the results of an <see cref="IIntentSource"/>'s calls.</summary>
+        public Func<IReadOnlyList<ToolAnswer>, string>? Describe { get; init; }
+
+        /// <summary>The calls are about something that is no <see cref="Mention"/>, so "it" stops meaning an earlier one.</summary>
+        public bool HasOwnSubject { get; init; }
     }
 
     /// <summary>A reply that needs no tool call, such as a question about missing information.</summary>

@@ -1,4 +1,5 @@
 using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Workers;
@@ -65,9 +66,17 @@ internal sealed class IncidentMemoryWorker(
             }
 
             await memoryStore.AddAsync(
-                new(userName, MemoryTier.Episodic, text, Source) { ReplacementKey = resolved.Correlation },
+                new(userName, MemoryTier.Episodic, text, Source)
+                {
+                    ReplacementKey = resolved.Correlation,
+                    Tainted = NamesApp(resolved),
+                },
                 cancellationToken
             );
         }
     }
+
+    /// <summary>The summaries of such an incident hold a name that a guest chose.</summary>
+    private static bool NamesApp(NewEvent resolved) =>
+        resolved.Data?.ReadString("kind")?.StartsWith("app-", StringComparison.Ordinal) is true;
 }

@@ -31,7 +31,7 @@ public sealed class ClaudeOptions : IValidatableObject
     public int MaxOutputTokens { get; set; } = 8_192;
 
     /// <summary>
-    /// Replaces cluster, node, guest and storage names and network addresses with aliases in requests, and restores
+    /// Replaces cluster, node, guest, app and storage names and network addresses with aliases in requests, and restores
     /// them in answers.
     /// </summary>
     public bool HideNames { get; set; }

@@ -69,7 +69,7 @@ public sealed class OpenAiCompatibleOptions : IValidatableObject
     public string KeyVariable { get; set; } = "";
 
     /// <summary>
-    /// Replaces cluster, node, guest and storage names and network addresses with aliases in requests, and restores
+    /// Replaces cluster, node, guest, app and storage names and network addresses with aliases in requests, and restores
     /// them in answers.
     /// </summary>
     public bool HideNames { get; set; }

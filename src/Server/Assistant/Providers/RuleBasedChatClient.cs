@@ -204,6 +204,7 @@ internal sealed class RuleBasedChatClient(
 
         return calls.Topic switch
         {
+            _ when calls.Describe is { } describe => describe(answers),
             Topic.FailureCause => TaskQuery.DescribeCauses(calls, answers, GetViews(clusters)),
             Topic.Diagnosis => DiagnosisFormatter.Describe(calls, answers, time.GetUtcNow()),
             _ => new ResponseFormatter(calls, time.GetUtcNow()) { Clusters = GetViews(clusters) }.Format(answers),

@@ -7,6 +7,7 @@ namespace Jarvis.Server.Clusters.KnownErrors;
 internal static class LogScopes
 {
     public const string Journal = "journal";
+    public const string App = "app";
     public const string Storage = "storage";
     public const string Replication = "replication";
     private const string AnyTask = "task";
@@ -33,13 +34,13 @@ internal static class LogScopes
         ["ha"] = "hastart hastop hashutdown hamigrate",
     }.ToFrozenDictionary(scope => scope.Key, scope => scope.Value.Split(' '), StringComparer.Ordinal);
 
-    private static readonly string[] Names = [AnyTask, Journal, Storage, Replication, Ceph, .. TypesByScope.Keys];
+    private static readonly string[] Names = [AnyTask, Journal, App, Storage, Replication, Ceph, .. TypesByScope.Keys];
 
     /// <summary>Returns the scopes of a Proxmox task type, or of a scope's own name.</summary>
     public static HashSet<string> FromTaskType(string type)
     {
         HashSet<string> scopes = [type, .. TypesByScope.Where(s => s.Value.Contains(type)).Select(s => s.Key)];
-        if (type is not (Storage or Journal))
+        if (type is not (Storage or Journal or App))
         {
             scopes.Add(AnyTask);
         }

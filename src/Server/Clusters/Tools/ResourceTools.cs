@@ -12,9 +12,10 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Clusters.Tools;
 
 /// <summary>Tools that list cluster resources and search them by name, VMID, tag or IP address.</summary>
-internal sealed class ResourceTools(TargetResolver resolver)
+internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource contents)
 {
     private const int MaxMatches = 20;
+    private const int MinContentScore = 50;
     private const int MaxGuestsQueried = 24;
     private const int MaxParallelReads = 4;
 
@@ -195,6 +196,11 @@ internal sealed class ResourceTools(TargetResolver resolver)
                 )),
         ];
         var matches = clusters.SelectMany(c => FindByName(c, searchText)).ToList();
+        matches.AddRange(
+            (await contents.ListAsync(clusters, cancellationToken))
+                .Select(content => Match(content, searchText))
+                .Where(match => match.Score >= MinContentScore)
+        );
         if (IPAddress.TryParse(searchText, out var address))
         {
             foreach (var liveCluster in clusters)
@@ -219,6 +225,19 @@ internal sealed class ResourceTools(TargetResolver resolver)
             .DistinctBy(f => (f.Cluster, f.Kind, f.Id))
             .ToList();
         return new([.. best.Take(MaxMatches)], Math.Max(0, best.Count - MaxMatches), unread);
+    }
+
+    /// <summary>
+    /// The result holds no untrusted text, so such a name must match exactly and the query stands in for it. A guest of
+    /// the same name ranks higher.
+    /// </summary>
+    private static ResourceMatch Match(GuestContent content, string searchText)
+    {
+        var query = FuzzyMatcher.Normalize(searchText);
+        var isNamed = query.Length > 0 && content.Names.Any(name => FuzzyMatcher.Normalize(name) == query);
+        var score = isNamed ? 100 : FuzzyMatcher.Score(searchText, content.Title ?? "");
+        var name = $"{(isNamed ? searchText : content.Title)} in {content.Guest.DisplayName}";
+        return new(content.Cluster, content.Kind, content.Guest.Ref, name, content.Guest.Node, score * 9 / 10);
     }
 
     private static IEnumerable<ResourceMatch> FindByName(LiveCluster liveCluster, string searchText)

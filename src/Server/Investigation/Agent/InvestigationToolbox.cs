@@ -21,6 +21,8 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
     internal static IReadOnlyList<string> ReadTools { get; } =
     [
         "get_alerts",
+        "get_app_logs",
+        "get_apps",
         "get_backups",
         "get_ceph_status",
         "get_change_timeline",
@@ -45,6 +47,7 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
     [
         "backup_guest",
         "migrate_guest",
+        "restart_app",
         "restart_container",
         "restart_service",
         "restart_vm",

@@ -32,6 +32,9 @@ internal static class Causes
     /// <summary>The node's journal has an error of the catalog.</summary>
     public const string KnownError = "known-error";
 
+    /// <summary>An app inside a guest fails for a reason that no other cause explains.</summary>
+    public const string AppError = "app-error";
+
     public const string RequestedReboot = "requested-reboot";
     public const string KernelCrash = "kernel-crash";
 
@@ -60,6 +63,7 @@ internal static class Causes
         TaskError,
         StorageError,
         KnownError,
+        AppError,
         RequestedReboot,
         KernelCrash,
         AbruptEnd,

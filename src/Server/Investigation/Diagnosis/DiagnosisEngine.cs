@@ -26,6 +26,7 @@ internal static class DiagnosisEngine
         SpaceRules.MatchTaskError,
         ShareRules.MatchTaskError,
         TaskErrorRule.MatchRootCause,
+        AppRule.MatchRootCause,
         ProcessRules.MatchOutOfMemory,
         ProcessRules.MatchCrash,
         StorageErrorRule.MatchRootCause,
@@ -35,6 +36,7 @@ internal static class DiagnosisEngine
         FailingDiskRule.Match,
         StorageErrorRule.Match,
         RecentActionRule.Match,
+        AppRule.Match,
         JournalRule.MatchUnlessLoadIsLikely,
         LoadRules.MatchNoisyNeighbor,
         LoadRules.MatchIoDelay,
@@ -81,6 +83,7 @@ internal static class DiagnosisEngine
             PlainText.Shown(match?.NextStep ?? nextStep, MaxSummaryLength),
             [
                 .. (match?.Evidence ?? [])
+                    .Concat(AppRule.Quote(main))
                     .Distinct()
                     .Take(MaxEvidence)
                     .Select(evidence => evidence with { Text = PlainText.Shown(evidence.Text, MaxEvidenceLength) }),

@@ -18,6 +18,7 @@ internal sealed class DiagnosisService(
     IChangeTimeline timeline,
     AlertStore alerts,
     OwnRecordsReader ownRecords,
+    AppFactsReader apps,
     ErrorCatalog catalog,
     TimeProvider time
 ) : IDiagnosisService
@@ -82,6 +83,7 @@ internal sealed class DiagnosisService(
             Tasks = [.. tasks, .. actions.Select(a => a.ToUpdateTask(node, guest?.Vmid)).OfType<TaskFacts>()],
             HasAllTasks = hasAllTasks,
             Actions = actions.FindAll(a => a.At >= now - JournalQuery.History || a.At <= at),
+            Apps = await apps.ReadAsync(reader, guest, request.Symptom, cancellationToken),
             Problems = await ownRecords.ReadProblemsAsync(reader, target, cancellationToken),
         };
 

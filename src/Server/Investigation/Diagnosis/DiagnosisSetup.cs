@@ -11,6 +11,7 @@ internal static class DiagnosisSetup
             .Services.AddSingleton<OwnRecordsReader>()
             // The safety gate creates the tools, so the diagnosis tool cannot receive the gate when it is created.
             .AddSingleton(services => new Lazy<AuditTrail>(() => services.GetRequiredService<SafetyKernel>().Audit))
+            .AddSingleton<AppFactsReader>()
             .AddSingleton<RebootReader>()
             .AddSingleton<IDiagnosisService, DiagnosisService>();
 }

@@ -2,7 +2,6 @@ using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Investigation.Diagnosis.Reboots;
-using Jarvis.Server.Monitoring.Alerts;
 
 namespace Jarvis.Server.Investigation.Diagnosis;
 
@@ -111,7 +110,8 @@ internal static class FaultLocator
     /// <summary>Replaces a symptom that is missing, or that is another name for the target's state.</summary>
     private static Symptom InferSymptom(Fault fault)
     {
-        var isServiceDown = fault.Guest?.Status is "running" && FindFailingService(fault) is not null;
+        var isServiceDown =
+            fault.Guest?.Status is "running" && (fault.Facts.Apps.Count > 0 || FindFailingService(fault) is not null);
         return fault switch
         {
             { Symptom: Symptom.Stopped or Symptom.Frozen, Guest: null, StorageName: null } => Symptom.NodeDown,
@@ -133,7 +133,7 @@ internal static class FaultLocator
         FindFailure(fault, Symptom.StartFailed)?.Task.StartedAt > fault.At - JournalQuery.History;
 
     private static ProblemFacts? FindFailingService(Fault fault) =>
-        fault.Facts.Problems.FirstOrDefault(problem => problem.Kind is AlertKinds.ServiceDown);
+        fault.Facts.Problems.FirstOrDefault(problem => Symptoms.FromAlertKind(problem.Kind) is Symptom.ServiceDown);
 
     /// <summary>A failed start that a successful one has followed is no longer of interest.</summary>
     private static TaskFailure? FindFailure(Fault fault, Symptom symptom) =>

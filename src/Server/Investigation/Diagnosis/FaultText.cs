@@ -39,6 +39,7 @@ internal static class FaultText
             return fault switch
             {
                 { Guest: not null, Node.Online: false } => $"{fault.Node.Name}, the node of {fault.Guest}, is offline.",
+                _ when AppRule.Describe(fault) is { } app => app,
                 { Symptom: Symptom.ServiceDown, Guest.Status: "running" } when fault.Facts.Problems.Count > 0 =>
                     $"{fault.Guest} is running, but a service check fails.",
                 _ => null,

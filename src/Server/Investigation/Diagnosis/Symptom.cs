@@ -66,6 +66,7 @@ internal static class Symptoms
             AlertKinds.BackupFailed => Symptom.BackupFailed,
             AlertKinds.HighAvailability => Symptom.Unspecified,
             AlertKinds.ServiceDown => Symptom.ServiceDown,
+            _ when AlertKinds.IsApp(kind) => Symptom.ServiceDown,
             ReplicationCheck.Kind => Symptom.ReplicationFailed,
             _ => null,
         };

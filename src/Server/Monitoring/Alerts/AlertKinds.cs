@@ -50,6 +50,15 @@ public static class AlertKinds
     /// <summary>A service check of a guest cannot run.</summary>
     public const string ServiceUnknown = "service-unknown";
     public const string ServiceCertificate = "service-certificate";
+
+    /// <summary>A container or service inside a guest has exited with an error.</summary>
+    public const string AppFailed = "app-failed";
+    public const string AppRestarting = "app-restarting";
+    public const string AppUnhealthy = "app-unhealthy";
+
+    /// <summary>Docker has died under containers that were running.</summary>
+    public const string AppEngineDown = "app-engine-down";
+
     public const string DiskHealth = "disk-health";
     public const string PoolHealth = "pool-health";
 
@@ -59,4 +68,7 @@ public static class AlertKinds
     /// <summary>A check has failed repeatedly, so a problem could go unnoticed.</summary>
     public const string CheckFailed = "check-failed";
     public const string Certificate = "certificate";
+
+    /// <summary>Whether alerts of this kind are about the apps in a guest, and have <see cref="AppAlertFacts"/>.</summary>
+    internal static bool IsApp(string kind) => kind is AppFailed or AppRestarting or AppUnhealthy or AppEngineDown;
 }

@@ -145,7 +145,8 @@ internal sealed class AlertReconciler(
             {
                 AcknowledgedBy = null,
                 AcknowledgeReason = null,
-                SilencedUntil = null,
+                // A silence that the autonomy level set stays.
+                SilencedUntil = alert.SilencedBy is null ? alert.SilencedUntil : null,
                 SilencedBy = null,
                 SilenceReason = null,
             }

@@ -73,7 +73,7 @@ internal static class HealthEvaluator
         if (problems.Count > 0)
         {
             var more = problems.Count > 1 ? $" {Count(problems.Count - 1, "more problem")}." : "";
-            return (problems[0].Level, $"{problems[0].Title}.{more}");
+            return (problems[0].Level, $"{problems[0].TrustedTitle}.{more}");
         }
 
         if (inputs.IsStoreUnavailable)
@@ -149,7 +149,7 @@ internal static class HealthEvaluator
             { Since: null } => null,
             _ => problem.Summary,
         };
-        return new(problem.Level, problem.Target, problem.Title, detail, problem.IncidentId) { Id = problem.Id };
+        return new(problem.Level, problem.Target, problem.TrustedTitle, detail, problem.IncidentId) { Id = problem.Id };
     }
 
     /// <summary>Faults that are visible before their alert is raised, or while a maintenance window suppresses it.</summary>

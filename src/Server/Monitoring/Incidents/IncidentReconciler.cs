@@ -70,7 +70,7 @@ internal sealed partial class IncidentReconciler(
             if (
                 (
                     open.FirstOrDefault(i => alert.Cause is { } cause && i.Alerts.Contains(cause))
-                    ?? open.FirstOrDefault(i => IsSameCrash(i, alert))
+                    ?? open.FirstOrDefault(i => IsSameCrash(i, alert) || IsSameService(i, alert))
                 ) is
                 { } existing
             )
@@ -135,6 +135,16 @@ internal sealed partial class IncidentReconciler(
         && incident.Target == alert.Target
         && IsCrashKind(incident.Kind)
         && IsCrashKind(alert.Kind);
+
+    /// <summary>An app and a service check of one guest share an incident, unless the later alert has a fix of its own.</summary>
+    private bool IsSameService(Incident incident, Alert alert) =>
+        incident.Cluster == alert.Cluster
+        && incident.Target == alert.Target
+        && (
+            AlertKinds.IsApp(incident.Kind) && alert.Kind is AlertKinds.ServiceDown
+            || AlertKinds.IsApp(alert.Kind) && incident.Kind is AlertKinds.ServiceDown
+        )
+        && !runbookResolver.HasRunbook(alert);
 
     private static bool IsCrashKind(string kind) => kind is AlertKinds.GuestCrashed or AlertKinds.GuestFlapping;
 
@@ -290,6 +300,12 @@ internal sealed partial class IncidentReconciler(
         if (context.Guest is null && ResourceRef.Parse(incident.Target).Kind is ResourceKind.Guest)
         {
             return "The guest was deleted";
+        }
+
+        // The app may also have been stopped or removed.
+        if (AlertKinds.IsApp(incident.Kind))
+        {
+            return "The app problem has ended";
         }
 
         var isStillDown = IsCrashKind(incident.Kind) && context.Guest is not { Status: GuestStatus.Running };

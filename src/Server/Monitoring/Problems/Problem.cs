@@ -22,8 +22,15 @@ public sealed record Problem
 
     public required string Target { get; init; }
 
-    /// <summary>A short statement without untrusted text and without a final period.</summary>
+    /// <summary>A short statement without a final period. The only untrusted text in it is the name of an app.</summary>
     public required string Title { get; init; }
+
+    /// <summary>The title without any untrusted text, for the health state, which is part of every prompt.</summary>
+    internal string TrustedTitle
+    {
+        get => field ?? Title;
+        init;
+    }
 
     /// <summary>The most specific description. May contain untrusted text.</summary>
     public required string Summary { get; init; }

@@ -28,6 +28,7 @@ internal static class ProblemFactory
             .Select(alert => new AffectedResource(alert.Target, alert.Name) { Cluster = alert.Cluster })
             .DistinctBy(resource => (resource.Cluster, resource.Target))
             .ToList();
+        var title = ProblemTitles.Create(snapshot, lead.Kind, lead.Target);
         var problem = new Problem
         {
             Id = group.Id,
@@ -35,7 +36,8 @@ internal static class ProblemFactory
             Level = severity is AlertSeverity.Critical ? HealthLevel.Critical : HealthLevel.Warning,
             Kind = lead.Kind,
             Target = lead.Target,
-            Title = ProblemTitles.Create(snapshot, lead.Kind, lead.Target),
+            Title = AlertKinds.IsApp(lead.Kind) ? lead.Summary.TrimEnd('.') : title,
+            TrustedTitle = title,
             Summary = lead.Summary,
             Related = [.. alerts.Select(alert => alert.Summary).Except([lead.Summary]).Take(MaxRelated)],
             Affected = [.. affected.Take(MaxAffected)],

@@ -134,6 +134,8 @@ internal sealed class RunbookResolver(
             }
             : null;
 
+    public bool HasRunbook(Alert alert) => CreateContext(alert) is { } context && FindRunbook(context) is not null;
+
     /// <summary>Whether an alert needs an incident: it is critical, or a runbook handles it as a warning.</summary>
     public bool NeedsIncident(Alert alert) =>
         alert.Severity is AlertSeverity.Critical

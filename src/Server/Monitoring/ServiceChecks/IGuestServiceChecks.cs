@@ -14,7 +14,7 @@ public interface IGuestServiceChecks
     /// </summary>
     Task<IReadOnlyList<ServiceCheckRun>> RunAsync(string cluster, int vmid, CancellationToken cancellationToken);
 
-    /// <summary>Prevents new service alerts for the guest until the result is disposed. The checks keep running.</summary>
+    /// <summary>Prevents new service and app alerts for the guest until the result is disposed. The checks keep running.</summary>
     IDisposable SuppressAlerts(string cluster, int vmid);
 }
 

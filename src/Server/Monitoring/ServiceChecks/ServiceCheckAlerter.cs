@@ -27,6 +27,10 @@ internal sealed class ServiceCheckAlerter(
         );
     }
 
+    /// <summary>Whether an action or a maintenance window withholds new alerts for the guest's services and apps.</summary>
+    public bool IsSuppressed(string cluster, GuestView guest, EvaluationContext context) =>
+        _suppressed.Contains((cluster, guest.Vmid)) || context.FindMaintenance(guest.Ref, guest.Node) is not null;
+
     public Alert? FindOutage(string cluster, GuestView guest) =>
         ServiceCheckConditions.FindOutage(guest, [.. alerts.Active.Where(a => a.Cluster == cluster)]);
 
@@ -59,9 +63,7 @@ internal sealed class ServiceCheckAlerter(
         {
             if (snapshot.Guest(group.Key) is { } guest)
             {
-                var isSuppressed =
-                    _suppressed.Contains((key, guest.Vmid))
-                    || context.FindMaintenance(guest.Ref, guest.Node) is not null;
+                var isSuppressed = IsSuppressed(key, guest, context);
                 conditions.AddRange(
                     ServiceCheckConditions.Create(guest, [.. group], active, isSuppressed, context.Now)
                 );

@@ -15,7 +15,7 @@ internal sealed class ServiceCheckRunner(
     TimeProvider time
 ) : IGuestServiceChecks
 {
-    private static readonly TimeSpan BootTime = TimeSpan.FromMinutes(3);
+    internal static readonly TimeSpan BootTime = TimeSpan.FromMinutes(3);
 
     public async Task<IReadOnlyList<ServiceCheckSummary>> ListAsync(
         string cluster,

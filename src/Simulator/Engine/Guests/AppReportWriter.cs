@@ -94,6 +94,12 @@ internal sealed class AppReportWriter(VirtualCluster cluster, VirtualGuest guest
     private void WriteEngine(string engine, List<VirtualApp> all)
     {
         var containers = all.FindAll(app => app.Spec.IsContainer && app.Spec.Engine == engine);
+        if (containers.Count > 0 && engine is "docker" && apps.HasFault("app-engine-down"))
+        {
+            lines.Add("section docker stopped");
+            return;
+        }
+
         if (containers.Count == 0 || apps.HasFault("app-engine-hang"))
         {
             Add($"section {engine} {(containers.Count == 0 ? "absent" : "timeout")}");

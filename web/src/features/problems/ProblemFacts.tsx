@@ -126,6 +126,7 @@ function FixFact({ problem }: { readonly problem: Problem }) {
   const { state, action, note, advice } = problem.fix
   const prefix = FIX_PREFIXES[state]
   const taskLogPath = findTaskLogPath(problem)
+  const { kind, cluster, target } = problem
   return (
     <Fact label="Fix">
       {prefix && action !== null ? (
@@ -138,6 +139,11 @@ function FixFact({ problem }: { readonly problem: Problem }) {
       {taskLogPath !== null && (
         <Link className="link" to={taskLogPath} href={taskLogPath}>
           View task log
+        </Link>
+      )}
+      {kind.startsWith('app-') && cluster !== null && (
+        <Link className="link" to={`${targetHref(cluster, target)}/apps`}>
+          View apps
         </Link>
       )}
       {note !== null && <p className="dim problem-note">{note}</p>}

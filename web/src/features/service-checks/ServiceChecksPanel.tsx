@@ -18,6 +18,7 @@ import {
 import { CheckDialog } from './CheckDialog.tsx'
 import { CheckHistoryDialog } from './CheckHistoryDialog.tsx'
 import { buildCheckColumns } from './checkColumns.tsx'
+import { SuggestedChecks } from './SuggestedChecks.tsx'
 
 const REFRESH_MS = 10_000
 
@@ -75,58 +76,61 @@ export function ServiceChecksPanel({ cluster, vmid }: Props) {
   )
 
   return (
-    <Panel
-      title="Service checks"
-      actions={
-        <>
-          <span className="dim" role="status">
-            {isPending && 'Working…'}
-          </span>
-          {isAdmin && (
-            <button
-              type="button"
-              className="btn btn-small"
-              onClick={() => setDialog({ type: 'edit', check: null })}
-            >
-              Add check
-            </button>
+    <>
+      <Panel
+        title="Service checks"
+        actions={
+          <>
+            <span className="dim" role="status">
+              {isPending && 'Working…'}
+            </span>
+            {isAdmin && (
+              <button
+                type="button"
+                className="btn btn-small"
+                onClick={() => setDialog({ type: 'edit', check: null })}
+              >
+                Add check
+              </button>
+            )}
+          </>
+        }
+      >
+        <ErrorMessage error={error} />
+        <QueryBoundary query={checks} subject="service checks">
+          {({ items }) => (
+            <DataTable
+              label="Service checks"
+              rows={items}
+              columns={columns}
+              getRowId={(row) => row.id}
+              empty={
+                <EmptyState title="No service checks">
+                  A check tests the service inside a guest, and raises an alert when it fails.
+                </EmptyState>
+              }
+            />
           )}
-        </>
-      }
-    >
-      <ErrorMessage error={error} />
-      <QueryBoundary query={checks} subject="service checks">
-        {({ items }) => (
-          <DataTable
-            label="Service checks"
-            rows={items}
-            columns={columns}
-            getRowId={(row) => row.id}
-            empty={
-              <EmptyState title="No service checks">
-                A check tests the service inside a guest, and raises an alert when it fails.
-              </EmptyState>
-            }
-          />
+        </QueryBoundary>
+        {dialog?.type === 'edit' && (
+          <CheckDialog cluster={cluster} vmid={vmid} check={dialog.check} onClose={close} />
         )}
-      </QueryBoundary>
-      {dialog?.type === 'edit' && (
-        <CheckDialog cluster={cluster} vmid={vmid} check={dialog.check} onClose={close} />
-      )}
-      {dialog?.type === 'history' && <CheckHistoryDialog check={dialog.check} onClose={close} />}
-      {dialog?.type === 'delete' && (
-        <ConfirmDialog
-          title={`Delete ${dialog.check.name}?`}
-          confirmLabel="Delete check"
-          onConfirm={() => {
-            close()
-            perform(() => deleteServiceCheck(dialog.check.id))
-          }}
-          onClose={close}
-        >
-          <p>Its history is deleted too.</p>
-        </ConfirmDialog>
-      )}
-    </Panel>
+        {dialog?.type === 'history' && <CheckHistoryDialog check={dialog.check} onClose={close} />}
+        {dialog?.type === 'delete' && (
+          <ConfirmDialog
+            title={`Delete ${dialog.check.name}?`}
+            confirmLabel="Delete check"
+            onConfirm={() => {
+              close()
+              perform(() => deleteServiceCheck(dialog.check.id))
+            }}
+            onClose={close}
+          >
+            <p>Its history is deleted too.</p>
+          </ConfirmDialog>
+        )}
+      </Panel>
+      {isAdmin && <SuggestedChecks cluster={cluster} vmid={vmid} />}
+    </>
   )
 }

@@ -4,6 +4,7 @@ import type {
   ServiceCheckItem,
   ServiceCheckList,
   ServiceCheckSettings,
+  SuggestedCheckList,
 } from '../../contract/rest.gen.ts'
 import { api } from '../../lib/request.ts'
 
@@ -15,6 +16,9 @@ export const SERVICE_CHECKS_KEY = 'service-checks'
 /** An empty `cluster` means all clusters. */
 export const getServiceChecks = (cluster: string, vmid: number | null): Promise<ServiceCheckList> =>
   api.get('/api/service-checks', { query: { cluster: cluster || null, vmid } })
+
+export const getSuggestedChecks = (cluster: string, vmid: number | null): Promise<SuggestedCheckList> =>
+  api.get('/api/service-checks/suggestions', { query: { cluster: cluster || null, vmid } })
 
 export const getServiceCheckHistory = (id: string): Promise<ServiceCheckHistory> =>
   api.get('/api/service-checks/{id}/history', { path: { id } })

@@ -70,6 +70,7 @@ internal sealed record ActionPhrase(string Verb, string Rest)
             "upgrade_container" => new("upgrade", $"the packages of {guest}"),
             "refresh_updates" => new("check", $"for updates on {node}"),
             "restart_service" => new("restart", $"{GetArgument("service")} on {node}"),
+            "restart_app" => new("restart", $"the app {GetArgument("app")}{(guest is "" ? "" : $" in {guest}")}"),
             "wake_node" => new("power on", $"node {node}"),
             "evacuate_node" => new("migrate", $"all guests off {node}{deletion}"),
             "remove_node" => new("remove", $"node {node}"),

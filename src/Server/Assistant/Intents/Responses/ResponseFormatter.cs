@@ -98,7 +98,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
         return string.Join(' ', texts.Distinct(StringComparer.Ordinal));
     }
 
-    private static string DescribeReadFailure(ToolAnswer answer) =>
+    public static string DescribeReadFailure(ToolAnswer answer) =>
         answer.Status switch
         {
             ToolStatus.Refused => $"I was not allowed to look that up: {answer.Text}",

@@ -3,6 +3,8 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
@@ -13,12 +15,15 @@ namespace Jarvis.Server.Assistant.Providers.Pseudonymization;
 /// Stores the aliases for names and addresses that a provider must not see. Aliases are persistent, so a conversation
 /// stays consistent even after a resource is deleted.
 /// </summary>
-internal sealed partial class PseudonymStore(AppDb db, LiveClusters clusters)
+internal sealed partial class PseudonymStore(AppDb db, LiveClusters clusters, IGuestContentSource contents)
 {
     private const int MaxEntries = 50_000;
 
     /// <summary>Default names of every Proxmox installation, which need no alias.</summary>
     private static readonly string[] DefaultStorageNames = ["local", "local-lvm", "local-zfs"];
+
+    /// <summary>A guest chooses the names of its apps. An alias for one of these would garble tags or tool names.</summary>
+    private static readonly string[] ReservedWords = ["outside", "source", "app", "apps"];
 
     private volatile Pseudonymizer? _cache;
 
@@ -32,7 +37,11 @@ internal sealed partial class PseudonymStore(AppDb db, LiveClusters clusters)
     )
     {
         var known = _cache ??= await db.ReadAsync(Read, cancellationToken);
-        var entries = GetResourceNames().Concat(texts.SelectMany(FindAddresses).Select(a => ("address", a))).ToList();
+        var contentNames = GetContentNames(await contents.ListAsync(clusters.All, cancellationToken));
+        var entries = GetResourceNames()
+            .Concat(contentNames)
+            .Concat(texts.SelectMany(FindAddresses).Select(a => ("address", a)))
+            .ToList();
         // Retry if a random alias collides with an existing one.
         for (var first = true; entries.Any(n => !known.Contains(n.Item2)); first = false)
         {
@@ -51,9 +60,9 @@ internal sealed partial class PseudonymStore(AppDb db, LiveClusters clusters)
         var pseudonyms = context.Set<PseudonymEntity>();
         if (evictAddresses)
         {
-            // Evict only addresses: logs contain many of them, while names are few.
+            // Evict only addresses and apps: many of them come and go, while other names are few.
             pseudonyms
-                .Where(e => EF.Functions.Like(e.Alias, "address-%"))
+                .Where(e => EF.Functions.Like(e.Alias, "address-%") || EF.Functions.Like(e.Alias, "app-%"))
                 .OrderBy(e => e.Id)
                 .Take(MaxEntries / 2)
                 .ExecuteDelete();
@@ -93,8 +102,19 @@ internal sealed partial class PseudonymStore(AppDb db, LiveClusters clusters)
             .Concat(view.Guests.Select(g => ("guest", g.Name)))
             .Concat(view.Storages.Where(s => !DefaultStorageNames.Contains(s.Name)).Select(s => ("storage", s.Name)))
             .Append(("cluster", view.Header.Name))
-        where named.Item2.Length > 1 && char.IsLetterOrDigit(named.Item2[0]) && !named.Item2.All(char.IsAsciiDigit)
+        where CanHaveAlias(named.Item2)
         select named;
+
+    /// <summary>Ordinary words keep their meaning in the user's message, also if a container has one as its name.</summary>
+    private static IEnumerable<(string Kind, string Name)> GetContentNames(IReadOnlyList<GuestContent> contents) =>
+        from content in contents
+        from name in content.Names.Append(content.Title ?? "")
+        let word = name.ToLowerInvariant()
+        where CanHaveAlias(name) && !ReservedWords.Contains(word) && !Vocabulary.IsKnownWord(word)
+        select (content.Kind, name);
+
+    private static bool CanHaveAlias(string name) =>
+        name.Length > 1 && char.IsLetterOrDigit(name[0]) && !name.All(char.IsAsciiDigit);
 
     private static IEnumerable<string> FindAddresses(string text) =>
         from Match match in AddressPattern().Matches(text)

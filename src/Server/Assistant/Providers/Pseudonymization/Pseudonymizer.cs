@@ -13,7 +13,7 @@ internal sealed partial class Pseudonymizer
     /// <summary>Has no vowels, so that a code is never mistaken for the start of a prefix.</summary>
     internal const string CodeAlphabet = "bcdfghjkmnpqrstvwxz23456789";
     internal const int CodeLength = 5;
-    private static readonly string[] Prefixes = ["cluster-", "node-", "guest-", "storage-", "address-"];
+    private static readonly string[] Prefixes = ["cluster-", "node-", "guest-", "storage-", "address-", "app-"];
     private readonly FrozenDictionary<string, string> _aliases;
     private readonly FrozenDictionary<string, string> _names;
     private readonly FrozenDictionary<string, string[]> _byFirstWord;
@@ -132,7 +132,7 @@ internal sealed partial class Pseudonymizer
     }
 
     [GeneratedRegex(
-        @"(?:cluster|node|guest|storage|address)-[b-df-hj-km-np-tv-xz2-9]{5}",
+        @"(?:cluster|node|guest|storage|address|app)-[b-df-hj-km-np-tv-xz2-9]{5}",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
     private static partial Regex AliasPattern();

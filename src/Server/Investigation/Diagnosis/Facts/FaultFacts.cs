@@ -18,6 +18,9 @@ internal sealed record FaultFacts
     /// <summary>The target's open problems, worst first.</summary>
     public IReadOnlyList<ProblemFacts> Problems { get; init; } = [];
 
+    /// <summary>The broken apps of the target guest, worst first.</summary>
+    public IReadOnlyList<AppFacts> Apps { get; init; } = [];
+
     /// <summary>Jarvis's changes to the target, newest first.</summary>
     public IReadOnlyList<ActionFacts> Actions { get; init; } = [];
 

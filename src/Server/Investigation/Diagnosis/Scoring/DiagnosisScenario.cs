@@ -13,6 +13,7 @@ internal sealed record DiagnosisScenario
     public bool Quorate { get; init; } = true;
     public required IReadOnlyList<ScenarioNode> Nodes { get; init; }
     public IReadOnlyList<GuestFacts> Guests { get; init; } = [];
+    public IReadOnlyList<AppFacts> Apps { get; init; } = [];
     public IReadOnlyList<StorageFacts> Storages { get; init; } = [];
     public IReadOnlyList<ScenarioTask> Tasks { get; init; } = [];
     public IReadOnlyList<ScenarioChange> Changes { get; init; } = [];

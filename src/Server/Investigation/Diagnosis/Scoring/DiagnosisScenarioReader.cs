@@ -107,6 +107,7 @@ internal static class DiagnosisScenarioReader
             Quorate = scenario.Quorate,
             Nodes = [.. scenario.Nodes.Select(ToFacts)],
             Guests = [.. scenario.Guests.Select(guest => guest with { Cores = guest.Cores ?? 2 })],
+            Apps = scenario.Apps,
             Storages = scenario.Storages,
             Tasks = [.. scenario.Tasks.Select(ToFacts)],
         };

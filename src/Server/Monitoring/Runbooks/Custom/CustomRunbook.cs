@@ -118,7 +118,7 @@ internal sealed class CustomRunbook(
 
     public override bool AppliesTo(RunbookContext context)
     {
-        var placeholders = Placeholders.FromContext(context);
+        var placeholders = Placeholders.FromContext(context, definition.Trigger);
         return definition.Trigger.Matches(context)
             && _calls.All(step => !placeholders.FindMissing(step.Args).Any())
             && (definition.Conditions ?? []).Concat(VerifyConditions).All(condition => HasSubject(condition, context));
@@ -156,7 +156,7 @@ internal sealed class CustomRunbook(
             );
         }
 
-        var placeholders = Placeholders.FromContext(context);
+        var placeholders = Placeholders.FromContext(context, definition.Trigger);
         if (placeholders.FindMissing(step.Args).Any())
         {
             return new RemediationPlan.Blocked($"{context.Resource.DescribeCapitalized()} is no longer listed.");

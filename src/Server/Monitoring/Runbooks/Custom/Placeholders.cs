@@ -9,21 +9,29 @@ namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 /// The values of the placeholders in a step's arguments. They are identifiers only: names, notes and alert texts can
 /// be written by others, so they never become arguments.
 /// </summary>
-internal sealed partial record Placeholders(int? Guest, string? Node, string? Storage, DateTimeOffset? Time)
+internal sealed partial record Placeholders(
+    int? Guest,
+    string? Node,
+    string? Storage,
+    DateTimeOffset? Time,
+    string? App
+)
 {
-    private const string AnyName = @"(?:guest|vmid|node|storage|time)\b";
+    private const string AnyName = @"(?:guest|vmid|node|storage|time|app)\b";
 
-    public static IReadOnlyList<string> Names { get; } = ["guest", "node", "storage", "time"];
+    public static IReadOnlyList<string> Names { get; } = ["guest", "node", "storage", "time", "app"];
 
     /// <summary>Stands in for a real incident while a runbook is validated.</summary>
-    public static Placeholders Example { get; } = new(100, "pve1", "local", DateTimeOffset.UnixEpoch);
+    public static Placeholders Example { get; } =
+        new(100, "pve1", "local", DateTimeOffset.UnixEpoch, "lab~100~docker~web");
 
-    public static Placeholders FromContext(RunbookContext context) =>
+    public static Placeholders FromContext(RunbookContext context, RunbookTrigger trigger) =>
         new(
             context.Guest?.Vmid,
             context.NodeName,
             context.Storage?.Name,
-            context.OpenedAt ?? context.Snapshot.View.Header.ObservedAt
+            context.OpenedAt ?? context.Snapshot.View.Header.ObservedAt,
+            trigger.FindApp(context)?.Id
         );
 
     /// <summary>Returns a placeholder in another syntax, such as <c>$guest</c> or <c>{{ guest }}</c>, or null.</summary>
@@ -80,6 +88,7 @@ internal sealed partial record Placeholders(int? Guest, string? Node, string? St
             "guest" => Guest?.ToString(CultureInfo.InvariantCulture),
             "node" => Node,
             "storage" => Storage,
+            "app" => App,
             "time" => Time?.UtcDateTime.ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture),
             _ => null,
         };

@@ -50,13 +50,23 @@ internal sealed record RunbookTrigger(
     string? Severity,
     string? For,
     string? Check,
-    RunbookSelector? Selector
+    RunbookSelector? Selector,
+    string? App = null
 )
 {
+    /// <summary>Returns the alert's app that has the trigger's name or, without a name, its latest app.</summary>
+    public AlertedApp? FindApp(RunbookContext context) =>
+        AlertKinds.IsApp(context.Kind)
+            ? context
+                .GetAlertFacts<AppAlertFacts>()
+                ?.Apps.FirstOrDefault(app => App is null || app.Name.Equals(App, StringComparison.OrdinalIgnoreCase))
+            : null;
+
     public bool Matches(RunbookContext context) =>
         context.Kind == Alert
         && !(Severity is "critical" && context.Severity is AlertSeverity.Warning)
         && MatchesCheck(context)
+        && (App is null || context.Severity is null || FindApp(context) is not null)
         && Selector?.Matches(context) is not false;
 
     // A manual run has no alert, and so no severity.

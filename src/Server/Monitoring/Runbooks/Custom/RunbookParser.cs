@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Inputs;
@@ -98,6 +99,20 @@ internal sealed class RunbookParser(ToolCatalogue catalog, IReadOnlyList<string>
         {
             var kinds = string.Join(", ", ServiceCheckConditions.Kinds.Order(StringComparer.Ordinal));
             violations.Add(new("trigger.check", $"needs one of these alerts: {kinds}."));
+        }
+
+        if (!AlertKinds.IsApp(definition.Trigger.Alert))
+        {
+            var kinds = string.Join(", ", RunbookSchema.TriggerKinds.Where(AlertKinds.IsApp));
+            var withoutApp = Placeholders.Example with { App = null };
+            if (definition.Trigger.App is not null)
+            {
+                violations.Add(new("trigger.app", $"needs one of these alerts: {kinds}."));
+            }
+            else if (definition.Steps.Any(step => withoutApp.FindMissing(step.Args).Contains("app")))
+            {
+                violations.Add(new("steps", $"can use ${{app}} only with one of these alerts: {kinds}."));
+            }
         }
 
         var callCount = definition.Steps.Count(step => step.Wait is null);

@@ -79,6 +79,7 @@ internal static class RunbookSchema
                 ["severity"] = Choice("The lowest severity.", ["warning", "critical"]),
                 ["for"] = Duration(),
                 ["check"] = Text(100),
+                ["app"] = Text(100),
                 ["selector"] = Mapping(
                     [],
                     new()

@@ -1,0 +1,107 @@
+using System.Runtime.CompilerServices;
+using Jarvis.Server.Apps.Storage;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Server.Platform.Workers;
+
+namespace Jarvis.Server.Apps.Alerts;
+
+/// <summary>Raises and clears the alerts of apps. It uses the inventory and makes no calls.</summary>
+internal sealed class AppAlertWorker(
+    AppReader reader,
+    AppDiscoveryStore settings,
+    AlertStore alerts,
+    AlertReconciler reconciler,
+    AppIncidentUpdater incidentUpdater,
+    ServiceCheckAlerter serviceAlerts,
+    EvaluationContextFactory contexts,
+    MonitorStateRegistry monitorStates,
+    LiveClusters clusters,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "app alerts")
+{
+    /// <summary>Long enough for the monitor to tell a crash of a guest from a requested stop.</summary>
+    private static readonly TimeSpan StopAnalysisTime = TimeSpan.FromMinutes(1);
+
+    private readonly ConditionalWeakTable<LiveCluster, Dictionary<int, GuestTimes>> _times = [];
+
+    protected override TimeSpan Period => TimeSpan.FromSeconds(10);
+
+    protected override bool IsIdle =>
+        !settings.IsConfigured && alerts.Error is null && !alerts.Active.Any(alert => AlertKinds.IsApp(alert.Kind));
+
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
+    {
+        using var subscription = clusters.Subscribe(_ => Wake());
+        settings.Saved += Wake;
+        try
+        {
+            await base.WorkAsync(stoppingToken);
+        }
+        finally
+        {
+            settings.Saved -= Wake;
+        }
+    }
+
+    protected override async Task TickAsync(CancellationToken cancellationToken)
+    {
+        await settings.LoadAsync(cancellationToken);
+        foreach (var state in monitorStates.Active)
+        {
+            if (alerts.Error is null && state.Cluster.Current.View.Header.ObservedAt is not null)
+            {
+                await EvaluateAsync(state, cancellationToken);
+            }
+        }
+    }
+
+    private async Task EvaluateAsync(ClusterMonitorState state, CancellationToken cancellationToken)
+    {
+        var cluster = state.Cluster;
+        var guests = await reader.ReadAsync([cluster], null, cancellationToken);
+        var active = alerts.Active.Where(alert => alert.Cluster == cluster.Key).ToList();
+        if (guests.Count == 0 && !active.Exists(alert => AlertKinds.IsApp(alert.Kind)))
+        {
+            return;
+        }
+
+        var context = await contexts.CreateAsync(state, cancellationToken);
+        var earlier = _times.GetOrCreateValue(cluster);
+        Dictionary<int, GuestTimes> times = [];
+        List<AlertCondition> conditions = [];
+        foreach (var current in guests)
+        {
+            var guest = current.Guest;
+            var previous = earlier.GetValueOrDefault(guest.Vmid);
+            var isSuppressed = IsSuppressed(cluster, guest, context);
+            var (suppressedAt, stoppedAt) = times[guest.Vmid] = new(
+                isSuppressed ? context.Now : previous.SuppressedAt,
+                ServiceCheckConditions.IsStopped(guest) ? previous.StoppedAt ?? context.Now : null
+            );
+            if (context.Now - stoppedAt >= StopAnalysisTime && !ServiceCheckConditions.HasOwnOutage(guest, active))
+            {
+                continue;
+            }
+
+            // A report from the time of an update or a boot can show a state that has passed since.
+            var readAt = current.Record?.AttemptedAt;
+            var isTransient = readAt <= suppressedAt || readAt - guest.StartedAt < ServiceCheckRunner.BootTime;
+            conditions.AddRange(AppConditions.Create(current, active, isSuppressed || isTransient));
+        }
+
+        _times.AddOrUpdate(cluster, times);
+        await reconciler.ReconcileAsync(cluster.Key, AppConditions.Kinds, conditions, cancellationToken);
+        await incidentUpdater.UpdateAsync(cluster.Key, cancellationToken);
+    }
+
+    private bool IsSuppressed(LiveCluster cluster, GuestView guest, EvaluationContext context) =>
+        serviceAlerts.IsSuppressed(cluster.Key, guest, context)
+        || context.RebootingNodes.Contains(guest.Node)
+        || RecentTaskTracker.IsInterrupting(cluster.Current.View, guest, context.Now);
+
+    /// <summary>When a guest's alerts were last suppressed, and since when it has been off.</summary>
+    private readonly record struct GuestTimes(DateTimeOffset? SuppressedAt, DateTimeOffset? StoppedAt);
+}

@@ -1,0 +1,102 @@
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Apps.Alerts;
+
+/// <summary>Derives the alert conditions of a guest from its apps. One alert of each kind lists all affected apps.</summary>
+[AlertKind(AlertKinds.AppEngineDown, "has a Docker engine that is down", Cleared = Cleared)]
+[AlertKind(AlertKinds.AppFailed, "has a failed app", Cleared = Cleared)]
+[AlertKind(AlertKinds.AppRestarting, "has an app that keeps restarting", Cleared = Cleared)]
+[AlertKind(AlertKinds.AppUnhealthy, "has an unhealthy app", Cleared = Cleared)]
+internal static class AppConditions
+{
+    private const string Cleared = "The app problem in {name} has ended or no longer applies.";
+    private const int MaxListed = 20;
+    private const int MaxNamed = 3;
+
+    public static IReadOnlySet<string> Kinds { get; } = AlertCatalog.GetDeclaredKinds(typeof(AppConditions));
+
+    /// <param name="guest">A guest that runs, or that is not yet known to be off on purpose.</param>
+    /// <param name="clusterAlerts">The active alerts of the guest's cluster.</param>
+    /// <param name="isSuppressed">Whether further apps are withheld. Those in an alert remain.</param>
+    public static IEnumerable<AlertCondition> Create(
+        CurrentGuestApps guest,
+        IReadOnlyList<Alert> clusterAlerts,
+        bool isSuppressed
+    )
+    {
+        string target = guest.Guest.Ref;
+        var outage = ServiceCheckConditions.FindOutage(guest.Guest, clusterAlerts);
+        var broken = guest.Apps.ToLookup(app => AppProblemRules.FindKind(guest, app), StringComparer.Ordinal);
+        foreach (var kind in Kinds)
+        {
+            var active = clusterAlerts.FirstOrDefault(alert => alert.Kind == kind && alert.Target == target);
+            // An alert ends with an outage that restarted the guest. Otherwise it would be notified during the boot.
+            var hasEndedWithOutage =
+                outage is null
+                && active?.Cause is not null
+                && guest.IsPending
+                && guest.Guest.StartedAt > active.RaisedAt;
+            var listed = hasEndedWithOutage ? null : active?.GetFacts<AppAlertFacts>()?.Apps;
+            var kept = (listed ?? []).Where(entry => Remains(guest, kind, entry)).ToList();
+            var added = broken[kind]
+                .Where(app => !isSuppressed && !kept.Exists(entry => entry.Id == app.Item.Id))
+                .Select(app => new AlertedApp(
+                    app.Item.Id,
+                    AppText.GetDisplayName(app.App.Name),
+                    AppProblemRules.Describe(guest, app)
+                ))
+                .ToList();
+            List<AlertedApp> apps = [.. added.Take(MaxListed - kept.Count), .. kept];
+            if (apps.Count == 0)
+            {
+                continue;
+            }
+
+            List<string> names = [.. apps.Union(added).Select(app => app.Name)];
+            yield return new(
+                kind,
+                target,
+                guest.Guest.Node,
+                guest.Guest.DisplayName,
+                kind is AlertKinds.AppUnhealthy ? AlertSeverity.Warning : AlertSeverity.Critical,
+                Summarize(kind, names, guest.Guest.DisplayName),
+                apps.ConvertAll(app => new Evidence("app", $"{GetCause(app)}: {app.Detail}"))
+            )
+            {
+                Parent = outage is null ? null : (outage.Kind, outage.Target),
+                Causes = apps.ConvertAll(GetCause),
+                Facts = AlertFacts.Write(new AppAlertFacts(apps)),
+            };
+        }
+    }
+
+    /// <summary>The app as it appears in evidence. The quotes keep one name from matching the start of another.</summary>
+    private static string GetCause(AlertedApp app) => $"“{app.Name}”";
+
+    private static bool Remains(CurrentGuestApps guest, string kind, AlertedApp entry)
+    {
+        if (guest.Record?.CheckedAt is null || ServiceCheckConditions.IsStopped(guest.Guest))
+        {
+            return true;
+        }
+
+        return guest.Apps.FirstOrDefault(app => app.Item.Id == entry.Id) is { } current
+            && (AppProblemRules.FindKind(guest, current) == kind || AppProblemRules.MayPersist(kind, current.Item));
+    }
+
+    private static string Summarize(string kind, List<string> names, string guest)
+    {
+        var apps = NameList.Format(names, MaxNamed);
+        var isOne = names.Count == 1;
+        return kind switch
+        {
+            AlertKinds.AppEngineDown => $"Docker is down in {guest}, where it ran {apps}.",
+            AlertKinds.AppFailed => $"{apps} in {guest} {(isOne ? "has" : "have")} failed.",
+            AlertKinds.AppRestarting => $"{apps} in {guest} {(isOne ? "keeps" : "keep")} restarting.",
+            _ => $"{apps} in {guest} {(isOne ? "is" : "are")} unhealthy.",
+        };
+    }
+}

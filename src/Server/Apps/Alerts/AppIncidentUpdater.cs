@@ -1,0 +1,64 @@
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remediation;
+
+namespace Jarvis.Server.Apps.Alerts;
+
+/// <summary>
+/// Keeps an incident in step with the apps of its alert. An incident's messages replace those of its alert, so one
+/// broken app would otherwise hide every later failure in the same guest.
+/// </summary>
+internal sealed class AppIncidentUpdater(AlertStore alerts, IncidentStore incidents, RemediationEngine remediation)
+{
+    public async Task UpdateAsync(string cluster, CancellationToken cancellationToken)
+    {
+        foreach (var incident in incidents.Open.Where(i => i.Cluster == cluster && AlertKinds.IsApp(i.Kind)))
+        {
+            if (alerts.FindActive(incident.Alerts[0]) is not { } alert || alert.Summary == incident.Summary)
+            {
+                continue;
+            }
+
+            var updated = await incidents.ChangeAsync(
+                incident.Id,
+                "incident.changed",
+                alert.Summary,
+                current => IsWaiting(current) ? Update(current, alert) : null,
+                null,
+                cancellationToken
+            );
+            if (updated is not null)
+            {
+                remediation.ClearState(incident.Id);
+            }
+        }
+    }
+
+    private static bool IsWaiting(Incident incident) =>
+        incident.Approval is null
+        && incident.State is IncidentState.Diagnosing or IncidentState.Proposed or IncidentState.Escalated;
+
+    /// <summary>A further app starts the diagnosis again, and ends an acknowledgement or a user's silence.</summary>
+    private static Incident Update(Incident incident, Alert alert)
+    {
+        var updated = incident with { Summary = alert.Summary };
+        if (alert.Evidence.All(incident.Evidence.Contains))
+        {
+            return updated;
+        }
+
+        return updated with
+        {
+            State = IncidentState.Open,
+            Blocked = null,
+            LikelyCause = null,
+            NextStep = null,
+            ModelCause = null,
+            AcknowledgedBy = null,
+            AcknowledgeReason = null,
+            SilencedUntil = incident.SilencedBy is null ? incident.SilencedUntil : null,
+            SilencedBy = null,
+            SilenceReason = null,
+        };
+    }
+}

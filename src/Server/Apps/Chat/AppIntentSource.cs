@@ -1,0 +1,199 @@
+using System.Text.Json.Nodes;
+using Jarvis.Server.Apps.Alerts;
+using Jarvis.Server.Apps.Catalog;
+using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Apps.Chat;
+
+/// <summary>Turns messages about apps into tool calls.</summary>
+internal sealed class AppIntentSource(AppNameSource source, LiveClusters clusters, TimeProvider time) : IIntentSource
+{
+    private const int MaxChoices = 4;
+    private const int MaxRestarts = 10;
+    private const int LogLines = 20;
+    private const int CauseLogLines = 5;
+
+    public async Task<Intent?> ResolveAsync(
+        Utterance message,
+        Intent parsed,
+        DialogueContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (AppRequest.Parse(message) is not { } request)
+        {
+            return null;
+        }
+
+        List<CurrentGuestApps> guests =
+        [
+            .. (await source.ListAppsAsync(clusters.All, cancellationToken)).Where(request.Includes),
+        ];
+        if (request.Kind is AppRequestKind.Updates)
+        {
+            return guests.Count == 0
+                ? null
+                : Lookup([new("get_apps", [])], answers => AppAnswers.DescribeUpdates(answers[0], guests));
+        }
+
+        var name = request.Name;
+        if (name is "it" && context.Previous?.Requests is [{ Arguments: var last }, ..] && last["app"] is { } previous)
+        {
+            name = previous.ToString();
+            guests.RemoveAll(g => g.Cluster.Key != $"{last["cluster"]}" || $"{g.Guest.Vmid}" != $"{last["guest"]}");
+        }
+        else if (!request.IsExplicit && MeansSomethingElse(message.WithText(name), parsed))
+        {
+            return null;
+        }
+
+        List<CurrentApp> apps = [.. guests.SelectMany(guest => guest.Apps)];
+        if (FindSpelling(apps, name) is not { } spelling)
+        {
+            return null;
+        }
+
+        var named = AppLookup.Find(apps, spelling);
+        var hosts = guests.FindAll(guest => guest.Apps.Any(named.Contains));
+        if (hosts is not [var host])
+        {
+            return AskForGuest(message, name, hosts);
+        }
+
+        var subject = new AppSubject(spelling, host, named, AppLookup.FindWithProject(host.Apps, spelling));
+        var intent = request.Kind switch
+        {
+            AppRequestKind.Restart => CreateRestart(message, subject),
+            AppRequestKind.Logs => Lookup([CreateLogsCall(subject, LogLines)], answers =>
+                AppAnswers.DescribeLog(answers[0], subject.Focus)
+            ),
+            AppRequestKind.Cause => CreateCauseLookup(subject),
+            _ => Lookup([CreateCall("get_apps", host, spelling)], answers => DescribeStatus(answers[0], subject)),
+        };
+        return intent is null ? null : intent with { ModelHint = CreateHint(request.Name, host) };
+    }
+
+    /// <summary>A guest, node or storage keeps its name, and a container cannot take over a word such as "everything".</summary>
+    private static bool MeansSomethingElse(Utterance name, Intent parsed) =>
+        name.NamedResources.Any(resource => resource.Length == name.Tokenized.Words.Count)
+        || name.Tokenized.Words.All(Vocabulary.IsCoreWord)
+        || parsed is Intent.ToolCalls { IsExact: true, IsDeadEnd: false, Topic: not Topic.SearchResults };
+
+    /// <summary>Returns the name, title or Compose name that differs from the user's words only in case and separators.</summary>
+    private static string? FindSpelling(List<CurrentApp> apps, string name)
+    {
+        var wanted = FuzzyMatcher.Normalize(name);
+        return apps.SelectMany(app => new[] { app.Item.Name, app.Item.Project, app.App.Container?.Compose?.Service })
+            .OfType<string>()
+            .Where(AppText.IsSafeName)
+            .Concat(apps.Select(app => AppCatalog.Find(app.App)?.Title).OfType<string>())
+            .Where(candidate => wanted.Length > 0 && FuzzyMatcher.Normalize(candidate) == wanted)
+            .OrderBy(candidate => !candidate.Equals(name, StringComparison.OrdinalIgnoreCase))
+            .FirstOrDefault();
+    }
+
+    private static Intent.Suggestion AskForGuest(Utterance message, string name, List<CurrentGuestApps> hosts)
+    {
+        var spansClusters = hosts.DistinctBy(host => host.Cluster.Key).Count() > 1;
+        var text = message.Tokenized.Text.TrimEnd('?', '.', '!', ' ');
+        var list = DisplayFormat.List(hosts.Select(host => host.Guest.DisplayName + DescribeCluster(host)));
+        var choices = hosts.Take(MaxChoices).Select(CreateChoice).ToList();
+        return new(
+            $"There is an app “{name}” in {list}. Which one do you mean? Say, for example, “{choices[0].Label}”."
+        )
+        {
+            Choices = choices,
+            BypassesModel = true,
+        };
+
+        string DescribeCluster(CurrentGuestApps host) => spansClusters ? $" on {host.Cluster.Key}" : "";
+
+        ChatChoice CreateChoice(CurrentGuestApps host)
+        {
+            var isUnique = host.Cluster.Current.View.Guests.Count(guest => guest.Name == host.Guest.Name) == 1;
+            var guest = isUnique ? host.Guest.Name : FormattableString.Invariant($"guest {host.Guest.Vmid}");
+            return new($"{text} in {guest}{DescribeCluster(host)}", null, null);
+        }
+    }
+
+    /// <summary>Restarts the named containers, after those of their project that are broken. Jobs do not run again.</summary>
+    private static Intent.ToolCalls? CreateRestart(Utterance message, AppSubject subject)
+    {
+        var named = subject.Named.Where(app => subject.Named.Count == 1 || app.App.IsRunning());
+        var targets = subject.Broken.Where(app => app.App.WasSeenRunning).Union(named).ToList();
+        var isOneApp = subject.Named.Count == 1 || subject.Named.All(app => app.Item.Project == subject.Name);
+        if (message.SentenceType is not SentenceType.Request || !isOneApp || targets.Count is 0 or > MaxRestarts)
+        {
+            return null;
+        }
+
+        var calls = targets.ConvertAll(app => CreateCall("restart_app", subject.Guest, subject.GetArgument(app)));
+        return new(calls, Topic.Action, IsExact: true) { Action = ActionKind.Restart, HasOwnSubject = true };
+    }
+
+    private Intent.ToolCalls CreateCauseLookup(AppSubject subject)
+    {
+        var host = subject.Guest;
+        var status = CreateCall("get_apps", host, subject.Name);
+        var isRunning = host.Guest.Status is GuestStatus.Running;
+        var brokenInGuest = host.Apps.Count(app => AppProblemRules.FindKind(host, app) is not null);
+        // The diagnosis is about a whole guest, and reads journals that a narrower scope may not see.
+        if (host.Cluster.CanSeeAll() && (!isRunning || brokenInGuest > 0 && brokenInGuest == subject.Broken.Count))
+        {
+            var arguments = new JsonObject
+            {
+                ["target"] = host.Guest.Ref.ToString(),
+                ["symptom"] = isRunning ? "service_down" : "unspecified",
+                ["cluster"] = host.Cluster.Key,
+            };
+            var diagnosis = Lookup([new("diagnose", arguments)], null);
+            return Lookup([status, .. diagnosis.Requests], answers =>
+                $"{DescribeStatus(answers[0], subject)}\n\n{DiagnosisFormatter.Describe(diagnosis, [answers[1]], time.GetUtcNow())}"
+            );
+        }
+
+        return isRunning
+            ? Lookup([status, CreateLogsCall(subject, CauseLogLines)], answers =>
+                $"{DescribeStatus(answers[0], subject)}\n\n{AppAnswers.DescribeLog(answers[1], subject.Focus)}"
+            )
+            : Lookup([status], answers => DescribeStatus(answers[0], subject));
+    }
+
+    private string DescribeStatus(ToolAnswer answer, AppSubject subject) =>
+        AppAnswers.DescribeStatus(answer, subject, time.GetUtcNow());
+
+    private static ToolCallRequest CreateLogsCall(AppSubject subject, int lines)
+    {
+        var call = CreateCall("get_app_logs", subject.Guest, subject.GetArgument(subject.Focus));
+        call.Arguments["lines"] = lines;
+        return call;
+    }
+
+    private static ToolCallRequest CreateCall(string tool, CurrentGuestApps host, string app) =>
+        new(
+            tool,
+            new()
+            {
+                ["app"] = app,
+                ["guest"] = host.Guest.Vmid,
+                ["cluster"] = host.Cluster.Key,
+            }
+        );
+
+    private static Intent.ToolCalls Lookup(
+        IReadOnlyList<ToolCallRequest> calls,
+        Func<IReadOnlyList<ToolAnswer>, string>? describe
+    ) => new(calls, Topic.Lookup, IsExact: true) { Describe = describe, HasOwnSubject = true };
+
+    /// <summary>It quotes only the user's own words, so it needs no tags for untrusted text.</summary>
+    private static string CreateHint(string name, CurrentGuestApps host) =>
+        $"# App in the question (from the server)\n\"{name}\" is an app inside {host.Guest.DisplayName} in the cluster with "
+        + $"key {host.Cluster.Key}. Do not restart that guest for it. Use get_apps, get_app_logs and restart_app with the "
+        + $"arguments app and guest, and {host.Guest.Ref} as the target of a diagnosis.";
+}

@@ -1,0 +1,26 @@
+using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Server.Monitoring.ServiceChecks.Probes;
+
+namespace Jarvis.Server.Apps.Suggestions;
+
+/// <summary>Runs a check once before it is suggested.</summary>
+internal interface ICheckTrial
+{
+    Task<bool> PassesAsync(CurrentApp app, ServiceCheckSettings settings, CancellationToken cancellationToken);
+}
+
+internal sealed class CheckTrial(ServiceProber prober) : ICheckTrial
+{
+    private const int TimeoutSeconds = 3;
+
+    public async Task<bool> PassesAsync(
+        CurrentApp app,
+        ServiceCheckSettings settings,
+        CancellationToken cancellationToken
+    )
+    {
+        var quick = settings with { TimeoutSeconds = TimeoutSeconds };
+        var result = await prober.RunAsync(app.Cluster, app.Guest, quick, cancellationToken);
+        return result.Status is ServiceCheckStatus.Passing;
+    }
+}

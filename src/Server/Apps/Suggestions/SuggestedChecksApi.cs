@@ -1,0 +1,44 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Platform.Callers;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Apps.Suggestions;
+
+/// <summary>The <c>/api/service-checks/suggestions</c> endpoint.</summary>
+internal static class SuggestedChecksApi
+{
+    public static void MapSuggestedChecksApi(this IEndpointRouteBuilder app) =>
+        app.MapGet("/api/service-checks/suggestions", ListAsync)
+            .WithTags("Monitoring")
+            .AddEndpointFilter(AlertsApi.HandleStoreErrorsAsync)
+            .RequireAuthorization("viewer")
+            .AllowScoped()
+            .ProducesProblem(404)
+            .ProducesProblem(503)
+            .WithSummary("Lists service checks that suit the discovered apps and pass now.");
+
+    private static async Task<Results<Ok<SuggestedCheckList>, ProblemHttpResult>> ListAsync(
+        string? cluster,
+        int? vmid,
+        LiveClusters clusters,
+        CheckSuggester suggester,
+        CancellationToken cancellationToken
+    )
+    {
+        var selected = clusters.All;
+        if (!string.IsNullOrEmpty(cluster))
+        {
+            var lookup = MonitorApi.FindCluster(clusters, cluster);
+            if (lookup.Value is not { } match)
+            {
+                return lookup.Error!.ToProblem();
+            }
+
+            selected = [match];
+        }
+
+        return TypedResults.Ok(await suggester.ListAsync(selected, vmid, cancellationToken));
+    }
+}

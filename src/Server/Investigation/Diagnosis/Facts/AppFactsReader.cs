@@ -1,0 +1,126 @@
+using System.Data.Common;
+using Jarvis.Server.Apps;
+using Jarvis.Server.Apps.Alerts;
+using Jarvis.Server.Apps.Commands;
+using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+
+namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+
+/// <summary>An app that has a problem. Its name, error and log are untrusted text.</summary>
+internal sealed record AppFacts
+{
+    public required string Name { get; init; }
+
+    /// <summary>The kind of alert, such as <c>app-failed</c>.</summary>
+    public required string Problem { get; init; }
+    public int? ExitCode { get; init; }
+    public bool OutOfMemory { get; init; }
+
+    /// <summary>Why the engine could not start the container.</summary>
+    public string? Error { get; init; }
+
+    /// <summary>The last lines, oldest first. Empty if the log was not read.</summary>
+    public IReadOnlyList<string> Log { get; init; } = [];
+}
+
+/// <summary>Reads the broken apps of a guest from the inventory, and their logs from the guest.</summary>
+internal sealed class AppFactsReader(
+    AppReader apps,
+    AppLogReader logs,
+    GuestInspector inspector,
+    TargetResolver resolver
+)
+{
+    private const string Source = "apps in the guest";
+    private const int MaxApps = 3;
+    private const int LogLines = 30;
+
+    /// <summary>Returns nothing for a guest that discovery does not cover, or a symptom that no app can cause.</summary>
+    public async Task<IReadOnlyList<AppFacts>> ReadAsync(
+        FactReader reader,
+        GuestView? guest,
+        Symptom symptom,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            guest?.Status is not GuestStatus.Running
+            || symptom is not (Symptom.ServiceDown or Symptom.Unreachable or Symptom.Unspecified)
+        )
+        {
+            return [];
+        }
+
+        try
+        {
+            if (await apps.ReadAsync([reader.Cluster], guest.Vmid, cancellationToken) is not [var current])
+            {
+                return [];
+            }
+
+            reader.AddSource(
+                new(Source, current.IsPending ? "The guest has not been read yet." : current.UnreadReason)
+            );
+            var broken = current
+                .Apps.Select(app => (App: app, Kind: AppProblemRules.FindKind(current, app)))
+                .Where(entry => entry.Kind is not null)
+                .OrderBy(entry => entry.Kind is AlertKinds.AppUnhealthy)
+                .ThenByDescending(entry => entry.App.App.Container?.FinishedAt)
+                .Take(MaxApps);
+            return await Task.WhenAll(
+                broken.Select(entry => ReadAsync(reader, entry.App, entry.Kind!, cancellationToken))
+            );
+        }
+        catch (DbException e)
+        {
+            reader.AddSource(new(Source, e.Message));
+            return [];
+        }
+    }
+
+    private async Task<AppFacts> ReadAsync(
+        FactReader reader,
+        CurrentApp current,
+        string kind,
+        CancellationToken cancellationToken
+    )
+    {
+        var app = current.App;
+        var facts = new AppFacts { Name = AppText.GetDisplayName(app.Name), Problem = kind };
+        // A request for a log would start a socket-activated Docker daemon.
+        if (kind is AlertKinds.AppEngineDown)
+        {
+            return facts;
+        }
+
+        var (lines, error) = await reader.TryReadAsync(token => ReadLogAsync(current, token), cancellationToken);
+        reader.AddSource(new($"log of {facts.Name}", error));
+        return facts with
+        {
+            ExitCode = app.Container?.ExitCode ?? app.Service?.ExitCode,
+            OutOfMemory = app.Container?.OutOfMemory ?? app.Service?.OutOfMemory ?? false,
+            Error = app.Container?.Error,
+            Log = lines ?? [],
+        };
+    }
+
+    private async Task<(string[]? Lines, string Error)> ReadLogAsync(
+        CurrentApp app,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = resolver.CreateHandle(app.Cluster, app.Guest);
+        try
+        {
+            return (await logs.ReadAsync(handle, app.App, LogLines, cancellationToken), "");
+        }
+        catch (Exception e)
+            when (!cancellationToken.IsCancellationRequested && inspector.DescribeError(handle, e) is not null)
+        {
+            return (null, "The command that reads the log failed.");
+        }
+    }
+}

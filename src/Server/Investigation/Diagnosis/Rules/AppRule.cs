@@ -1,0 +1,86 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Problems;
+
+namespace Jarvis.Server.Investigation.Diagnosis.Rules;
+
+/// <summary>Explains the problem of an app from its exit status, its start error and its log.</summary>
+internal static class AppRule
+{
+    private const int QuotedLines = 3;
+    private const int MaxQuoteLength = 200;
+
+    /// <summary>Finds a known error or an OOM kill.</summary>
+    public static RuleMatch? MatchRootCause(Fault fault)
+    {
+        foreach (var app in GetApps(fault))
+        {
+            var error = fault.Catalog.ExplainTask(LogScopes.App, [.. app.Log, app.Error ?? ""]);
+            if (error is { Cause: { } cause, NextStep: { } nextStep })
+            {
+                return new(Causes.KnownError, cause, nextStep, [new($"app {app.Name}", error.Line)]);
+            }
+
+            if (app.OutOfMemory)
+            {
+                return new(
+                    Causes.OutOfMemory,
+                    $"{app.Name} was killed because it ran out of memory.",
+                    "Raise the app's memory limit, or give the guest more memory.",
+                    []
+                );
+            }
+        }
+
+        return null;
+    }
+
+    public static RuleMatch? Match(Fault fault)
+    {
+        if (GetApps(fault) is not [var app, ..])
+        {
+            return null;
+        }
+
+        var summary = app switch
+        {
+            { Problem: AlertKinds.AppEngineDown } => "The Docker daemon has ended without a request to stop it.",
+            { Error: { } error } => $"It could not be started: “{PlainText.Shown(error, MaxQuoteLength)}”.",
+            { Log: [.., var line] } => $"Its last log line is “{PlainText.Shown(line, MaxQuoteLength)}”.",
+            _ => "Its log is empty or could not be read.",
+        };
+        return new(Causes.AppError, summary, ProblemKind.Get(app.Problem).Advice, []);
+    }
+
+    /// <summary>Returns the state of the first broken app as a sentence, or null if there is none.</summary>
+    public static string? Describe(Fault fault) =>
+        GetApps(fault) is [var app, ..] ? $"{fault.Guest} is running, but {DescribeState(app)}." : null;
+
+    /// <summary>Returns the state and the last log lines of each broken app, newest line first.</summary>
+    public static IEnumerable<DiagnosisEvidence> Quote(Fault fault) =>
+        GetApps(fault)
+            .SelectMany(app =>
+                app.Log.TakeLast(QuotedLines)
+                    .Reverse()
+                    .Select(line => new DiagnosisEvidence($"log of {app.Name}", line))
+                    .Prepend(RuleMatch.State(DescribeState(app)))
+            );
+
+    private static IReadOnlyList<AppFacts> GetApps(Fault fault) =>
+        fault.Symptom is Symptom.ServiceDown ? fault.Facts.Apps : [];
+
+    private static string DescribeState(AppFacts app)
+    {
+        var state = app.Problem switch
+        {
+            AlertKinds.AppEngineDown => "is down with Docker",
+            AlertKinds.AppRestarting => "keeps restarting",
+            AlertKinds.AppUnhealthy => "fails its health check",
+            _ => "has failed",
+        };
+        var exit = app.ExitCode is null or 0 ? "" : FormattableString.Invariant($" with exit code {app.ExitCode}");
+        return $"the app {app.Name} {state}{exit}{(app.OutOfMemory ? " (out of memory)" : "")}";
+    }
+}

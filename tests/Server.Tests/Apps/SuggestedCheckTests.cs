@@ -1,0 +1,82 @@
+using System.Net;
+using System.Text.Json;
+using Jarvis.Server.Apps;
+using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Apps.Storage;
+using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Notifications;
+using Jarvis.Server.Tests.Operations;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Jarvis.Server.Tests.Apps;
+
+public sealed class SuggestedCheckTests
+{
+    private const string Route = "/api/service-checks/suggestions";
+
+    [Fact]
+    public async Task Only_a_check_that_passes_is_suggested_until_it_is_accepted()
+    {
+        await using var healthy = await FakeWebhookServer.StartAsync();
+        await using var withLogin = await FakeWebhookServer.StartAsync();
+        withLogin.Respond = _ => (401, "{}");
+        await using var rig = new ToolRig
+        {
+            Cluster = await ClusterRig.StartAsync([1], [], TestServices.RemoveWorker<AppDiscoveryWorker>),
+        };
+        await rig.EnableDiscoveryAsync(new { names = (int[])[100] });
+        var record = (await rig.RefreshAppsAsync(100))!;
+        var cluster = rig.Cluster.Clusters.Only!;
+        Assert.Equal(
+            ["nginx http http://10.0.0.100/", "shop http http://10.0.0.100:8080/"],
+            Describe(await ListAsync())
+        );
+
+        GuestApp[] apps =
+        [
+            CreateApp("gitea", healthy.Address.Port, 3000),
+            CreateApp("grafana", withLogin.Address.Port, 3000),
+            CreateApp("redis", TestPorts.Next(), 6379),
+        ];
+        await rig
+            .Cluster.Server.Services.GetRequiredService<AppInventory>()
+            .UpdateAsync(
+                cluster,
+                cluster.Current.Guest(100)!,
+                _ => record with { Address = "127.0.0.1", Apps = apps },
+                ToolRig.Cancellation
+            );
+        var suggested = await ListAsync();
+        Assert.Equal(
+            [$"gitea http http://127.0.0.1:{healthy.Address.Port}/api/healthz", "grafana tcp 127.0.0.1"],
+            Describe(suggested)
+        );
+
+        Assert.False(suggested[0].GetProperty("settings").GetProperty("verifyCertificate").GetBoolean());
+
+        foreach (var check in suggested)
+        {
+            var body = new { vmid = 100, settings = check.GetProperty("settings") };
+            using var response = await rig.Cluster.RequestAsync(HttpMethod.Post, "/api/service-checks", body);
+            Assert.Equal(HttpStatusCode.Created, response.StatusCode);
+        }
+
+        Assert.Empty(await ListAsync());
+
+        async Task<List<JsonElement>> ListAsync() =>
+            [.. (await rig.Cluster.RequestAsync(Route)).GetProperty("items").EnumerateArray()];
+    }
+
+    private static GuestApp CreateApp(string name, int port, int innerPort) =>
+        new(AppKind.Docker, name)
+        {
+            Container = new(AppKind.Docker, name, name, name, name, "running"),
+            Ports = [new("tcp", "0.0.0.0", port, innerPort)],
+            LastStatus = new(AppState.Running, AppHealth.None),
+        };
+
+    private static IEnumerable<string> Describe(List<JsonElement> checks) =>
+        checks
+            .Select(check => check.GetProperty("settings"))
+            .Select(s => $"{s.GetProperty("name")} {s.GetProperty("kind")} {s.GetProperty("target")}");
+}
