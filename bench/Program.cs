@@ -48,6 +48,7 @@ IReadOnlyList<Scenario> scenarios =
     .. ExternalBench.Scenarios,
     .. ChatBench.Scenarios,
     .. BackupCoverageBench.Scenarios,
+    .. AppDiscoveryBench.Scenarios,
     .. SshBench.Scenarios,
     .. VoiceBench.Scenarios,
     .. SpokenActionBench.Scenarios,

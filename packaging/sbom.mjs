@@ -134,7 +134,8 @@ function formatNotices(components) {
   const sections = [...users].map(([text, lines]) => `${'='.repeat(80)}\n${lines.join('\n')}\n${'-'.repeat(80)}\n${text}\n`)
   const introduction =
     'Jarvis includes the following third-party software, fonts and model weights.\n' +
-    'It also includes SQLite, which is in the public domain.\n'
+    'It also includes SQLite, which is in the public domain.\n' +
+    'The app logos from Simple Icons are trademarks of their owners. They identify those apps and imply no endorsement.\n'
   return [introduction, ...sections].join('\n')
 }
 

@@ -4,6 +4,7 @@ import { brotliCompressSync, gzipSync } from 'node:zlib'
 import react from '@vitejs/plugin-react'
 import type { Plugin } from 'vite'
 import { defineConfig } from 'vitest/config'
+import { appIcons } from './scripts/appIcons.ts'
 
 const server = process.env.JARVIS_SERVER ?? 'http://127.0.0.1:5080'
 
@@ -86,7 +87,7 @@ const preloadChunks: Plugin = {
 const nodeTests = ['tests/bundle.test.ts', 'src/lib/taskQueue.test.ts']
 
 export default defineConfig({
-  plugins: [react(), listServiceWorkerAssets(), precompress(), preloadChunks],
+  plugins: [react(), appIcons, listServiceWorkerAssets(), precompress(), preloadChunks],
   build: {
     // noVNC uses top-level await, which needs ES2022 or later.
     target: 'es2023',

@@ -29,6 +29,8 @@ internal sealed class ProcessLoad : IAsyncDisposable
     public double Cpu =>
         (Ticks(_processId) - _ticksAtStart) / TicksPerSecond / Stopwatch.GetElapsedTime(_started).TotalSeconds * 100;
 
+    public static TimeSpan GetCpuTime(int processId) => TimeSpan.FromSeconds(Ticks(processId) / TicksPerSecond);
+
     public static (double Private, double Resident) Megabytes(int processId)
     {
         var fields = File.ReadLines($"/proc/{processId}/status")

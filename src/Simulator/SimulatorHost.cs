@@ -116,6 +116,9 @@ public sealed class SimulatorHost : IAsyncDisposable
             : null;
     }
 
+    /// <summary>Returns the digest that a tag, such as <c>redis:8</c>, points to in the simulated registry.</summary>
+    public static string GetImageDigest(string image) => SimulatedRegistry.GetDigest(image, isLatest: true);
+
     /// <summary>Repairs the damage that faults have left on a node.</summary>
     /// <exception cref="ArgumentException">There is no such node. The message lists the valid names.</exception>
     public void RepairNode(string node) => server.Cluster.Faults.RepairNode(node);

@@ -66,6 +66,7 @@ it('includes the overview and the hub clients in the first load, in few files', 
   expect(modules).toMatch(/\/src\/features\/overview\/OverviewPage\.tsx$/m)
   expect(modules).toMatch(/\/src\/features\/clusters\/live\.ts$/m)
   expect(modules).not.toMatch(/node_modules\/(?:@novnc|@xterm|uplot|react-markdown|@tanstack\/table-core)\//)
+  expect(modules).not.toMatch(/virtual:app-icons/)
   expect(names.length).toBeLessThan(10)
 })
 

@@ -77,6 +77,8 @@ const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/backups/drills', ['drills']],
   ['/c/lab/automation/runs', ['lab', 'runs']],
   ['/c/lab/backups/drills', ['lab', 'drills']],
+  ['/apps', []],
+  ['/c/lab/apps', ['lab']],
   ['/ha', []],
   ['/c/lab/ha', ['lab']],
   ['/updates/history', ['history']],
@@ -140,7 +142,7 @@ it.each(['admin', 'assistant', 'autonomy', 'cluster', 'keyword'])('/setup/%s is 
   expect(ids(steps)).toContain(id)
 })
 
-it.each(['config', 'snapshots', 'backups', 'tasks'])('/c/lab/guest/100/%s is a tab', (id) => {
+it.each(['config', 'snapshots', 'backups', 'tasks', 'apps'])('/c/lab/guest/100/%s is a tab', (id) => {
   expect(ids(guestTabs)).toContain(id)
 })
 

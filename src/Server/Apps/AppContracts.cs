@@ -98,12 +98,13 @@ public sealed record AppList(
 
 public sealed record RefreshAppsRequest(int Vmid, string? Cluster = null);
 
-/// <summary>Replaces the discovery settings of a cluster. Without a selector, all guests are read.</summary>
+/// <summary>Replaces the discovery settings of a cluster. Without a selector, all guests are read. Image checks send image names to their registries.</summary>
 public sealed record AppDiscoveryRequest(
     bool Enabled,
     string? Cluster = null,
     GuestSelector? Selector = null,
-    int IntervalMinutes = 3
+    int IntervalMinutes = 3,
+    bool CheckImages = true
 );
 
 /// <summary>The discovery settings of a cluster.</summary>
@@ -113,14 +114,22 @@ public sealed record AppDiscoveryRequest(
 /// <param name="IntervalMinutes">The configured interval.</param>
 /// <param name="VmIntervalMinutes">The interval of VMs, which the call budget can lengthen.</param>
 /// <param name="Guests">The number of guests that the selector matches.</param>
+/// <param name="CheckImages">Whether registries are asked for image updates.</param>
 public sealed record ClusterAppDiscovery(
     string Cluster,
     bool Enabled,
     GuestSelector? Selector,
     int IntervalMinutes,
     int VmIntervalMinutes,
-    int Guests
+    int Guests,
+    bool CheckImages
 );
+
+/// <summary>A cluster for which discovery is on.</summary>
+/// <param name="Cluster">The cluster's key.</param>
+/// <param name="IntervalMinutes">The configured interval.</param>
+/// <param name="VmIntervalMinutes">The interval of VMs, which the call budget can lengthen.</param>
+public sealed record DiscoveredCluster(string Cluster, int IntervalMinutes, int VmIntervalMinutes);
 
 /// <summary>The settings of all clusters, with the statement and the script to show before discovery is turned on.</summary>
 public sealed record AppDiscoveryStatus(string Statement, string Command, IReadOnlyList<ClusterAppDiscovery> Clusters);

@@ -104,7 +104,11 @@ internal sealed class AppReader(
     {
         var known = AppCatalog.Find(app);
         var address = AppAddress.Find(app, record.Address);
-        var update = updates.GetUpdate(app);
+        // The guest may have pulled another image since its last report.
+        var update =
+            status.State is AppState.Unknown
+                ? new(AppUpdateStatus.Unknown, "The app's state is unknown.")
+                : updates.GetUpdate(cluster.Key, app);
         var item = new AppItem
         {
             Id = AppText.CreateId(cluster.Key, guest.Vmid, app.Kind, app.Name),

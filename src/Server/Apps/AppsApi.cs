@@ -32,6 +32,10 @@ internal static class AppsApi
             .RequireAuthorization("viewer")
             .AllowScoped()
             .WithSummary("Lists the apps inside guests, and the guests that could not be read.");
+        apps.MapGet("/clusters", ListClustersAsync)
+            .RequireAuthorization("viewer")
+            .AllowScoped()
+            .WithSummary("Lists the clusters for which app discovery is on, with their intervals.");
         apps.MapPost("/refresh", RefreshAsync)
             .RequireAuthorization("operator")
             .AllowScoped()
@@ -69,6 +73,25 @@ internal static class AppsApi
         }
 
         return TypedResults.Ok(await reader.ListAsync(selected, vmid, cancellationToken));
+    }
+
+    private static async Task<Ok<DiscoveredCluster[]>> ListClustersAsync(
+        LiveClusters clusters,
+        AppDiscoveryStore store,
+        CancellationToken cancellationToken
+    )
+    {
+        await store.LoadAsync(cancellationToken);
+        var rows =
+            from cluster in clusters.All
+            let settings = store.Get(cluster.Key)
+            where settings.Enabled
+            select new DiscoveredCluster(
+                cluster.Key,
+                settings.IntervalMinutes,
+                (int)store.GetVmInterval(cluster).TotalMinutes
+            );
+        return TypedResults.Ok(rows.ToArray());
     }
 
     private static async Task<Results<Ok<AppList>, ProblemHttpResult>> RefreshAsync(
@@ -136,7 +159,8 @@ internal static class AppsApi
                 settings.Selector,
                 settings.IntervalMinutes,
                 (int)store.GetVmInterval(cluster).TotalMinutes,
-                cluster.Current.View.Guests.Count(settings.Matches)
+                cluster.Current.View.Guests.Count(settings.Matches),
+                settings.CheckImages
             );
         return TypedResults.Ok(new AppDiscoveryStatus(GuestInspector.Statement, GuestInspector.Script, [.. rows]));
     }
@@ -170,7 +194,12 @@ internal static class AppsApi
             return ApiError.BadRequest("APPS_SETTINGS", error).ToProblem();
         }
 
-        var settings = new AppDiscoverySettings(request.Enabled, request.Selector, request.IntervalMinutes);
+        var settings = new AppDiscoverySettings(
+            request.Enabled,
+            request.Selector,
+            request.IntervalMinutes,
+            request.CheckImages
+        );
         await store.SaveAsync(cluster.Key, settings, cancellationToken);
         var guests = settings.Selector is null
             ? "all guests"

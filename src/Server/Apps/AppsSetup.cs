@@ -2,6 +2,7 @@ using Jarvis.Server.Apps.Alerts;
 using Jarvis.Server.Apps.Chat;
 using Jarvis.Server.Apps.Commands;
 using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Apps.Images;
 using Jarvis.Server.Apps.Storage;
 using Jarvis.Server.Apps.Suggestions;
 using Jarvis.Server.Assistant.Intents;
@@ -26,7 +27,10 @@ internal static class AppsSetup
             .AddSingleton<GuestInspector>()
             .AddSingleton<AppRefresher>()
             .AddSingleton<RefreshLimiter>()
-            .AddSingleton<IAppUpdateSource, UnknownAppUpdateSource>()
+            .AddSingleton<RegistryClient>()
+            .AddSingleton<ImageChecker>()
+            .AddSingleton<IAppUpdateSource, ImageUpdateSource>()
+            .AddWorker<ImageCheckWorker>()
             .AddSingleton<AppReader>()
             .AddSingleton<AppLogReader>()
             .AddSingleton<AppNameSource>()

@@ -5,10 +5,5 @@ internal readonly record struct AppUpdate(AppUpdateStatus Status, string? Note =
 /// <summary>Answers whether an app has an update. It is asked for every listed app, so it answers from memory.</summary>
 internal interface IAppUpdateSource
 {
-    AppUpdate GetUpdate(GuestApp app);
-}
-
-internal sealed class UnknownAppUpdateSource : IAppUpdateSource
-{
-    public AppUpdate GetUpdate(GuestApp app) => new(AppUpdateStatus.Unknown);
+    AppUpdate GetUpdate(string cluster, GuestApp app);
 }

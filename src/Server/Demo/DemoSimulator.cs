@@ -54,6 +54,9 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     public (int Exit, string Out, string Err)? RunInGuest(int vmid, IReadOnlyList<string> command, string input) =>
         (_simulator as SimulatorHost)?.RunInGuest(vmid, command, input);
 
+    /// <summary>The digest of an image's tag in the simulated registry, or null if the demo is not running.</summary>
+    public string? GetImageDigest(string image) => IsRunning ? SimulatorHost.GetImageDigest(image) : null;
+
     public static string GetClusterName(string scenario) => $"{scenario} (simulated)";
 
     /// <summary>

@@ -5,7 +5,7 @@ using Jarvis.Server.Platform.Secrets;
 namespace Jarvis.Server.WebAccess;
 
 /// <summary>
-/// Restricts the HTTP requests of tools. Public hosts are allowed on ports 80 and 443. Hosts in your own networks are
+/// Restricts the HTTP requests of tools and image checks. Public hosts are allowed on ports 80 and 443. Hosts in your own networks are
 /// blocked unless listed here.
 /// </summary>
 public sealed partial class EgressOptions : IValidatableObject

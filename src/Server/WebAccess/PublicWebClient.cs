@@ -125,6 +125,65 @@ internal sealed class PublicWebClient : IDisposable
         CancellationToken cancellationToken
     ) => GetAsync(url, null, key, followRedirects: false, cancellationToken);
 
+    /// <summary>Follows redirects and returns the last response, whatever its status. Its body is not read.</summary>
+    /// <param name="method">HEAD or GET.</param>
+    /// <param name="url">The URL to request.</param>
+    /// <param name="accept">The accepted media types.</param>
+    /// <param name="bearerToken">A token that is sent only to the origin of <paramref name="url"/>, or null.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    /// <exception cref="UrlRefusedException">The URL, or a redirect, is not allowed.</exception>
+    /// <exception cref="ReadFailedException">The request failed.</exception>
+    internal async Task<HttpResponseMessage> RequestAsync(
+        HttpMethod method,
+        Uri url,
+        string accept,
+        string? bearerToken,
+        CancellationToken cancellationToken
+    )
+    {
+        _policy.Judge(url);
+        var origin = url.GetLeftPart(UriPartial.Authority);
+        for (var hop = 0; hop <= MaxRedirects; hop++)
+        {
+            using var request = new HttpRequestMessage(method, url);
+            request.Headers.Accept.ParseAdd(accept);
+            if (bearerToken is not null && url.GetLeftPart(UriPartial.Authority) == origin)
+            {
+                request.Headers.Authorization = new("Bearer", bearerToken);
+            }
+
+            var response = await SendAsync(request, cancellationToken);
+            if (FindRedirect(response) is not { } location)
+            {
+                return response;
+            }
+
+            response.Dispose();
+            var next = UrlPolicy.Read(new Uri(url, location).AbsoluteUri);
+            ValidateReferral(url, next);
+            url = next;
+        }
+
+        throw CreateRedirectLimitError(url);
+    }
+
+    /// <summary>Applies the rules for redirects to a URL that the response from <paramref name="url"/> names.</summary>
+    /// <exception cref="UrlRefusedException">The URL is not allowed.</exception>
+    internal void ValidateReferral(Uri url, Uri next) => ValidateHop(url, next, _policy.Judge(url));
+
+    /// <summary>Whether the URL's host and port are listed in <see cref="EgressOptions.Internal"/>.</summary>
+    internal bool IsListed(Uri url)
+    {
+        try
+        {
+            return _policy.Judge(url);
+        }
+        catch (UrlRefusedException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Buffers the whole response body. Fails if it exceeds the page size limit.</summary>
     internal static async Task<MemoryStream> ReadBodyAsync(
         HttpResponseMessage response,
@@ -183,10 +242,7 @@ internal sealed class PublicWebClient : IDisposable
                     );
                 }
 
-                if (
-                    (int)response.StatusCode is not (301 or 302 or 303 or 307 or 308)
-                    || response.Headers.Location is not { } location
-                )
+                if (FindRedirect(response) is not { } location)
                 {
                     throw new ReadFailedException(
                         string.Create(
@@ -205,30 +261,38 @@ internal sealed class PublicWebClient : IDisposable
                     );
                 }
 
-                if (url.Scheme == "https" && next.Scheme == "http")
-                {
-                    throw new UrlRefusedException(
-                        $"Refused a redirect from {url.Host} to {next.Host}: it is not encrypted."
-                    );
-                }
-
-                if (_policy.Judge(next) && !isInternal)
-                {
-                    throw new UrlRefusedException(
-                        $"Refused a redirect from {url.Host} to {next.Authority}: it is not a public host."
-                    );
-                }
-
+                ValidateHop(url, next, isInternal);
                 url = next;
             }
         }
 
-        throw new ReadFailedException(
+        throw CreateRedirectLimitError(url);
+    }
+
+    private static Uri? FindRedirect(HttpResponseMessage response) =>
+        (int)response.StatusCode is 301 or 302 or 303 or 307 or 308 ? response.Headers.Location : null;
+
+    private static ReadFailedException CreateRedirectLimitError(Uri url) =>
+        new(
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"Stopped at {url.Host} after more than {MaxRedirects} redirects."
             )
         );
+
+    private void ValidateHop(Uri url, Uri next, bool isInternal)
+    {
+        if (url.Scheme == "https" && next.Scheme == "http")
+        {
+            throw new UrlRefusedException($"Refused a redirect from {url.Host} to {next.Host}: it is not encrypted.");
+        }
+
+        if (_policy.Judge(next) && !isInternal)
+        {
+            throw new UrlRefusedException(
+                $"Refused a redirect from {url.Host} to {next.Authority}: it is not a public host."
+            );
+        }
     }
 
     private async Task<HttpResponseMessage> SendAsync(
@@ -250,6 +314,12 @@ internal sealed class PublicWebClient : IDisposable
             request.Headers.Add("X-Subscription-Token", key);
         }
 
+        return await SendAsync(request, cancellationToken);
+    }
+
+    private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        var url = request.RequestUri!;
         using var timeout = new CancellationTokenSource(ConnectTimeout * 2, _time);
         using var linkedSource = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try

@@ -150,6 +150,9 @@ internal sealed record AppSpec
     /// <summary>With a tag.</summary>
     public string? Image { get; set; }
 
+    /// <summary>The tag has moved since the image was pulled.</summary>
+    public bool ImageUpdate { get; set; }
+
     /// <summary>docker or podman.</summary>
     public string Engine { get; set; } = "docker";
 

@@ -169,6 +169,9 @@ public sealed class AppDiscoveryTests
         Assert.Contains(list.Items, app =>
             app is { Title: "Immich", Url: "http://192.168.10.41:2283/", Version: "v2.2.3" }
         );
+        Assert.Contains(list.Items, app => app is { Name: "sonarr", Update: AppUpdateStatus.Available });
+        Assert.Contains(list.Items, app => app is { Name: "radarr", Update: AppUpdateStatus.UpToDate });
+        Assert.Contains(list.Items, app => app is { Name: "pihole", Update: AppUpdateStatus.Unknown });
         Assert.Contains(list.Items, app => app is { Name: "pihole", Kind: AppKind.Script, State: AppState.Running });
     }
 }

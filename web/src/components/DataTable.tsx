@@ -32,6 +32,8 @@ interface Props<T> {
   readonly toolbar?: ReactNode
   readonly toolbarEnd?: ReactNode
   readonly groupBy?: ((row: T) => string) | undefined
+  /** The group that follows all others. */
+  readonly lastGroup?: string | undefined
   readonly selection?: ReadonlySet<string> | undefined
   readonly onSelectionChange?: ((ids: Set<string>) => void) | undefined
   /** Names a row's checkbox. */
@@ -41,7 +43,11 @@ interface Props<T> {
 
 type Line<T> = { readonly row: T } | { readonly group: string; readonly count: number }
 
-function toLines<T>(rows: readonly T[], groupBy: Props<T>['groupBy']): readonly Line<T>[] {
+function toLines<T>(
+  rows: readonly T[],
+  groupBy: Props<T>['groupBy'],
+  lastGroup: string | undefined,
+): readonly Line<T>[] {
   if (!groupBy) {
     return rows.map((row) => ({ row }))
   }
@@ -53,7 +59,10 @@ function toLines<T>(rows: readonly T[], groupBy: Props<T>['groupBy']): readonly 
     groups.set(group, members)
   }
   return [...groups]
-    .sort(([left], [right]) => collator.compare(left, right))
+    .sort(
+      ([left], [right]) =>
+        Number(left === lastGroup) - Number(right === lastGroup) || collator.compare(left, right),
+    )
     .flatMap(([group, members]) => [{ group, count: members.length }, ...members])
 }
 
@@ -100,9 +109,9 @@ interface TableProps<T> extends Props<T> {
 }
 
 function Table<T extends object>(props: TableProps<T>) {
-  const { rows, columns, visibleColumns, sort, getRowId, groupBy, selection } = props
+  const { rows, columns, visibleColumns, sort, getRowId, groupBy, lastGroup, selection } = props
   const sortedRows = useSortedRows(rows, columns, sort)
-  const lines = useMemo(() => toLines(sortedRows, groupBy), [sortedRows, groupBy])
+  const lines = useMemo(() => toLines(sortedRows, groupBy, lastGroup), [sortedRows, groupBy, lastGroup])
   const ids = useMemo(
     () => lines.filter((line) => 'row' in line).map((line) => getRowId(line.row)),
     [lines, getRowId],

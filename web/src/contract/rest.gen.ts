@@ -8125,6 +8125,42 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/apps/clusters": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists the clusters for which app discovery is on, with their intervals. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": readonly components["schemas"]["DiscoveredCluster"][];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/apps/refresh": {
         readonly parameters: {
             readonly query?: never;
@@ -10355,7 +10391,7 @@ export interface components {
             readonly budgetPerMinute: number;
             readonly paths: readonly components["schemas"]["ApiPathUsage"][];
         };
-        /** @description Replaces the discovery settings of a cluster. Without a selector, all guests are read. */
+        /** @description Replaces the discovery settings of a cluster. Without a selector, all guests are read. Image checks send image names to their registries. */
         readonly AppDiscoveryRequest: {
             readonly enabled: boolean;
             readonly cluster?: null | string;
@@ -10365,6 +10401,8 @@ export interface components {
              * @default 3
              */
             readonly intervalMinutes?: number;
+            /** @default true */
+            readonly checkImages?: boolean;
         };
         /** @description The settings of all clusters, with the statement and the script to show before discovery is turned on. */
         readonly AppDiscoveryStatus: {
@@ -11123,6 +11161,8 @@ export interface components {
              * @description The number of guests that the selector matches.
              */
             readonly guests: number;
+            /** @description Whether registries are asked for image updates. */
+            readonly checkImages: boolean;
         };
         /** @description A cluster in the list of clusters. */
         readonly ClusterListing: {
@@ -11482,6 +11522,21 @@ export interface components {
         };
         /** @enum {string} */
         readonly DiffLineKind: "unchanged" | "added" | "removed";
+        /** @description A cluster for which discovery is on. */
+        readonly DiscoveredCluster: {
+            /** @description The cluster's key. */
+            readonly cluster: string;
+            /**
+             * Format: int32
+             * @description The configured interval.
+             */
+            readonly intervalMinutes: number;
+            /**
+             * Format: int32
+             * @description The interval of VMs, which the call budget can lengthen.
+             */
+            readonly vmIntervalMinutes: number;
+        };
         /** @description A container template in a node's template index. */
         readonly DownloadableTemplate: {
             readonly template: string;
@@ -15462,6 +15517,7 @@ export type DiagnosisSource = components['schemas']['DiagnosisSource'];
 export type DiffHunk = components['schemas']['DiffHunk'];
 export type DiffLine = components['schemas']['DiffLine'];
 export type DiffLineKind = components['schemas']['DiffLineKind'];
+export type DiscoveredCluster = components['schemas']['DiscoveredCluster'];
 export type DownloadableTemplate = components['schemas']['DownloadableTemplate'];
 export type DownloadableTemplates = components['schemas']['DownloadableTemplates'];
 export type EarlierIncident = components['schemas']['EarlierIncident'];

@@ -22,6 +22,7 @@ export const filesPath = (cluster: string, node: string, at?: string): string =>
 export type ScopedPage =
   | 'overview'
   | 'guests'
+  | 'apps'
   | 'nodes'
   | 'storage'
   | 'capacity'

@@ -4,7 +4,12 @@ using Jarvis.Server.Clusters.State;
 namespace Jarvis.Server.Apps.Discovery;
 
 /// <summary>The discovery settings of a cluster. Without a selector, all guests are read.</summary>
-internal sealed record AppDiscoverySettings(bool Enabled, GuestSelector? Selector = null, int IntervalMinutes = 3)
+internal sealed record AppDiscoverySettings(
+    bool Enabled,
+    GuestSelector? Selector = null,
+    int IntervalMinutes = 3,
+    bool CheckImages = true
+)
 {
     public const int MaxIntervalMinutes = 60;
 

@@ -126,6 +126,8 @@ internal sealed class AppDiscoveryWorker(
             _reads.Add((cluster, guest, read));
         }
 
+        settings.SetWaitPerVm(cluster.Key, pacer.WaitPerVm);
+
         bool TryReserve(GuestView guest, GuestAppRecord? record)
         {
             if (guest.Type is GuestType.Container)
@@ -151,7 +153,9 @@ internal sealed class AppDiscoveryWorker(
             return [];
         }
 
-        var vmInterval = settings.GetVmInterval(cluster);
+        var vmInterval = shell.IsSimulated(cluster.Key)
+            ? TimeSpan.FromMinutes(selection.IntervalMinutes)
+            : DiscoveryPacer.GetPlannedVmInterval(cluster.Current.View, selection);
         var verifying = incidents
             .Open.Where(i => i.Cluster == cluster.Key && i.State is IncidentState.Verifying && AlertKinds.IsApp(i.Kind))
             .Select(incident => incident.Target)

@@ -16,6 +16,7 @@ internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, Simulat
         IIntegrationStatus
 {
     private readonly ConcurrentDictionary<string, AppDiscoverySettings> _settings = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, TimeSpan> _waitsPerVm = new(StringComparer.Ordinal);
     private volatile bool _isLoaded;
 
     public event Action? Saved;
@@ -32,11 +33,18 @@ internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, Simulat
     public AppDiscoverySettings Get(string cluster) =>
         _settings.GetValueOrDefault(cluster) ?? new(Enabled: simulated.IsSimulated(cluster));
 
-    /// <summary>The interval of VMs, which the call budget can lengthen. The demo's VMs cost no calls.</summary>
+    /// <summary>The real interval of VMs, which the call budget can lengthen. The demo's VMs cost no calls.</summary>
     public TimeSpan GetVmInterval(LiveCluster cluster) =>
         simulated.IsSimulated(cluster.Key)
             ? TimeSpan.FromMinutes(Get(cluster.Key).IntervalMinutes)
-            : DiscoveryPacer.GetVmInterval(cluster.Unfiltered.View, Get(cluster.Key));
+            : DiscoveryPacer.GetVmInterval(
+                cluster.Unfiltered.View,
+                Get(cluster.Key),
+                _waitsPerVm.GetValueOrDefault(cluster.Key)
+            );
+
+    /// <summary>Records <see cref="DiscoveryPacer.WaitPerVm"/>, in memory.</summary>
+    public void SetWaitPerVm(string cluster, TimeSpan wait) => _waitsPerVm[cluster] = wait;
 
     /// <exception cref="DbException">The settings cannot be read.</exception>
     public async Task LoadAsync(CancellationToken cancellationToken)
@@ -71,6 +79,7 @@ internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, Simulat
     public Task OnDeletedAsync(string key)
     {
         _settings.TryRemove(key, out _);
+        _waitsPerVm.TryRemove(key, out _);
         return Task.CompletedTask;
     }
 

@@ -109,9 +109,10 @@ internal sealed class AppReportWriter(VirtualCluster cluster, VirtualGuest guest
         foreach (var app in containers)
         {
             var image = app.Spec.Image!;
-            var build = guest.AppVersions.Updated.Contains(app.Spec.Name) ? AppVersions.GetNewerBuild(image) : image;
-            var imageId = $"sha256:{Hash(build)}";
-            var digest = $"{image[..image.LastIndexOf(':')]}@sha256:{Hash($"manifest {build}")}";
+            var isUpdated = guest.AppVersions.Updated.Contains(app.Spec.Name);
+            var imageId = $"sha256:{Hash(isUpdated ? AppVersions.GetNewerBuild(image) : image)}";
+            var isLatest = isUpdated || !app.Spec.ImageUpdate;
+            var digest = $"{image[..image.LastIndexOf(':')]}@{SimulatedRegistry.GetDigest(image, isLatest)}";
             Add($"container {engine} {Describe(app, imageId).ToJsonString()}");
             Add($"image {engine} {new JsonArray(imageId, new JsonArray((JsonNode)digest)).ToJsonString()}");
         }

@@ -11,6 +11,7 @@ import { getScope } from '../routing/scope.ts'
 import { createPaletteSearch } from './entries.ts'
 import type { PaletteEntry } from './paletteEntry.ts'
 import { type IndexSearch, useIndexEntries } from './useIndexEntries.ts'
+import { usePaletteApps } from './usePaletteApps.ts'
 import './command-palette.css'
 
 const MAX_RESULTS = 30
@@ -58,7 +59,11 @@ function getFooterText(query: string | null, resultCount: number, status: IndexS
 
 export default function CommandPalette() {
   const [clusters] = useState(getClusters)
-  const [search] = useState(() => createPaletteSearch(clusters, useSessionStore.getState().role))
+  const apps = usePaletteApps()
+  const search = useMemo(
+    () => createPaletteSearch(clusters, useSessionStore.getState().role, apps),
+    [clusters, apps],
+  )
   const [query, setQuery] = useState(() => useOverlayStore.getState().typed)
   // The input renders before the results, which take longer with thousands of guests.
   const deferredQuery = useDeferredValue<string | null>(query, null)

@@ -1,5 +1,7 @@
 import type { GuestView } from '../../contract/hubs.gen.ts'
+import type { AppItem } from '../../contract/rest.gen.ts'
 import { formatGuest } from '../../features/actions/resourceActions.ts'
+import { appPath, formatAppGuest, getAppStatus } from '../../features/apps/appDisplay.ts'
 import { canOpen, hasRole, type Role, useSessionStore } from '../../features/auth/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { supportsHa } from '../../features/clusters/supportsHa.ts'
@@ -66,7 +68,21 @@ function getResourceEntries({ key, header, nodes, guests, storages }: Cluster): 
   ]
 }
 
-function getPageEntries(clusters: readonly Cluster[], role: Role | null): PaletteEntry[] {
+const createAppEntry = (app: AppItem, clusters: readonly Cluster[]): PaletteEntry =>
+  createEntry({
+    kind: 'app',
+    title: app.title,
+    detail: `${formatAppGuest(app)} · ${clusters.find(({ key }) => key === app.cluster)?.header.name ?? app.cluster}`,
+    keywords: `${app.name} ${app.project ?? ''} ${app.kind}`,
+    status: getAppStatus(app),
+    action: appPath(app),
+  })
+
+function getPageEntries(
+  clusters: readonly Cluster[],
+  role: Role | null,
+  discoversApps: boolean,
+): PaletteEntry[] {
   const user = { role, scope: useSessionStore.getState().scope }
   const scopes = clusters.map(({ key, header }) => ({ key, name: header.name }))
   const scopesWithAll = scopes.length > 1 ? [...scopes, { key: '', name: 'All clusters' }] : scopes
@@ -74,6 +90,7 @@ function getPageEntries(clusters: readonly Cluster[], role: Role | null): Palett
     ...allDestinations
       .filter((destination) => canOpen(user, destination))
       .filter(({ requires }) => requires !== 'ha' || clusters.some(supportsHa))
+      .filter(({ requires }) => requires !== 'apps' || discoversApps || hasRole(role, 'admin'))
       .flatMap(({ title, target, keywords }) =>
         isScoped(target)
           ? scopesWithAll.map(({ key, name }) =>
@@ -111,10 +128,11 @@ function getOpenGuestCommands(clusters: readonly Cluster[]): PaletteEntry[] {
   return cluster && guest ? [...getPowerCommands(cluster, guest), ...getGuestCommands(cluster, guest)] : []
 }
 
-/** The entries that do not depend on the query. */
+/** The entries that do not depend on the query. `apps` is null while app discovery is off. */
 export function buildPaletteEntries(
   clusters: readonly Cluster[],
   role: Role | null,
+  apps: readonly AppItem[] | null = null,
 ): readonly PaletteEntry[] {
   const isOperator = hasRole(role, 'operator')
   const terminalsCommand = createCommand('Terminals', '', 'ssh shell sessions', () => setOverlay('terminals'))
@@ -129,10 +147,11 @@ export function buildPaletteEntries(
         action: scopedPath(key, 'overview'),
       }),
     ),
-    ...getPageEntries(clusters, role),
+    ...getPageEntries(clusters, role, apps !== null),
     ...(isOperator ? [...clusters.flatMap(getClusterCommands), terminalsCommand] : []),
     ...getAppCommands(),
     ...clusters.flatMap(getResourceEntries),
+    ...(apps ?? []).map((app) => createAppEntry(app, clusters)),
   ]
 }
 
@@ -160,10 +179,14 @@ const createAddressEntry = (address: string): PaletteEntry =>
   })
 
 /** Creates a search over a fixed state, so that the results do not move while the palette is open. */
-export function createPaletteSearch(clusters: readonly Cluster[], role: Role | null) {
+export function createPaletteSearch(
+  clusters: readonly Cluster[],
+  role: Role | null,
+  apps: readonly AppItem[] | null = null,
+) {
   let entries: readonly PaletteEntry[] | undefined
   return (query: string, limit: number): readonly PaletteEntry[] => {
-    entries ??= buildPaletteEntries(clusters, role)
+    entries ??= buildPaletteEntries(clusters, role, apps)
     if (IPV4_ADDRESS.test(query.trim())) {
       return [createAddressEntry(query.trim())]
     }

@@ -1,11 +1,11 @@
 export interface PaletteEntry {
   readonly id: string
-  readonly kind: 'node' | 'guest' | 'storage' | 'cluster' | 'page' | 'setting' | 'manual' | 'command'
+  readonly kind: 'node' | 'guest' | 'app' | 'storage' | 'cluster' | 'page' | 'setting' | 'manual' | 'command'
   readonly title: string
   readonly detail: string
   /** The title and the other search terms, in lower case. */
   readonly searchTexts: readonly [title: string, keywords: string]
-  /** The status of a node, guest or storage. */
+  /** The status of a node, guest, app or storage. */
   readonly status: string | null
   /** A path to open, or a function to run. */
   readonly action: string | (() => void)

@@ -14,7 +14,7 @@ export interface Destination extends Searchable {
   /** Which users with a scope the search suggests the page to. Default: all. */
   readonly scope?: 'none' | 'wholeClusters'
   /** The integration without which the search does not suggest the page. */
-  readonly requires?: 'home' | 'cameras' | 'ha'
+  readonly requires?: 'home' | 'cameras' | 'ha' | 'apps'
 }
 
 export const destinations = {
@@ -31,6 +31,13 @@ export const destinations = {
     key: 'g',
     keywords: 'vms virtual machines containers lxc',
     examples: ['open the guest table', 'go to the page with all VMs and containers'],
+  },
+  apps: {
+    title: 'Apps',
+    target: 'apps',
+    keywords: 'docker podman compose applications',
+    requires: 'apps',
+    examples: ['open the apps page', 'go to the page with the Docker containers'],
   },
   nodes: {
     title: 'Nodes',

@@ -67,6 +67,7 @@ export const pages: readonly PageDefinition[] = [
     ['/c/$cluster/capacity', '/capacity'],
     () => import('../../features/capacity/CapacityPage.tsx'),
   ),
+  clusterPage('apps', ['/c/$cluster/apps', '/apps'], () => import('../../features/apps/AppsPage.tsx')),
   clusterPage('ha', ['/c/$cluster/ha', '/ha'], () => import('../../features/ha/HaPage.tsx')),
   clusterPage(
     'problems',

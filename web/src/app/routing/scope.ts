@@ -10,6 +10,7 @@ const SCOPED_PAGES = new Map<string, ScopedPage>([
   ['past', 'overview'],
   ['guests', 'guests'],
   ['guest', 'guests'],
+  ['apps', 'apps'],
   ['nodes', 'nodes'],
   ['node', 'nodes'],
   ['storage', 'storage'],

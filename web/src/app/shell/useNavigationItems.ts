@@ -1,5 +1,6 @@
 import {
   Activity,
+  AppWindow,
   Archive,
   Boxes,
   Cctv,
@@ -15,6 +16,7 @@ import {
   Workflow,
 } from 'lucide-react'
 import { useShallow } from 'zustand/react/shallow'
+import { useDiscoveredClusters } from '../../features/apps/useDiscoveredClusters.ts'
 import { useHasWholeClusters } from '../../features/auth/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { useClusterStore } from '../../features/clusters/store.ts'
@@ -47,6 +49,7 @@ export interface NavigationItem {
 const SECTIONS: readonly (readonly [SectionId, LucideIcon])[] = [
   ['overview', LayoutDashboard],
   ['guests', Boxes],
+  ['apps', AppWindow],
   ['nodes', Server],
   ['storage', HardDrive],
   ['backups', Archive],
@@ -115,6 +118,7 @@ export function useNavigationItems(): readonly NavigationItem[] {
   const hasWholeClusters = useHasWholeClusters()
   const configured: Partial<Record<SectionId, boolean>> = {
     ...useIntegrations(),
+    apps: useDiscoveredClusters(scope).length > 0,
     ha: supportsHa && hasWholeClusters,
   }
   const badges = useBadges(scope)

@@ -27,6 +27,7 @@ const verbs: readonly (readonly [string, string, string])[] = [
   ['Remove', 'Removing', 'Removed'],
   ['Replicate', 'Replicating', 'Replicated'],
   ['Resize', 'Resizing', 'Resized'],
+  ['Restart', 'Restarting', 'Restarted'],
   ['Restore', 'Restoring', 'Restored'],
   ['Resume', 'Resuming', 'Resumed'],
   ['Revert', 'Reverting', 'Reverted'],

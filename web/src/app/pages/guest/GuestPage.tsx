@@ -4,6 +4,7 @@ import { Page } from '../../../components/Page.tsx'
 import { PageTabs } from '../../../components/PageTabs.tsx'
 import type { GuestView } from '../../../contract/hubs.gen.ts'
 import { formatGuest } from '../../../features/actions/resourceActions.ts'
+import { useDiscoveredClusters } from '../../../features/apps/useDiscoveredClusters.ts'
 import { formatGuestType } from '../../../features/clusters/resources/guestFacts.ts'
 import { useClusterStore } from '../../../features/clusters/store.ts'
 import { GuestButtons } from '../../../features/guests/detail/GuestButtons.tsx'
@@ -24,6 +25,7 @@ export default function GuestPage({ cluster, params }: PageProps) {
   const guest = useClusterStore(({ clusters }) => clusters[cluster]?.guests.get(vmid))
   const clusterName = useClusterStore(({ clusters }) => clusters[cluster]?.header.name)
   const isPhone = useIsPhone()
+  const discoversApps = useDiscoveredClusters(cluster).length > 0
   const breadcrumb = [{ label: 'Guests', to: scopedPath(cluster, 'guests') }]
   if (!guest) {
     return (
@@ -36,6 +38,8 @@ export default function GuestPage({ cluster, params }: PageProps) {
   const path = guestPath(cluster, vmid)
   const isDeleteLink = params.tab === 'delete'
   const tab = isDeleteLink ? guestTabs[0] : guestTabs.find(({ id }) => id === (params.tab ?? ''))
+  const showsApps = tab?.id === 'apps' || (discoversApps && !guest.template)
+  const tabs = guestTabs.filter(({ id }) => id !== 'apps' || showsApps)
   const buttons = <GuestButtons cluster={cluster} guest={guest} />
   return (
     <Page
@@ -60,7 +64,7 @@ export default function GuestPage({ cluster, params }: PageProps) {
       {isPhone && <div className="inline guest-buttons">{buttons}</div>}
       <PageTabs
         label="Guest sections"
-        tabs={guestTabs.map(({ id, title }) => ({
+        tabs={tabs.map(({ id, title }) => ({
           title,
           href: id ? `${path}/${id}` : path,
           current: id === tab?.id,

@@ -1,3 +1,4 @@
+import { GuestAppsTab } from '../../../features/apps/GuestAppsTab.tsx'
 import { GuestBackupsTab } from '../../../features/guests/detail/GuestBackupsTab.tsx'
 import { HardwareTab } from '../../../features/guests/detail/HardwareTab.tsx'
 import { SnapshotsTab } from '../../../features/guests/detail/SnapshotsTab.tsx'
@@ -9,6 +10,7 @@ import { GuestChangesTab } from '../ChangesTabs.tsx'
 /** The IDs are part of the URL. */
 export const guestTabs = [
   { id: '', title: 'Summary', Component: SummaryTab },
+  { id: 'apps', title: 'Apps', Component: GuestAppsTab },
   { id: 'config', title: 'Hardware', Component: HardwareTab },
   { id: 'snapshots', title: 'Snapshots', Component: SnapshotsTab },
   { id: 'backups', title: 'Backups', Component: GuestBackupsTab },

@@ -20,7 +20,11 @@ const DEFAULT_GROUP = 'System'
 
 const groups: readonly (SettingsGroup & { readonly sectionIds: readonly string[] })[] = [
   { title: 'Personal', sectionIds: ['account', 'appearance', 'apps'], links: [] },
-  { title: 'Infrastructure', sectionIds: ['clusters', 'ssh', 'monitoring', 'notifications'], links: [] },
+  {
+    title: 'Infrastructure',
+    sectionIds: ['clusters', 'ssh', 'app-discovery', 'monitoring', 'notifications'],
+    links: [],
+  },
   { title: 'Access', sectionIds: ['users', 'sso', 'safety', 'keys', 'wall'], links: [] },
   {
     title: 'Assistant',

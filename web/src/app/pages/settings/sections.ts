@@ -122,6 +122,18 @@ export const sections: readonly SettingsSection[] = [
     view: lazy(() => import('../../../features/ssh/SshSettings.tsx')),
   },
   {
+    id: 'app-discovery',
+    title: 'Apps',
+    role: 'admin',
+    settings: ['App discovery', 'Discover apps', 'Check for image updates'],
+    examples: [
+      'turn on app discovery',
+      'set up Docker container discovery',
+      'stop contacting image registries',
+    ],
+    view: lazy(() => import('../../../features/apps/AppSettings.tsx')),
+  },
+  {
     id: 'notifications',
     title: 'Notifications',
     role: 'operator',

@@ -1,0 +1,227 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+
+namespace Jarvis.Server.Apps.Images;
+
+/// <summary>Remembers the digest of each tag for all guests, and decides when a registry is asked again.</summary>
+internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
+{
+    internal const int MaxLookupsPerHour = 300;
+    private const int MaxTagsPerPass = 10;
+    private const int MaxOriginsPerCheck = 4;
+    private const int MaxDigestsPerOrigin = 3;
+
+    internal static readonly TimeSpan Interval = TimeSpan.FromHours(6);
+    internal static readonly TimeSpan MaxAge = Interval * 3;
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan MinInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan OutagePause = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan RateLimitPause = TimeSpan.FromHours(1);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromDays(1);
+
+    private readonly ConcurrentDictionary<ImageTag, TagState> _tags = new();
+    private readonly ConcurrentDictionary<string, Pause> _pauses = new(StringComparer.Ordinal);
+    private readonly ConcurrentQueue<DateTimeOffset> _lookups = new();
+
+    public AppUpdate GetUpdate(PulledImage image)
+    {
+        var now = time.GetUtcNow();
+        var state = _tags.GetValueOrDefault(image.Tag);
+        var isCurrent = state?.Digest is not null && now - state.CheckedAt <= MaxAge;
+        var isLatest = isCurrent && image.Digests.Contains(state!.Digest);
+        bool? isFromRegistry = isCurrent && state!.Origins.TryGetValue(image.Identity, out var found) ? found : null;
+        // A tag that has moved stays moved during an outage.
+        if (!isLatest && isFromRegistry is true)
+        {
+            return new(AppUpdateStatus.Available, ImageNotes.Available);
+        }
+
+        if (isLatest && state!.Failure is null)
+        {
+            return new(AppUpdateStatus.UpToDate, ImageNotes.UpToDate);
+        }
+
+        if ((state?.Failure ?? FindPause(image.Tag, now)?.Reason) is { } failure)
+        {
+            return new(AppUpdateStatus.Unknown, ImageNotes.Describe(failure));
+        }
+
+        var pendingNote = state is null || isCurrent ? ImageNotes.NotChecked : ImageNotes.Expired;
+        return new(AppUpdateStatus.Unknown, isFromRegistry is false ? ImageNotes.Foreign : pendingNote);
+    }
+
+    /// <summary>Checks the first tags that are due, one at a time per registry. Calls must not overlap.</summary>
+    public Task CheckDueAsync(IEnumerable<PulledImage> images, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        DeleteExpired(now);
+        var registries = images
+            .Where(image => image.HasRegistryDigests)
+            .GroupBy(image => image.Tag)
+            .Where(tag => FindPause(tag.Key, now) is null && IsDue(tag, now))
+            .Take(MaxTagsPerPass)
+            .GroupBy(tag => tag.Key.Repository.Registry, StringComparer.Ordinal);
+        return Task.WhenAll(
+            registries.Select(async tags =>
+            {
+                foreach (var tag in tags)
+                {
+                    await CheckAsync(tag.Key, [.. tag.DistinctBy(image => image.Identity)], cancellationToken);
+                }
+            })
+        );
+    }
+
+    /// <summary>A newly pulled image can be newer than the remembered digest, so it is not compared with it.</summary>
+    private bool IsDue(IGrouping<ImageTag, PulledImage> tag, DateTimeOffset now)
+    {
+        if (!_tags.TryGetValue(tag.Key, out var state) || now >= state.DueAt)
+        {
+            return true;
+        }
+
+        return state.Failure is null
+            && now - state.CheckedAt >= MinInterval
+            && tag.Any(image => !image.Digests.Contains(state.Digest) && !state.Origins.ContainsKey(image.Identity));
+    }
+
+    private async Task CheckAsync(ImageTag tag, List<PulledImage> images, CancellationToken cancellationToken)
+    {
+        if (await TryLookUpAsync(tag, tag.Name, cancellationToken) is not { } response)
+        {
+            return;
+        }
+
+        var now = time.GetUtcNow();
+        var state = _tags.GetValueOrDefault(tag) ?? new();
+        if (response.Digest is not { } digest)
+        {
+            _tags[tag] = AddFailure(state, response.Status, now);
+            return;
+        }
+
+        // An image that the registry did not have may have been pushed since.
+        var origins = state
+            .Origins.Where(origin => origin.Value || now < state.DueAt)
+            .IntersectBy(images.Select(image => image.Identity), origin => origin.Key)
+            .ToDictionary(StringComparer.Ordinal);
+        foreach (var image in images.Where(i => i.Digests.Contains(digest) || i.Digests.Contains(state.Digest)))
+        {
+            origins[image.Identity] = true;
+        }
+
+        RegistryStatus? failure = null;
+        foreach (var image in images.Where(i => !origins.ContainsKey(i.Identity)).Take(MaxOriginsPerCheck))
+        {
+            var status = await FindOriginAsync(image, cancellationToken);
+            if (status is not (RegistryStatus.Found or RegistryStatus.NotFound))
+            {
+                failure = status;
+                break;
+            }
+
+            origins[image.Identity] = status is RegistryStatus.Found;
+        }
+
+        _tags[tag] = new()
+        {
+            Digest = digest,
+            CheckedAt = now,
+            DueAt = now + (failure is { } cause && IsTemporary(cause) ? RetryInterval : Interval),
+            Failure = failure,
+            Origins = origins,
+        };
+    }
+
+    /// <summary>An engine can also report digests for an image that it built. Only the registry knows whether it has them.</summary>
+    private async Task<RegistryStatus?> FindOriginAsync(PulledImage image, CancellationToken cancellationToken)
+    {
+        foreach (var digest in image.Digests.Take(MaxDigestsPerOrigin))
+        {
+            var status = (await TryLookUpAsync(image.Tag, digest, cancellationToken))?.Status;
+            if (status is not RegistryStatus.NotFound)
+            {
+                return status;
+            }
+        }
+
+        return RegistryStatus.NotFound;
+    }
+
+    /// <summary>Returns null without a request if the registry is paused or the hourly limit is reached.</summary>
+    private async Task<RegistryResponse?> TryLookUpAsync(
+        ImageTag tag,
+        string reference,
+        CancellationToken cancellationToken
+    )
+    {
+        lock (_lookups)
+        {
+            if (_lookups.Count >= MaxLookupsPerHour || FindPause(tag, time.GetUtcNow()) is not null)
+            {
+                return null;
+            }
+
+            _lookups.Enqueue(time.GetUtcNow());
+        }
+
+        var response = await client.GetDigestAsync(tag.Repository, reference, cancellationToken);
+        if (IsTemporary(response.Status))
+        {
+            var usual = response.Status is RegistryStatus.RateLimited ? RateLimitPause : OutagePause;
+            var ticks = Math.Clamp((response.RetryAfter ?? usual).Ticks, MinInterval.Ticks, MaxPause.Ticks);
+            _pauses[tag.Repository.Registry] = new(response.Status, time.GetUtcNow().AddTicks(ticks));
+        }
+
+        return response;
+    }
+
+    private static bool IsTemporary(RegistryStatus status) =>
+        status is RegistryStatus.RateLimited or RegistryStatus.Unreachable;
+
+    private static TagState AddFailure(TagState state, RegistryStatus status, DateTimeOffset now) =>
+        IsTemporary(status)
+            ? state with
+            {
+                Failure = status,
+                DueAt = now + RetryInterval,
+            }
+            : new() { Failure = status, DueAt = now + Interval };
+
+    private Pause? FindPause(ImageTag tag, DateTimeOffset now) =>
+        _pauses.TryGetValue(tag.Repository.Registry, out var pause) && now < pause.Until ? pause : null;
+
+    private void DeleteExpired(DateTimeOffset now)
+    {
+        while (_lookups.TryPeek(out var oldest) && (now - oldest).Duration() >= TimeSpan.FromHours(1))
+        {
+            _lookups.TryDequeue(out _);
+        }
+
+        foreach (var (tag, _) in _tags.Where(entry => now - entry.Value.DueAt > MaxAge))
+        {
+            _tags.TryRemove(tag, out _);
+        }
+
+        foreach (var (registry, _) in _pauses.Where(entry => now >= entry.Value.Until))
+        {
+            _pauses.TryRemove(registry, out _);
+        }
+    }
+
+    private sealed record Pause(RegistryStatus Reason, DateTimeOffset Until);
+
+    private sealed record TagState
+    {
+        /// <summary>The tag's digest at <see cref="CheckedAt"/>.</summary>
+        public string? Digest { get; init; }
+        public DateTimeOffset CheckedAt { get; init; }
+        public DateTimeOffset DueAt { get; init; }
+
+        /// <summary>Why the last attempt failed.</summary>
+        public RegistryStatus? Failure { get; init; }
+
+        /// <summary>Whether each image that guests had at that time came from the registry.</summary>
+        public IReadOnlyDictionary<string, bool> Origins { get; init; } = ImmutableDictionary<string, bool>.Empty;
+    }
+}

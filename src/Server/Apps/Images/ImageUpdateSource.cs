@@ -1,0 +1,42 @@
+using Jarvis.Server.Apps.Storage;
+using Jarvis.Server.Demo;
+using Jarvis.Server.Hosts.Ssh;
+
+namespace Jarvis.Server.Apps.Images;
+
+/// <summary>Compares a container's image with the digest of its tag. The demo's registry answers in this process.</summary>
+internal sealed class ImageUpdateSource(
+    ImageChecker checker,
+    AppDiscoveryStore settings,
+    SimulatedHosts simulated,
+    DemoSimulator demo
+) : IAppUpdateSource
+{
+    public AppUpdate GetUpdate(string cluster, GuestApp app)
+    {
+        if (app.Container is not { } container)
+        {
+            return new(AppUpdateStatus.Unknown, ImageNotes.NotContainer);
+        }
+
+        if (!settings.Get(cluster).CheckImages)
+        {
+            return new(AppUpdateStatus.Unknown, ImageNotes.Off);
+        }
+
+        var (image, reason) = PulledImage.FromContainer(container);
+        if (image is null)
+        {
+            return new(AppUpdateStatus.Unknown, reason);
+        }
+
+        if (simulated.IsSimulated(cluster) && demo.GetImageDigest(container.Image) is { } digest)
+        {
+            return image.Digests.Contains(digest)
+                ? new(AppUpdateStatus.UpToDate, ImageNotes.UpToDate)
+                : new(AppUpdateStatus.Available, ImageNotes.Available);
+        }
+
+        return image.HasRegistryDigests ? checker.GetUpdate(image) : new(AppUpdateStatus.Unknown, ImageNotes.Local);
+    }
+}

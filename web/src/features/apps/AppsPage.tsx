@@ -1,0 +1,29 @@
+import { Page } from '../../components/Page.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { formatCount } from '../../lib/format.ts'
+import type { PageProps } from '../../lib/pageProps.ts'
+import { AppTable } from './AppTable.tsx'
+import { DiscoveryOff, IntervalNotes, UnreadGuests } from './DiscoveryNotices.tsx'
+import { useApps } from './useApps.ts'
+
+export default function AppsPage({ cluster }: PageProps) {
+  const apps = useApps(cluster, null)
+  const count = apps.data?.items.length
+  return (
+    <Page title="Apps" status={count ? <span className="dim">{formatCount(count, 'app')}</span> : null}>
+      <QueryBoundary subject="apps" query={apps}>
+        {(list) =>
+          list.enabled ? (
+            <>
+              <UnreadGuests guests={list.unread} />
+              <IntervalNotes cluster={cluster} />
+              <AppTable cluster={cluster} vmid={null} list={list} />
+            </>
+          ) : (
+            <DiscoveryOff title="App discovery is off" />
+          )
+        }
+      </QueryBoundary>
+    </Page>
+  )
+}

@@ -1,0 +1,48 @@
+import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { Notice } from '../../components/Notice.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import type { GuestView } from '../../contract/hubs.gen.ts'
+import { useHasRole } from '../auth/store.ts'
+import { AppTable } from './AppTable.tsx'
+import { DiscoveryOff, IntervalNotes } from './DiscoveryNotices.tsx'
+import { useApps, useRefreshApps } from './useApps.ts'
+
+export function GuestAppsTab({ cluster, guest }: { readonly cluster: string; readonly guest: GuestView }) {
+  const { vmid, name, status } = guest
+  const apps = useApps(cluster, vmid)
+  const refresh = useRefreshApps()
+  const refreshButton = useHasRole('operator') && status === 'running' && (
+    <button
+      type="button"
+      className="btn"
+      disabled={refresh.isPending}
+      onClick={() => refresh.mutate({ cluster, vmid, guestName: name })}
+    >
+      {refresh.isPending ? 'Refreshing…' : 'Refresh apps'}
+    </button>
+  )
+  return (
+    <QueryBoundary subject="apps" query={apps}>
+      {(list) => {
+        if (!list.enabled) {
+          return <DiscoveryOff title="App discovery is off for this guest" />
+        }
+        if (list.items.length === 0 && status !== 'running') {
+          return <Notice title="Apps are read while the guest is running" />
+        }
+        return (
+          <>
+            {list.unread[0] && (
+              <Notice title="Cannot read all apps" tone="warn" banner>
+                <p>{list.unread[0].reason}</p>
+              </Notice>
+            )}
+            <ErrorMessage error={refresh.error} />
+            {guest.type === 'vm' && <IntervalNotes cluster={cluster} />}
+            <AppTable cluster={cluster} vmid={vmid} list={list} toolbarEnd={refreshButton} />
+          </>
+        )
+      }}
+    </QueryBoundary>
+  )
+}

@@ -1,0 +1,75 @@
+import { Link } from '@tanstack/react-router'
+import { ExternalLink } from 'lucide-react'
+import { Badge } from '../../components/Badge.tsx'
+import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { statusAppearance } from '../../components/statusAppearance.ts'
+import type { AppItem } from '../../contract/rest.gen.ts'
+import type { QueryParams } from '../../hooks/useQueryParams.ts'
+import { capitalize } from '../../lib/format.ts'
+import { AppIcon } from './AppIcon.tsx'
+import { getAppStatus } from './appDisplay.ts'
+
+interface Props {
+  readonly app: AppItem
+}
+
+/** Opens the app's details. */
+export const AppName = ({ app, note }: Props & { readonly note: string }) => (
+  <Link
+    className="app-name"
+    to="."
+    search={(current: QueryParams) => ({ ...current, app: app.id })}
+    replace
+    resetScroll={false}
+  >
+    <AppIcon app={app} />
+    <span>
+      <bdi>{app.title}</bdi> {note && <small className="dim">{note}</small>}
+    </span>
+  </Link>
+)
+
+export const AppStatus = ({ app }: Props) => (
+  <span className="app-status" title={app.detail ?? undefined}>
+    <StatusIcon {...statusAppearance(getAppStatus(app))} />
+    {capitalize(getAppStatus(app))}
+  </span>
+)
+
+export function AppHealth({ app: { health } }: Props) {
+  if (health === 'healthy' || health === 'unhealthy') {
+    return <Badge tone={health === 'healthy' ? 'ok' : 'bad'}>{capitalize(health)}</Badge>
+  }
+  return <span className="dim">{health === 'none' ? 'No check' : capitalize(health)}</span>
+}
+
+export function AppUpdate({ app: { update, updateNote } }: Props) {
+  const title = updateNote ?? undefined
+  if (update === 'available') {
+    return (
+      <Badge tone="info" title={title}>
+        Update available
+      </Badge>
+    )
+  }
+  return (
+    <span className={update === 'unknown' ? 'dim' : undefined} title={title}>
+      {update === 'unknown' ? 'Unknown' : 'Up to date'}
+    </span>
+  )
+}
+
+export const OpenAppLink = ({ app, iconOnly }: Props & { readonly iconOnly: boolean }) =>
+  app.url && (
+    <a
+      className={iconOnly ? 'btn btn-bare btn-icon' : 'btn'}
+      href={app.url}
+      target="_blank"
+      rel="noopener noreferrer"
+      title={app.url}
+      aria-label={iconOnly ? `Open ${app.title}` : undefined}
+    >
+      <ExternalLink size={14} />
+      {!iconOnly && 'Open app'}
+    </a>
+  )

@@ -1,0 +1,76 @@
+import { fireEvent, screen } from '@testing-library/react'
+import { afterEach, expect, it, vi } from 'vitest'
+import { mockFetch } from '../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
+import type { ClusterEntry } from '../../contract/hubs.gen.ts'
+import type { AppItem } from '../../contract/rest.gen.ts'
+import { useClusterListStore } from '../clusters/clusterListStore.ts'
+import AppsPage from './AppsPage.tsx'
+import { createProjectGrouping, filterApps } from './appDisplay.ts'
+
+const buildApp = (name: string, changes: Partial<AppItem> = {}): AppItem => ({
+  id: name,
+  cluster: 'lab',
+  vmid: 100,
+  guestName: 'web',
+  name,
+  title: name,
+  icon: null,
+  kind: 'docker',
+  state: 'running',
+  health: 'none',
+  detail: null,
+  version: null,
+  image: null,
+  project: null,
+  ports: [],
+  url: null,
+  update: 'unknown',
+  updateNote: null,
+  checkedAt: null,
+  ...changes,
+})
+
+afterEach(() => vi.unstubAllGlobals())
+
+it('lists unknown apps among the problems, and only available updates', () => {
+  const apps = [
+    buildApp('fine', { update: 'upToDate', ports: [8080] }),
+    buildApp('sick', { health: 'unhealthy', update: 'available' }),
+    buildApp('unread', { state: 'unknown', health: 'unknown' }),
+    buildApp('off', { state: 'stopped' }),
+  ]
+  const names = (found: readonly AppItem[]) => found.map(({ name }) => name)
+  expect(names(filterApps(apps, 'problems', ''))).toEqual(['sick', 'unread'])
+  expect(names(filterApps(apps, 'updates', ''))).toEqual(['sick'])
+  expect(names(filterApps(apps, 'all', 'WEB 8080'))).toEqual(['fine'])
+})
+
+it('groups a Compose project only within its guest', () => {
+  const apps = [
+    buildApp('a', { project: 'shop' }),
+    buildApp('b', { project: 'shop' }),
+    buildApp('c', { project: 'shop', vmid: 101 }),
+  ]
+  const groupBy = createProjectGrouping(apps, 'lab', null)
+  const title = 'Compose project shop in web (100)'
+  expect(apps.map((app) => groupBy?.(app))).toEqual([title, title, 'Other apps'])
+  expect(createProjectGrouping(apps.slice(1), 'lab', null)).toBeUndefined()
+})
+
+it('renders few of 1,000 apps, finds one, and states a lengthened interval', async () => {
+  useClusterListStore.setState({ list: [{ key: 'lab' } as ClusterEntry] })
+  const items = Array.from({ length: 1_000 }, (_, i) => buildApp(`app-${i}`))
+  mockFetch({
+    'GET /api/apps?cluster=lab': { status: 200, body: { items, unread: [], pending: 0, enabled: true } },
+    'GET /api/apps/clusters': {
+      status: 200,
+      body: [{ cluster: 'lab', intervalMinutes: 3, vmIntervalMinutes: 34 }],
+    },
+  })
+  renderWithProviders(<AppsPage cluster="lab" params={{}} />, { path: '/c/lab/apps' })
+  await screen.findByText(/about every 34 minutes instead of every 3/)
+  expect((await screen.findAllByRole('rowheader')).length).toBeLessThan(100)
+  fireEvent.change(screen.getByRole('searchbox'), { target: { value: 'app-999' } })
+  expect(screen.getByRole('rowheader').textContent).toContain('app-999')
+})
