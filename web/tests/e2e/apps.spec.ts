@@ -22,6 +22,13 @@ test.beforeAll(async () => {
   })
 })
 
+// The server would try its suggestions on the simulated guests' addresses, which are not on loopback.
+test.beforeEach(async ({ page }) => {
+  await page.route('**/api/service-checks/suggestions*', (route) =>
+    route.fulfill({ json: { items: [], pending: 0 } }),
+  )
+})
+
 test.afterAll(async () => {
   await server?.stop()
   await lab?.stop()

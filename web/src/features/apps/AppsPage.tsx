@@ -2,12 +2,15 @@ import { Page } from '../../components/Page.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import { formatCount } from '../../lib/format.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
+import { useHasRole } from '../auth/store.ts'
+import { SuggestedChecks } from '../service-checks/SuggestedChecks.tsx'
 import { AppTable } from './AppTable.tsx'
 import { DiscoveryOff, IntervalNotes, UnreadGuests } from './DiscoveryNotices.tsx'
 import { useApps } from './useApps.ts'
 
 export default function AppsPage({ cluster }: PageProps) {
   const apps = useApps(cluster, null)
+  const isAdmin = useHasRole('admin')
   const count = apps.data?.items.length
   return (
     <Page title="Apps" status={count ? <span className="dim">{formatCount(count, 'app')}</span> : null}>
@@ -18,6 +21,7 @@ export default function AppsPage({ cluster }: PageProps) {
               <UnreadGuests guests={list.unread} />
               <IntervalNotes cluster={cluster} />
               <AppTable cluster={cluster} vmid={null} list={list} />
+              {isAdmin && list.items.length > 0 && <SuggestedChecks cluster={cluster} vmid={null} />}
             </>
           ) : (
             <DiscoveryOff title="App discovery is off" />

@@ -3,6 +3,7 @@ import { Notice } from '../../components/Notice.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
 import type { GuestView } from '../../contract/hubs.gen.ts'
 import { useHasRole } from '../auth/store.ts'
+import { SuggestedChecks } from '../service-checks/SuggestedChecks.tsx'
 import { AppTable } from './AppTable.tsx'
 import { DiscoveryOff, IntervalNotes } from './DiscoveryNotices.tsx'
 import { useApps, useRefreshApps } from './useApps.ts'
@@ -10,6 +11,7 @@ import { useApps, useRefreshApps } from './useApps.ts'
 export function GuestAppsTab({ cluster, guest }: { readonly cluster: string; readonly guest: GuestView }) {
   const { vmid, name, status } = guest
   const apps = useApps(cluster, vmid)
+  const isAdmin = useHasRole('admin')
   const refresh = useRefreshApps()
   const refreshButton = useHasRole('operator') && status === 'running' && (
     <button
@@ -40,6 +42,7 @@ export function GuestAppsTab({ cluster, guest }: { readonly cluster: string; rea
             <ErrorMessage error={refresh.error} />
             {guest.type === 'vm' && <IntervalNotes cluster={cluster} />}
             <AppTable cluster={cluster} vmid={vmid} list={list} toolbarEnd={refreshButton} />
+            {isAdmin && list.items.length > 0 && <SuggestedChecks cluster={cluster} vmid={vmid} />}
           </>
         )
       }}
