@@ -88,7 +88,6 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
                 "GET /api/alerts",
                 "GET /api/incidents/{}",
                 "GET /api/apps",
-                "GET /api/service-checks/suggestions",
             ]),
             routesWithHiddenNames
         );

@@ -64,12 +64,25 @@ public sealed class GuestReportTests
         Assert.Null(GuestReportParser.Parse($"jarvis-apps 1\n{Sections}\n"));
     }
 
+    [Theory]
+    [InlineData("127.0.0.2")]
+    [InlineData("::ffff:127.0.0.2")]
+    [InlineData("0.0.0.0")]
+    [InlineData("::")]
+    [InlineData("169.254.1.1")]
+    [InlineData("224.0.0.1")]
+    public void An_address_that_no_guest_can_have_is_ignored(string address) =>
+        Assert.Equal("192.0.2.7", Assert.Single(Parse($"address eth0 {address}/8\naddress eth1 192.0.2.7/24").Addresses).ToString());
+
+    private static GuestReport Parse(string records) =>
+        GuestReportParser.Parse($"jarvis-apps 1\n{records}\n{Sections}\nend\n")!;
+
     private static string Container(string fields) =>
         $$"""container docker {"id":"1","name":"/tool","image":"example/tool:1",{{fields}}}""";
 
     private static IReadOnlyList<GuestApp> Build(string records, IReadOnlyList<GuestApp>? previous = null) =>
         new AppListBuilder(
-            GuestReportParser.Parse($"jarvis-apps 1\n{records}\n{Sections}\nend\n")!,
+            Parse(records),
             previous ?? [],
             DateTimeOffset.UnixEpoch
         ).Build();

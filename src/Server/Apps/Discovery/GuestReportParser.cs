@@ -3,6 +3,7 @@ using System.Net;
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Monitoring.ServiceChecks.Probes;
 
 namespace Jarvis.Server.Apps.Discovery;
 
@@ -242,7 +243,14 @@ internal static partial class GuestReportParser
         var interfaces = GetFields(records, "address", 2)
             .Where(fields => !fields[1].Contains('%', StringComparison.Ordinal))
             .Select(fields => new GuestInterface { Name = fields[0], Inet = fields[1] });
-        return [.. GuestAddressParser.ParseReachable([.. interfaces]).Select(row => row.Address)];
+        // No interface has a mapped address, and one could hide a loopback address.
+        return
+        [
+            .. GuestAddressParser
+                .ParseReachable([.. interfaces])
+                .Select(row => row.Address)
+                .Where(address => !address.IsIPv4MappedToIPv6 && AddressGuard.IsAllowed(address)),
+        ];
     }
 
     private static CommunityScript? ParseScript(ILookup<string, string> records) =>

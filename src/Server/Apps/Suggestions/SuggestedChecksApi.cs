@@ -6,15 +6,17 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Apps.Suggestions;
 
-/// <summary>The <c>/api/service-checks/suggestions</c> endpoint.</summary>
+/// <summary>
+/// The <c>/api/service-checks/suggestions</c> endpoint. It contacts addresses that guests report, so it needs
+/// the role that adding a check needs.
+/// </summary>
 internal static class SuggestedChecksApi
 {
     public static void MapSuggestedChecksApi(this IEndpointRouteBuilder app) =>
         app.MapGet("/api/service-checks/suggestions", ListAsync)
             .WithTags("Monitoring")
             .AddEndpointFilter(AlertsApi.HandleStoreErrorsAsync)
-            .RequireAuthorization("viewer")
-            .AllowScoped()
+            .RequireAuthorization("admin")
             .ProducesProblem(404)
             .ProducesProblem(503)
             .WithSummary("Lists service checks that suit the discovered apps and pass now.");
