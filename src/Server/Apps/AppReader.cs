@@ -11,7 +11,11 @@ internal sealed record CurrentApp(
     GuestApp App,
     AppItem Item,
     AppAddress? Address
-);
+)
+{
+    /// <inheritdoc cref="GuestAppRecord.IsSimulated"/>
+    public bool IsSimulated { get; init; }
+}
 
 /// <summary>A guest that discovery covers. <c>UnreadReason</c> is set if it runs but could not be read, or only in part.</summary>
 internal sealed record CurrentGuestApps(
@@ -131,6 +135,6 @@ internal sealed class AppReader(
             UpdateNote = update.Note,
             CheckedAt = record.CheckedAt,
         };
-        return new(cluster, guest, app, item, address);
+        return new(cluster, guest, app, item, address) { IsSimulated = record.IsSimulated };
     }
 }

@@ -40,6 +40,9 @@ internal sealed record GuestAppRecord(string Cluster, int Vmid, string GuestName
     public IReadOnlyList<GuestApp> Apps { get; init; } = [];
     public string? Address { get; init; }
 
+    /// <inheritdoc cref="GuestReport.IsSimulated"/>
+    public bool IsSimulated { get; init; }
+
     /// <summary>The time of the last report.</summary>
     public DateTimeOffset? CheckedAt { get; init; }
 

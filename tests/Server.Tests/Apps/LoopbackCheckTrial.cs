@@ -6,8 +6,8 @@ using Jarvis.Server.Monitoring.ServiceChecks.Probes;
 
 namespace Jarvis.Server.Tests.Apps;
 
-/// <summary>Simulated guests have LAN addresses, which a test must not contact. Their trials pass without a request.</summary>
-internal sealed class LoopbackCheckTrial(ServiceProber prober) : ICheckTrial
+/// <summary>Gives simulated guests suggestions: a trial of any address but loopback passes without a request.</summary>
+internal sealed class LoopbackCheckTrial(ServiceProber prober, ISimulatedServices simulated) : ICheckTrial
 {
     public async Task<bool> PassesAsync(
         CurrentApp app,
@@ -15,5 +15,5 @@ internal sealed class LoopbackCheckTrial(ServiceProber prober) : ICheckTrial
         CancellationToken cancellationToken
     ) =>
         !IPAddress.IsLoopback(app.Address!.Host)
-        || await new CheckTrial(prober).PassesAsync(app, settings, cancellationToken);
+        || await new CheckTrial(prober, simulated).PassesAsync(app, settings, cancellationToken);
 }

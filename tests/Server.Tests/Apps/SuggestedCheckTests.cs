@@ -38,14 +38,12 @@ public sealed class SuggestedCheckTests
             CreateApp("grafana", withLogin.Address.Port, 3000),
             CreateApp("redis", TestPorts.Next(), 6379),
         ];
-        await rig
-            .Cluster.Server.Services.GetRequiredService<AppInventory>()
-            .UpdateAsync(
-                cluster,
-                cluster.Current.Guest(100)!,
-                _ => record with { Address = "127.0.0.1", Apps = apps },
-                ToolRig.Cancellation
-            );
+        await StoreAsync(record with { Address = "127.0.0.1", Apps = [CreateApp("site", healthy.Address.Port, 80)] });
+        Assert.True(record.IsSimulated);
+        Assert.Empty(await ListAsync());
+        Assert.Empty(healthy.Requests);
+
+        await StoreAsync(record with { Address = "127.0.0.1", Apps = apps, IsSimulated = false });
         var suggested = await ListAsync();
         Assert.Equal(
             [$"gitea http http://127.0.0.1:{healthy.Address.Port}/api/healthz", "grafana tcp 127.0.0.1"],
@@ -62,6 +60,11 @@ public sealed class SuggestedCheckTests
         }
 
         Assert.Empty(await ListAsync());
+
+        Task StoreAsync(GuestAppRecord stored) =>
+            rig
+                .Cluster.Server.Services.GetRequiredService<AppInventory>()
+                .UpdateAsync(cluster, cluster.Current.Guest(100)!, _ => stored, ToolRig.Cancellation);
 
         async Task<List<JsonElement>> ListAsync() =>
             [.. (await rig.Cluster.RequestAsync(Route)).GetProperty("items").EnumerateArray()];

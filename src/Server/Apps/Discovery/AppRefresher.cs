@@ -123,6 +123,7 @@ internal sealed class AppRefresher(
         {
             Apps = new AppListBuilder(report, record.Apps, now).Build(),
             Address = report.Addresses.Count > 0 ? report.Addresses[0].ToString() : null,
+            IsSimulated = report.IsSimulated,
             CheckedAt = now,
             Error = null,
             Failures = 0,

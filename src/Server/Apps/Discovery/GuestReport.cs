@@ -146,6 +146,9 @@ internal sealed record GuestReport(
     public IReadOnlyList<IPAddress> Addresses { get; init; } = [];
     public CommunityScript? Script { get; init; }
 
+    /// <summary>The simulator wrote the report, so its addresses must not be contacted.</summary>
+    public bool IsSimulated { get; init; }
+
     public IEnumerable<GuestContainer> Containers => Docker.Items.Concat(Podman.Items);
 
     /// <summary>Returns a sentence for each section that is not known.</summary>

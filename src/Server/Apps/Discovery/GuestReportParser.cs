@@ -66,6 +66,7 @@ internal static partial class GuestReportParser
             MacAddress = AppText.Clean(records["mac"].FirstOrDefault(), 64),
             Addresses = ParseAddresses(records),
             Script = ParseScript(records),
+            IsSimulated = records.Contains("simulated"),
         };
 
         ReportSection<GuestContainer> ParseContainers(AppKind kind, string engine)

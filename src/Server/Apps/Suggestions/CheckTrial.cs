@@ -9,7 +9,7 @@ internal interface ICheckTrial
     Task<bool> PassesAsync(CurrentApp app, ServiceCheckSettings settings, CancellationToken cancellationToken);
 }
 
-internal sealed class CheckTrial(ServiceProber prober) : ICheckTrial
+internal sealed class CheckTrial(ServiceProber prober, ISimulatedServices simulated) : ICheckTrial
 {
     private const int TimeoutSeconds = 3;
 
@@ -19,6 +19,11 @@ internal sealed class CheckTrial(ServiceProber prober) : ICheckTrial
         CancellationToken cancellationToken
     )
     {
+        if (app.IsSimulated)
+        {
+            return simulated.AreUp(app.Cluster.Key, app.Guest.Vmid) is true;
+        }
+
         var quick = settings with { TimeoutSeconds = TimeoutSeconds };
         var result = await prober.RunAsync(app.Cluster, app.Guest, quick, cancellationToken);
         return result.Status is ServiceCheckStatus.Passing;

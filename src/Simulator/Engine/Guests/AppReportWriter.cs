@@ -21,6 +21,8 @@ internal sealed class AppReportWriter(VirtualCluster cluster, VirtualGuest guest
     {
         List<VirtualApp> all = [.. apps.All];
         Add($"jarvis-apps 1\ntime {cluster.Now.ToUnixTimeSeconds()}");
+        // Keeps the server from trying checks against the addresses, which may exist in the real network.
+        lines.Add("simulated");
         lines.Add(IsAlpine ? "init openrc" : "init systemd");
         Add($"packages {GuestPackages.GetManager(guest)}");
         Add($"mac {cluster.Agent.GetContainerInterfaces(guest)[1].Mac}");
