@@ -8,6 +8,7 @@ namespace Jarvis.Server.Apps;
 internal static class AppStateRules
 {
     public const int LoopRestarts = 3;
+    private const int KilledCode = 137;
     private static readonly TimeSpan LoopWindow = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan StableTime = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan JustStarted = TimeSpan.FromMinutes(1);
@@ -58,7 +59,8 @@ internal static class AppStateRules
             ServiceStatus.Running => new(AppState.Running, AppHealth.None),
             ServiceStatus.Starting => new(AppState.Starting, AppHealth.None),
             ServiceStatus.Finished => new(AppState.Finished, AppHealth.None),
-            ServiceStatus.Failed => Fail(service.OutOfMemory, service.ExitCode),
+            // systemd marks a unit as failed if it answers a stop with such a code, as Java programs do.
+            ServiceStatus.Failed when service.OutOfMemory || !IsStopCode(service.ExitCode) => Fail(service.OutOfMemory, service.ExitCode),
             _ => new(AppState.Stopped, AppHealth.None),
         };
     }
@@ -137,8 +139,8 @@ internal static class AppStateRules
     {
         // With these policies, only a user's stop leaves a container exited, whatever its exit code.
         var wouldRestart = container.RestartPolicy is "always" or "unless-stopped";
-        // 128 plus SIGINT, SIGKILL or SIGTERM.
-        var wasSignaled = container.ExitCode is 130 or 137 or 143 && !container.OutOfMemory;
+        // Docker also sets its OOM flag for a child process, so the flag counts only with SIGKILL.
+        var wasSignaled = IsStopCode(container.ExitCode) || (container.ExitCode is KilledCode && !container.OutOfMemory);
         if (wouldRestart || wasSignaled)
         {
             return new(AppState.Stopped, AppHealth.None);
@@ -152,6 +154,9 @@ internal static class AppStateRules
         var isServer = app.Ports.Count > 0 || AppCatalog.Find(app) is not null;
         return new(isServer ? AppState.Stopped : AppState.Finished, AppHealth.None);
     }
+
+    /// <summary>128 plus SIGINT or SIGTERM.</summary>
+    private static bool IsStopCode(int? exitCode) => exitCode is 130 or 143;
 
     private static AppStatus Fail(bool outOfMemory, int? exitCode)
     {

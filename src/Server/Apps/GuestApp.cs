@@ -64,7 +64,7 @@ internal sealed record GuestAppRecord(string Cluster, int Vmid, string GuestName
     /// <summary>The status of Docker in the last report, or null without a report since the server started.</summary>
     public SectionStatus? Docker { get; init; }
 
-    /// <summary>The status of Docker's own service, or null if the init system lists none.</summary>
+    /// <summary>The status of Docker's own service, or null in a guest without an init system.</summary>
     public ServiceStatus? DockerService { get; init; }
 
     /// <summary>When a VM's configuration was read for its identity and operating system.</summary>

@@ -16,6 +16,7 @@ public sealed class GuestReportTests
     [InlineData("\"status\":\"exited\",\"exitCode\":1", AppState.Failed)]
     [InlineData("\"status\":\"exited\",\"exitCode\":1,\"restartPolicy\":\"always\"", AppState.Stopped)]
     [InlineData("\"status\":\"exited\",\"error\":\"runc failed\",\"restartPolicy\":\"always\"", AppState.Failed)]
+    [InlineData("\"status\":\"exited\",\"exitCode\":143,\"oom\":true", AppState.Stopped)]
     [InlineData("\"status\":\"restarting\"", AppState.Restarting)]
     [InlineData("\"status\":\"new\"", AppState.Unknown)]
     public void The_state_tells_a_stop_and_a_job_from_an_error(string fields, AppState expected) =>
@@ -73,6 +74,24 @@ public sealed class GuestReportTests
     [InlineData("224.0.0.1")]
     public void An_address_that_no_guest_can_have_is_ignored(string address) =>
         Assert.Equal("192.0.2.7", Assert.Single(Parse($"address eth0 {address}/8\naddress eth1 192.0.2.7/24").Addresses).ToString());
+
+    [Theory]
+    [InlineData("ExecMainStatus=143 Result=exit-code", AppState.Stopped)]
+    [InlineData("ExecMainStatus=143 Result=oom-kill", AppState.Failed)]
+    [InlineData("ExecMainStatus=1 Result=exit-code", AppState.Failed)]
+    public void A_service_that_answers_a_stop_with_code_143_has_not_failed(string details, AppState expected)
+    {
+        var apps = Build($"unit nginx.service failed failed\nunit-details Id=nginx.service {details}");
+
+        Assert.Equal(expected, Assert.Single(apps).LastStatus.State);
+    }
+
+    [Fact]
+    public void A_Docker_unit_that_systemd_no_longer_lists_was_stopped()
+    {
+        Assert.Equal(ServiceStatus.Stopped, Parse("unit ssh.service active running").GetDockerServiceStatus());
+        Assert.Equal(ServiceStatus.Failed, Parse("unit docker.service failed failed").GetDockerServiceStatus());
+    }
 
     private static GuestReport Parse(string records) =>
         GuestReportParser.Parse($"jarvis-apps 1\n{records}\n{Sections}\nend\n")!;

@@ -129,9 +129,7 @@ internal sealed class AppRefresher(
             Failures = 0,
             UnknownSections = report.DescribeUnknownSections(),
             Docker = report.Docker.Status,
-            DockerService = report
-                .Services.Items.FirstOrDefault(s => AppText.GetShortName(s.Name) is "docker" or "snap.docker.dockerd")
-                ?.Status,
+            DockerService = report.GetDockerServiceStatus(),
         };
     }
 }

@@ -151,6 +151,15 @@ internal sealed record GuestReport(
 
     public IEnumerable<GuestContainer> Containers => Docker.Items.Concat(Podman.Items);
 
+    /// <summary>
+    /// Returns the status of Docker's own service, or null without an init system. systemd lists every failed unit, but
+    /// not one that is stopped and disabled or masked.
+    /// </summary>
+    public ServiceStatus? GetDockerServiceStatus() =>
+        Services.Status is SectionStatus.Absent
+            ? null
+            : Services.Items.FirstOrDefault(s => AppText.GetShortName(s.Name) is "docker" or "snap.docker.dockerd")?.Status ?? ServiceStatus.Stopped;
+
     /// <summary>Returns a sentence for each section that is not known.</summary>
     public IReadOnlyList<string> DescribeUnknownSections() =>
         [

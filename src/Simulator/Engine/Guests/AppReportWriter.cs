@@ -98,6 +98,7 @@ internal sealed class AppReportWriter(VirtualCluster cluster, VirtualGuest guest
         var containers = all.FindAll(app => app.Spec.IsContainer && app.Spec.Engine == engine);
         if (containers.Count > 0 && engine is "docker" && apps.HasFault("app-engine-down"))
         {
+            lines.Add(IsAlpine ? "openrc docker crashed 0 0 boot" : "unit docker.service failed failed");
             lines.Add("section docker stopped");
             return;
         }
