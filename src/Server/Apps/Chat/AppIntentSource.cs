@@ -79,10 +79,11 @@ internal sealed class AppIntentSource(AppNameSource source, LiveClusters cluster
         return intent is null ? null : intent with { ModelHint = CreateHint(request.Name, host) };
     }
 
-    /// <summary>A guest, node or storage keeps its name, and a container cannot take over a word such as "everything".</summary>
+    /// <summary>A guest, node, node service or storage keeps its name, and no app takes over a word such as "everything".</summary>
     private static bool MeansSomethingElse(Utterance name, Intent parsed) =>
         name.NamedResources.Any(resource => resource.Length == name.Tokenized.Words.Count)
         || name.Tokenized.Words.All(Vocabulary.IsCoreWord)
+        || name.Tokenized.Words.All(Vocabulary.IsService)
         || parsed is Intent.ToolCalls { IsExact: true, IsDeadEnd: false, Topic: not Topic.SearchResults };
 
     /// <summary>Returns the name, title or Compose name that differs from the user's words only in case and separators.</summary>
