@@ -5,13 +5,7 @@ using Jarvis.Server.Clusters.State;
 namespace Jarvis.Server.Apps;
 
 /// <summary>An app with its current status in <c>Item</c>, and the facts of its last report in <c>App</c>.</summary>
-internal sealed record CurrentApp(
-    LiveCluster Cluster,
-    GuestView Guest,
-    GuestApp App,
-    AppItem Item,
-    AppAddress? Address
-)
+internal sealed record CurrentApp(LiveCluster Cluster, GuestView Guest, GuestApp App, AppItem Item, AppAddress? Address)
 {
     /// <inheritdoc cref="GuestAppRecord.IsSimulated"/>
     public bool IsSimulated { get; init; }

@@ -60,7 +60,10 @@ internal static class AppStateRules
             ServiceStatus.Starting => new(AppState.Starting, AppHealth.None),
             ServiceStatus.Finished => new(AppState.Finished, AppHealth.None),
             // systemd marks a unit as failed if it answers a stop with such a code, as Java programs do.
-            ServiceStatus.Failed when service.OutOfMemory || !IsStopCode(service.ExitCode) => Fail(service.OutOfMemory, service.ExitCode),
+            ServiceStatus.Failed when service.OutOfMemory || !IsStopCode(service.ExitCode) => Fail(
+                service.OutOfMemory,
+                service.ExitCode
+            ),
             _ => new(AppState.Stopped, AppHealth.None),
         };
     }
@@ -140,7 +143,8 @@ internal static class AppStateRules
         // With these policies, only a user's stop leaves a container exited, whatever its exit code.
         var wouldRestart = container.RestartPolicy is "always" or "unless-stopped";
         // Docker also sets its OOM flag for a child process, so the flag counts only with SIGKILL.
-        var wasSignaled = IsStopCode(container.ExitCode) || (container.ExitCode is KilledCode && !container.OutOfMemory);
+        var wasSignaled =
+            IsStopCode(container.ExitCode) || (container.ExitCode is KilledCode && !container.OutOfMemory);
         if (wouldRestart || wasSignaled)
         {
             return new(AppState.Stopped, AppHealth.None);

@@ -45,7 +45,10 @@ public sealed class AppChatTests
         await AssertAnswerAsync("restart nginx in ci", "restart_app", "Restarted the app nginx in ci (104)");
         await AssertAnswerAsync("is web running?", "get_guest_status", "web is running on pve1");
         await AssertAnswerAsync("is the app web running?", "get_apps", "web in db (102) is running");
-        foreach (var message in (string[])["restart everything", "restart pveproxy", "don't restart immich", "restart immich tomorrow"])
+        foreach (
+            var message in (string[])
+                ["restart everything", "restart pveproxy", "don't restart immich", "restart immich tomorrow"]
+        )
         {
             Assert.DoesNotContain(
                 "restart_app",

@@ -73,7 +73,10 @@ public sealed class GuestReportTests
     [InlineData("169.254.1.1")]
     [InlineData("224.0.0.1")]
     public void An_address_that_no_guest_can_have_is_ignored(string address) =>
-        Assert.Equal("192.0.2.7", Assert.Single(Parse($"address eth0 {address}/8\naddress eth1 192.0.2.7/24").Addresses).ToString());
+        Assert.Equal(
+            "192.0.2.7",
+            Assert.Single(Parse($"address eth0 {address}/8\naddress eth1 192.0.2.7/24").Addresses).ToString()
+        );
 
     [Theory]
     [InlineData("ExecMainStatus=143 Result=exit-code", AppState.Stopped)]
@@ -100,9 +103,5 @@ public sealed class GuestReportTests
         $$"""container docker {"id":"1","name":"/tool","image":"example/tool:1",{{fields}}}""";
 
     private static IReadOnlyList<GuestApp> Build(string records, IReadOnlyList<GuestApp>? previous = null) =>
-        new AppListBuilder(
-            Parse(records),
-            previous ?? [],
-            DateTimeOffset.UnixEpoch
-        ).Build();
+        new AppListBuilder(Parse(records), previous ?? [], DateTimeOffset.UnixEpoch).Build();
 }

@@ -32,6 +32,11 @@ public sealed class SuggestedCheckTests
             Describe(await ListAsync())
         );
 
+        await rig.Cluster.Server.AddAccountAsync("vera", Jarvis.Server.Auth.Accounts.Role.Viewer, TestServer.Password);
+        var viewer = await rig.Cluster.Server.SignInAsync("vera");
+        using var refusal = await rig.Cluster.RequestAsync(HttpMethod.Get, Route, bearer: viewer.Access);
+        Assert.Equal(HttpStatusCode.Forbidden, refusal.StatusCode);
+
         GuestApp[] apps =
         [
             CreateApp("gitea", healthy.Address.Port, 3000),

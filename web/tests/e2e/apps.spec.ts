@@ -22,7 +22,7 @@ test.beforeAll(async () => {
   })
 })
 
-// The server would try its suggestions on the simulated guests' addresses, which are not on loopback.
+// The server tries no checks against simulated guests, so it suggests none.
 test.beforeEach(async ({ page }) => {
   await page.route('**/api/service-checks/suggestions*', (route) =>
     route.fulfill({ json: { items: [], pending: 0 } }),

@@ -158,7 +158,10 @@ internal sealed record GuestReport(
     public ServiceStatus? GetDockerServiceStatus() =>
         Services.Status is SectionStatus.Absent
             ? null
-            : Services.Items.FirstOrDefault(s => AppText.GetShortName(s.Name) is "docker" or "snap.docker.dockerd")?.Status ?? ServiceStatus.Stopped;
+            : Services
+                .Items.FirstOrDefault(s => AppText.GetShortName(s.Name) is "docker" or "snap.docker.dockerd")
+                ?.Status
+                ?? ServiceStatus.Stopped;
 
     /// <summary>Returns a sentence for each section that is not known.</summary>
     public IReadOnlyList<string> DescribeUnknownSections() =>
