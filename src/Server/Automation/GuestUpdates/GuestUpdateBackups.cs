@@ -32,9 +32,8 @@ internal sealed class GuestUpdateBackups(
     }
 
     /// <summary>Proves that the backup restores and boots, because the restore deletes the guest's disks first.</summary>
-    /// <returns>The guest, if it may still be restored.</returns>
     /// <exception cref="WrongStateException">The backup must not be restored over the guest.</exception>
-    public async Task<GuestHandle> TestAsync(GuestUpdateJob job, CancellationToken cancellationToken)
+    public async Task TestAsync(GuestUpdateJob job, CancellationToken cancellationToken)
     {
         var clusterLock = drillRunner.GetClusterLock(job.Cluster.Key);
         await clusterLock.WaitAsync(cancellationToken);
@@ -52,8 +51,17 @@ internal sealed class GuestUpdateBackups(
         {
             clusterLock.Release();
         }
+    }
 
-        return await RequireRestorableAsync(job, cancellationToken);
+    /// <exception cref="WrongStateException">The backup must not be restored over the guest.</exception>
+    public async Task<GuestHandle> RequireRestorableAsync(GuestUpdateJob job, CancellationToken cancellationToken)
+    {
+        var handle = await steps.RequireChangeableAsync(job, cancellationToken);
+        var config = await ReadConfigAsync(handle, cancellationToken);
+        var obstacle = InPlaceRestore.HaveSameVolumes(config, job.BackedUpConfig!)
+            ? InPlaceRestore.FindObstacle(handle, config)
+            : "its disks have changed since the backup";
+        return obstacle is null ? handle : throw new WrongStateException($"Jarvis cannot restore it: {obstacle}.");
     }
 
     public async Task RestoreAsync(GuestUpdateJob job, GuestHandle handle, CancellationToken cancellationToken)
@@ -131,14 +139,4 @@ internal sealed class GuestUpdateBackups(
 
     private static Task<GuestConfig> ReadConfigAsync(GuestHandle handle, CancellationToken cancellationToken) =>
         handle.Client.GetGuestConfigNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken);
-
-    private async Task<GuestHandle> RequireRestorableAsync(GuestUpdateJob job, CancellationToken cancellationToken)
-    {
-        var handle = await steps.RequireChangeableAsync(job, cancellationToken);
-        var config = await ReadConfigAsync(handle, cancellationToken);
-        var obstacle = InPlaceRestore.HaveSameVolumes(config, job.BackedUpConfig!)
-            ? InPlaceRestore.FindObstacle(handle, config)
-            : "its disks have changed since the backup";
-        return obstacle is null ? handle : throw new WrongStateException($"Jarvis cannot restore it: {obstacle}.");
-    }
 }

@@ -6,6 +6,32 @@ namespace Jarvis.Server.Automation.GuestUpdates;
 /// <summary>Returns a guest to its snapshot or backup, if the approval and the guest's state allow it.</summary>
 internal sealed class GuestUpdateRollback(GuestUpdateSteps steps, GuestUpdateBackups backups)
 {
+    /// <summary>Runs the restore test that must precede a rollback to a backup.</summary>
+    /// <returns>The reason why the guest must be left as it is, or null if the test has passed.</returns>
+    public async Task<string?> TestBackupAsync(
+        GuestUpdateJob job,
+        GuestHandle handle,
+        UpdateVerdict verdict,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindObstacle(job, handle, verdict) is { } obstacle)
+        {
+            return obstacle;
+        }
+
+        try
+        {
+            await steps.BeginAsync(job, GuestUpdateStep.Verify, "Testing the backup.", cancellationToken);
+            await backups.TestAsync(job, cancellationToken);
+            return null;
+        }
+        catch (Exception e) when (IsRefusal(e))
+        {
+            return e.Message;
+        }
+    }
+
     /// <summary>Returns the reason why the guest was left as it is, or null after a rollback.</summary>
     public async Task<string?> TryRollBackAsync(
         GuestUpdateJob job,
@@ -14,19 +40,9 @@ internal sealed class GuestUpdateRollback(GuestUpdateSteps steps, GuestUpdateBac
         CancellationToken cancellationToken
     )
     {
-        if (job.BackedUpConfig is { } config && InPlaceRestore.FindObstacle(handle, config) is { } obstacle)
+        if (FindObstacle(job, handle, verdict) is { } obstacle)
         {
-            return $"Jarvis cannot restore it: {obstacle}.";
-        }
-
-        if (job.NoRollbackReason is { } reason)
-        {
-            return reason;
-        }
-
-        if (!verdict.ChecksFail && !job.ActsOnComparison)
-        {
-            return "This schedule rolls back only after a failed service check.";
+            return obstacle;
         }
 
         var snapshot = job.Update.Snapshot;
@@ -34,8 +50,7 @@ internal sealed class GuestUpdateRollback(GuestUpdateSteps steps, GuestUpdateBac
         {
             if (snapshot is null)
             {
-                await steps.BeginAsync(job, GuestUpdateStep.Verify, "Testing the backup.", cancellationToken);
-                handle = await backups.TestAsync(job, cancellationToken);
+                handle = await backups.RequireRestorableAsync(job, cancellationToken);
             }
             else
             {
@@ -46,7 +61,7 @@ internal sealed class GuestUpdateRollback(GuestUpdateSteps steps, GuestUpdateBac
             var progress = $"Rolling back to {job.Update.DescribeRestorePoint()}.";
             await steps.BeginAsync(job, GuestUpdateStep.Rollback, progress, cancellationToken);
         }
-        catch (Exception e) when (GuestAptRunner.IsCommandError(e) || e is DbException or TaskFailedException)
+        catch (Exception e) when (IsRefusal(e))
         {
             return e.Message;
         }
@@ -58,4 +73,24 @@ internal sealed class GuestUpdateRollback(GuestUpdateSteps steps, GuestUpdateBac
         );
         return null;
     }
+
+    private static string? FindObstacle(GuestUpdateJob job, GuestHandle handle, UpdateVerdict verdict)
+    {
+        if (job.BackedUpConfig is { } config && InPlaceRestore.FindObstacle(handle, config) is { } obstacle)
+        {
+            return $"Jarvis cannot restore it: {obstacle}.";
+        }
+
+        if (job.NoRollbackReason is { } reason)
+        {
+            return reason;
+        }
+
+        return verdict.ChecksFail || job.ActsOnComparison
+            ? null
+            : "This schedule rolls back only after a failed service check.";
+    }
+
+    private static bool IsRefusal(Exception error) =>
+        GuestAptRunner.IsCommandError(error) || error is DbException or TaskFailedException;
 }

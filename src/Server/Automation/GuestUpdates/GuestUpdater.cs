@@ -87,6 +87,12 @@ internal sealed class GuestUpdater(
         // A backup can suspend the guest.
         using var suppression = checks.Value.SuppressAlerts(job.Cluster.Key, handle.Vmid);
         await CreateRestorePointAsync(job, handle, cancellationToken);
+        if (job.BackupStorage is not null)
+        {
+            // What has ended during a long backup was not broken by the update.
+            baseline = baseline with { Running = await comparer.RecordAsync(handle, sample, cancellationToken) };
+        }
+
         var error = await ApplyAsync(job, handle, parts, cancellationToken);
         var result = await DecideAsync(job, handle, baseline, error, cancellationToken);
         await RefreshAppsAsync(handle, cancellationToken);
@@ -236,13 +242,19 @@ internal sealed class GuestUpdater(
     )
     {
         await steps.BeginAsync(job, GuestUpdateStep.Verify, "Verifying the update.", cancellationToken);
-        var verdict = await VerifyAsync(
-            job,
-            handle,
-            baseline,
-            job.Update.Rebooted || job.RebootFailed,
-            cancellationToken
-        );
+        var rebooted = job.Update.Rebooted || job.RebootFailed;
+        var verdict = await VerifyAsync(job, handle, baseline, rebooted, job.CheckTimeout, cancellationToken);
+        string? obstacle = null;
+        if (verdict.Status is ServiceCheckStatus.Failing && job.Update.Snapshot is null)
+        {
+            obstacle = await rollback.TestBackupAsync(job, handle, verdict, cancellationToken);
+            if (obstacle is null)
+            {
+                // A restore test can take hours, in which a migration can finish or a user can repair the guest.
+                verdict = await VerifyAsync(job, handle, baseline, rebooted, TimeSpan.Zero, cancellationToken);
+            }
+        }
+
         job.IsResultAdvisory = !job.ActsOnComparison && error is null && verdict.RestsOnComparison;
         if (verdict.Status is not ServiceCheckStatus.Failing)
         {
@@ -250,12 +262,13 @@ internal sealed class GuestUpdater(
         }
 
         var cause = UpdateText.JoinSentences(verdict.Describe(), error);
-        if (await rollback.TryRollBackAsync(job, handle, verdict, cancellationToken) is { } obstacle)
+        obstacle ??= await rollback.TryRollBackAsync(job, handle, verdict, cancellationToken);
+        if (obstacle is not null)
         {
             return GuestUpdateResults.NotRolledBack(job, handle, cause, obstacle);
         }
 
-        var recovery = await VerifyAsync(job, handle, baseline, rebooted: true, cancellationToken);
+        var recovery = await VerifyAsync(job, handle, baseline, rebooted: true, job.CheckTimeout, cancellationToken);
         return GuestUpdateResults.RolledBack(job, cause, recovery);
     }
 
@@ -264,11 +277,12 @@ internal sealed class GuestUpdater(
         GuestHandle handle,
         Baseline baseline,
         bool rebooted,
+        TimeSpan timeout,
         CancellationToken cancellationToken
     )
     {
-        var checking = verifier.VerifyAsync(job.Update, baseline.Checks, job.CheckTimeout, cancellationToken);
-        var comparing = comparer.CompareAsync(handle, baseline.Running, rebooted, job.CheckTimeout, cancellationToken);
+        var checking = verifier.VerifyAsync(job.Update, baseline.Checks, timeout, cancellationToken);
+        var comparing = comparer.CompareAsync(handle, baseline.Running, rebooted, timeout, cancellationToken);
         await Task.WhenAll(checking, comparing);
         return new(baseline.Checks.Count == 0 ? null : await checking, await comparing);
     }

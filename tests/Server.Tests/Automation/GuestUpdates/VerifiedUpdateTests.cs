@@ -275,6 +275,36 @@ public sealed class VerifiedUpdateTests
         Assert.Equal(before, (await rig.GetFromProxmoxAsync(Backups)).GetRawText());
     }
 
+    [Fact]
+    public async Task A_guest_that_recovers_during_the_restore_test_is_not_restored()
+    {
+        await using var rig = await StartAsync();
+        Access(rig, 104, guest => guest.Config["scsi0"] = "nfs:104/vm-104-disk-0.raw,size=1G");
+        await rig.FaultAsync("guest-bad-upgrade", "104");
+        await rig.ApproveAsync(Tool, new { guest = 104, check_timeout_s = 30 });
+        await WaitForAsync(rig, update => update.Message is "Testing the backup.");
+
+        Access(rig, 104, guest => guest.Packages = PackageState.Upgraded);
+
+        AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.Updated, "Running as before");
+        Assert.Equal(1, await CountRollbacksAsync(rig, "pve3", "qmrestore"));
+    }
+
+    [Fact]
+    public async Task A_container_that_is_stopped_during_the_backup_is_not_compared()
+    {
+        await using var rig = await StartAsync();
+        rig.ConfigureAsRoot(100, ("scsi1", "/dev/sdb,backup=0"));
+        await rig.ApproveAsync(Tool, new { guest = 100, reboot = false, check_timeout_s = 30 });
+        await WaitForAsync(rig, update => update.Step is GuestUpdateStep.Snapshot);
+
+        await rig.FaultAsync("app-stopped", "100", ("app", "shop-cache"));
+
+        var result = await WaitForEndAsync(rig, 100);
+        AssertResult(result, GuestUpdateState.Updated, "Running as before");
+        Assert.DoesNotContain("shop-cache", result.Message, StringComparison.Ordinal);
+    }
+
     private static void Access(ToolRig rig, int vmid, Action<VirtualGuest> action)
     {
         var cluster = rig.Cluster.Simulators[0].Cluster;
