@@ -15,16 +15,33 @@ internal sealed class GuestUpdateBackups(
     DrillRunner drillRunner
 )
 {
+    /// <summary>No retention removes these backups, so a schedule would otherwise fill the storage.</summary>
+    public const int MaxKeptBackups = 3;
+    private const string NotesPrefix = "Before an update of ";
+
     private static readonly TimeSpan BootTimeout = TimeSpan.FromMinutes(5);
 
     public async Task CreateAsync(GuestUpdateJob job, GuestHandle handle, CancellationToken cancellationToken)
     {
+        var storage = job.BackupStorage!;
+        var earlier = await handle.Client.GetGuestBackupsNowAsync(handle.Guest.Node, storage, handle.Vmid, cancellationToken);
+        var kept = earlier.Count(volume =>
+            volume.Protected is true && volume.Notes?.StartsWith(NotesPrefix, StringComparison.Ordinal) is true
+        );
+        if (kept >= MaxKeptBackups)
+        {
+            throw new WrongStateException(
+                $"{storage} still has {kept} protected backups from its earlier updates. "
+                    + "Turn off their protection in Proxmox, and delete those that you no longer need."
+            );
+        }
+
         job.BackedUpConfig = await ReadConfigAsync(handle, cancellationToken);
         var backup = await taskRunner.CreateProtectedBackupAsync(
             handle,
-            job.BackupStorage!,
+            storage,
             "backup",
-            "Before an update of {{guestname}}",
+            NotesPrefix + "{{guestname}}",
             job.Run,
             cancellationToken
         );

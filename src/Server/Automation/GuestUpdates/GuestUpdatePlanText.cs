@@ -167,7 +167,8 @@ internal static class GuestUpdatePlanText
                     request.DeleteSnapshot
                         ? "It is deleted once the update is verified."
                         : "It is kept until you delete it."
-                );
+                )
+                + $" A guest that has {GuestUpdateBackups.MaxKeptBackups} of these backups on the storage is not updated.";
         }
     }
 

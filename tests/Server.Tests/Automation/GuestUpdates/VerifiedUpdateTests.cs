@@ -305,6 +305,24 @@ public sealed class VerifiedUpdateTests
         Assert.DoesNotContain("shop-cache", result.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Protected_backups_do_not_pile_up()
+    {
+        await using var rig = await StartAsync();
+        Access(rig, 104, guest => guest.Config["scsi0"] = "nfs:104/vm-104-disk-0.raw,size=1G");
+        var args = new { guest = 104, reboot = false };
+        for (var count = 0; count < GuestUpdateBackups.MaxKeptBackups; count++)
+        {
+            AssertResult(await UpdateAsync(rig, args), GuestUpdateState.Updated, "is kept");
+            Access(rig, 104, guest => guest.Packages = PackageState.Outdated);
+        }
+
+        var update = await UpdateAsync(rig, args);
+
+        AssertResult(update, GuestUpdateState.Blocked, "still has 3 protected backups");
+        Assert.Null(update.Backup);
+    }
+
     private static void Access(ToolRig rig, int vmid, Action<VirtualGuest> action)
     {
         var cluster = rig.Cluster.Simulators[0].Cluster;
