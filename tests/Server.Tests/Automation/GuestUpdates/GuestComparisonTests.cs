@@ -11,6 +11,7 @@ public sealed class GuestComparisonTests
     private const string Stopped = "unit web.service inactive dead";
     private const string Failed = "unit web.service failed failed";
     private const string Port = "\nport tcp 00000000:0050 9 web /system.slice/web.service";
+    private const string Ssh = "openrc sshd started 7 1 boot";
     private const string Container = "container docker {\"id\":\"1\",\"name\":\"/shop\",\"image\":\"example/a:1\",";
     private const string Running = Container + "\"status\":\"running\"";
     private const string Always = ",\"restartPolicy\":\"always\"";
@@ -28,6 +29,7 @@ public sealed class GuestComparisonTests
         "The port 80/tcp listens only on loopback."
     )]
     [InlineData("openrc web started 0 1 boot", "openrc web crashed 0 1 boot", "The service web has failed.")]
+    [InlineData(Ssh + "\nport tcp 00000000:0016 7 sshd /openrc.sshd", Ssh, "The port 22/tcp is closed.")]
     [InlineData(Running + Always + "}", "", "The container shop no longer exists.")]
     [InlineData(
         Running + "}",
@@ -67,6 +69,8 @@ public sealed class GuestComparisonTests
     [InlineData(Enabled + "\nport udp 00000000:0044 9 web /system.slice/web.service", Enabled)]
     [InlineData("port tcp 00000000:1F40 9 python /user.slice/session-1.scope", "")]
     [InlineData(Running + "}", Container + "\"status\":\"exited\",\"exitCode\":0}")]
+    [InlineData(Ssh + "\nport tcp 00000000:1F40 9,8,7 python /openrc.sshd", Ssh)]
+    [InlineData(Ssh + "\nport tcp 0100007F:177A 8,7 sshd /openrc.sshd", Ssh)]
     [InlineData(Running + "}", "")]
     [InlineData(Running + Always + ",\"health\":\"unhealthy\"}", "")]
     [InlineData(Running + "}" + Docker + "1", Container + "\"status\":\"exited\",\"exitCode\":143}" + Docker + "2")]

@@ -118,9 +118,15 @@ internal sealed record GuestBaseline(IReadOnlyList<WatchedItem> Items, IReadOnly
 
     private static bool IsWatched(ListeningPort port, GuestReport earlier) =>
         port.Process is not null
+        && !IsOfLoginSession(port)
         && port.Port < FirstEphemeralPort
         && (port.Protocol is "tcp" || (port.Port < FirstRandomUdpPort && !DhcpClientPorts.Contains(port.Port)))
         && (!earlier.Ports.IsKnown || earlier.Ports.Items.Any(p => p.Protocol == port.Protocol && p.Port == port.Port));
+
+    /// <summary>A program that a user started over SSH, or a forwarded port. Neither returns after a reboot.</summary>
+    private static bool IsOfLoginSession(ListeningPort port) =>
+        Infrastructure.Contains("login", AppText.GetShortName(port.Service ?? ""))
+        && (!Infrastructure.Contains("login", port.Process) || IPAddress.IsLoopback(port.Address));
 
     private static bool Owns(GuestContainer container, ListeningPort port) =>
         container.Ports.Any(own => own.Protocol == port.Protocol && own.Port == port.Port);
