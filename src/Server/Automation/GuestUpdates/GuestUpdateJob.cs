@@ -35,6 +35,9 @@ internal sealed class GuestUpdateJob
     /// <summary>What has been changed, as phrases such as "upgraded 2 packages".</summary>
     public List<string> Changes { get; } = [];
 
+    /// <summary>The names of the containers that have received a new image.</summary>
+    public List<string> UpdatedContainers { get; } = [];
+
     /// <summary>Sentences about restarts, for the result.</summary>
     public List<string> Notes { get; } = [];
 

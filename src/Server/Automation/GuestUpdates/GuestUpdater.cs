@@ -243,7 +243,8 @@ internal sealed class GuestUpdater(
     {
         await steps.BeginAsync(job, GuestUpdateStep.Verify, "Verifying the update.", cancellationToken);
         var rebooted = job.Update.Rebooted || job.RebootFailed;
-        var verdict = await VerifyAsync(job, handle, baseline, rebooted, job.CheckTimeout, cancellationToken);
+        var updated = baseline with { Running = baseline.Running with { UpdatedContainers = job.UpdatedContainers } };
+        var verdict = await VerifyAsync(job, handle, updated, rebooted, job.CheckTimeout, cancellationToken);
         string? obstacle = null;
         if (verdict.Status is ServiceCheckStatus.Failing && job.Update.Snapshot is null)
         {
@@ -251,7 +252,7 @@ internal sealed class GuestUpdater(
             if (obstacle is null)
             {
                 // A restore test can take hours, in which a migration can finish or a user can repair the guest.
-                verdict = await VerifyAsync(job, handle, baseline, rebooted, TimeSpan.Zero, cancellationToken);
+                verdict = await VerifyAsync(job, handle, updated, rebooted, TimeSpan.Zero, cancellationToken);
             }
         }
 

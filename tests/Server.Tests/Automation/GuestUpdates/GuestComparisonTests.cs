@@ -90,6 +90,8 @@ public sealed class GuestComparisonTests
     [InlineData(Enabled, "section services timeout")]
     [InlineData(Running + "}", "section docker timeout")]
     [InlineData(Running + ",\"health\":\"healthy\"}", Running + ",\"health\":\"starting\"}")]
+    [InlineData(Running + "}", Running + ",\"health\":\"starting\"}")]
+    [InlineData(Running + "}", Running + ",\"health\":\"unhealthy\"}")]
     public void What_cannot_be_read_is_unknown(string before, string after) =>
         Assert.Equal(ServiceCheckStatus.Unknown, Assert.Single(Compare(before, after)).Status);
 
@@ -103,6 +105,31 @@ public sealed class GuestComparisonTests
 
         var result = Assert.Single(comparison.Compare(new(Parse(Enabled + "NRestarts=2"), null)));
         Assert.Equal("The service web keeps restarting.", result.Message);
+    }
+
+    [Theory]
+    [InlineData(Always, ServiceCheckStatus.Passing, "1 container (shop)")]
+    [InlineData("", null, "Updated, but not compared: shop.")]
+    public void An_update_is_verified_only_if_its_containers_are_compared(string policy, ServiceCheckStatus? status, string text)
+    {
+        var report = Parse(Enabled + "\n" + Running + policy + "}");
+        var baseline = GuestBaseline.Create(report, report) with { UpdatedContainers = ["shop"] };
+        var comparison = new GuestComparison(baseline, rebooted: true);
+        comparison.Compare(new(report, null));
+
+        var result = comparison.Summarize();
+
+        Assert.Equal(status, result.Status);
+        Assert.Contains(text, result.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_service_that_is_gone_is_not_reported_as_running()
+    {
+        var comparison = new GuestComparison(GuestBaseline.Create(Parse(Enabled), Parse(Enabled)), rebooted: false);
+        comparison.Compare(new(Parse(""), null));
+
+        Assert.Equal(new(null, "Ended without an error, or removed: 1 service (web)."), comparison.Summarize());
     }
 
     private static List<ServiceCheckRun> Compare(string before, string after, bool rebooted = false) =>

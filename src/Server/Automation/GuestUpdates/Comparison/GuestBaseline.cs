@@ -16,12 +16,15 @@ internal sealed record GuestBaseline(IReadOnlyList<WatchedItem> Items, IReadOnly
 
     /// <summary>DNS resolvers and RPC clients bind random UDP ports, from here on.</summary>
     private const int FirstRandomUdpPort = 600;
-    private const int MaxListedNames = 8;
+    public const int MaxListedNames = 8;
 
     private static readonly int[] DhcpClientPorts = [68, 546];
 
     /// <summary>Changes when the Docker daemon restarts.</summary>
     public string? DockerInstance { get; init; }
+
+    /// <summary>The containers that the update has replaced. The comparison verifies the update only if it covers them.</summary>
+    public IReadOnlyList<string> UpdatedContainers { get; init; } = [];
 
     /// <summary>Keeps what ran in both reports without a restart, which leaves out short jobs and restart loops.</summary>
     public static GuestBaseline Create(GuestReport earlier, GuestReport report)

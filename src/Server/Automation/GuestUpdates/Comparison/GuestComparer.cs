@@ -60,30 +60,7 @@ internal sealed class GuestComparer(GuestInspector inspector, GuestUpdateVerifie
             }
         }
 
-        var expected = comparison.Expected.ToList();
-        List<string> sentences = [];
-        if (expected.Count > 0)
-        {
-            sentences.Add($"Running as before: {GuestBaseline.Describe(expected)}.");
-        }
-
-        if (expected.Count < baseline.Items.Count)
-        {
-            var exempt = GuestBaseline.Describe(baseline.Items.Except(expected));
-            sentences.Add($"Not compared, because they do not start automatically: {exempt}.");
-        }
-
-        if (baseline.Gaps.Count > 0)
-        {
-            sentences.Add($"Not everything could be read before the update. {string.Join(' ', baseline.Gaps)}");
-        }
-        else if (baseline.Items.Count == 0)
-        {
-            sentences.Add("No service, container or port was found to compare.");
-        }
-
-        var verifies = expected.Count > 0 && baseline.Gaps.Count == 0;
-        return new(verifies ? ServiceCheckStatus.Passing : null, string.Join(' ', sentences));
+        return comparison.Summarize();
     }
 
     private static string DescribeProblems(IEnumerable<ServiceCheckRun> results)

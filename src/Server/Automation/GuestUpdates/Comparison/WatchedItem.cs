@@ -24,6 +24,9 @@ internal abstract class WatchedItem(string kind, string name)
     /// <param name="previous">The report of the previous round, if any.</param>
     public abstract ServiceCheckRun Check(GuestReport report, GuestReport? previous);
 
+    /// <summary>Whether an item that passes its check does so only because it may end.</summary>
+    public virtual bool HasEnded(GuestReport report) => false;
+
     public ServiceCheckRun Pass() => new(Name, Name, ServiceCheckStatus.Passing, "");
 
     public ServiceCheckRun Unknown(string reason) => new(Name, Name, ServiceCheckStatus.Unknown, reason);
@@ -76,6 +79,9 @@ internal sealed partial class WatchedService(GuestService before, bool hasPorts,
         };
     }
 
+    public override bool HasEnded(GuestReport report) =>
+        !report.Services.Items.Any(service => service.Name == before.Name && service.Status is ServiceStatus.Running);
+
     /// <summary>Such as php8.3-fpm for php8.2-fpm. worker@2 does not replace worker@1 if both were running.</summary>
     private bool IsSuccessor(GuestService service) =>
         service.Status is ServiceStatus.Running
@@ -126,10 +132,13 @@ internal sealed class WatchedContainer(GuestContainer before)
         return (before.Health, current.Health) switch
         {
             (AppHealth.Healthy, AppHealth.Unhealthy) => Fail("is unhealthy"),
-            (AppHealth.Healthy, AppHealth.Starting) => Unknown($"The health check of {Name} has no result yet."),
+            (AppHealth.None, AppHealth.Unhealthy) => Unknown($"The new health check of {Name} fails."),
+            (AppHealth.Healthy or AppHealth.None, AppHealth.Starting) => Unknown($"The health check of {Name} has no result yet."),
             _ => Pass(),
         };
     }
+
+    public override bool HasEnded(GuestReport report) => Find(report)?.Status is not "running";
 
     /// <summary>Compose can give the container of a service another name when it creates it again.</summary>
     private GuestContainer? Find(GuestReport report) =>

@@ -95,6 +95,7 @@ internal sealed class ComposeUpdate(
         var command = project.CreateCommand(["up", "--detach", "--no-build", .. services]);
         var result = await detached.RunAsync(handle, command, Limit, cancellationToken);
         job.Changes.Add($"updated {string.Join(", ", changed)} in {project.Describe()}");
+        job.UpdatedContainers.AddRange(project.Running.Where(IsOutdated).Select(c => UpdateText.ShowName(c.Name)));
         if (result.DescribeFailure("Compose") is { } failure)
         {
             return failure;
