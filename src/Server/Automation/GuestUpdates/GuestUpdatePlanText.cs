@@ -76,7 +76,8 @@ internal static class GuestUpdatePlanText
     public static IEnumerable<string> DescribePrograms(GuestUpdateRequest request, List<GuestUpdateCandidate> planned)
     {
         var namesScript = planned.Exists(c => c.Selection?.Script is not null);
-        if (namesScript || (request.CommunityScript && planned.Exists(c => c.Selection is null)))
+        // The run selects the apps again, and a schedule can later match other guests.
+        if (namesScript || request.CommunityScript)
         {
             yield return "The community script is downloaded from the internet when the update starts, and runs as root. "
                 + "Jarvis cannot check its content.";

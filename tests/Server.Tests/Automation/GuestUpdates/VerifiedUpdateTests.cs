@@ -216,6 +216,7 @@ public sealed class VerifiedUpdateTests
                 },
             ]);
         var args = new { guest = 104, app = "jellyfin" };
+        AssertContainsAll(await rig.PlanTextAsync(Tool, new { guest = 102, community_script = true }), "runs as root");
         AssertContainsAll(await rig.PlanTextAsync(Tool, args), "downloaded from the internet", "runs as root");
 
         await ScheduleAsync(rig, args);
