@@ -24,7 +24,12 @@ internal sealed class GuestUpdateBackups(
     public async Task CreateAsync(GuestUpdateJob job, GuestHandle handle, CancellationToken cancellationToken)
     {
         var storage = job.BackupStorage!;
-        var earlier = await handle.Client.GetGuestBackupsNowAsync(handle.Guest.Node, storage, handle.Vmid, cancellationToken);
+        var earlier = await handle.Client.GetGuestBackupsNowAsync(
+            handle.Guest.Node,
+            storage,
+            handle.Vmid,
+            cancellationToken
+        );
         var kept = earlier.Count(volume =>
             volume.Protected is true && volume.Notes?.StartsWith(NotesPrefix, StringComparison.Ordinal) is true
         );

@@ -110,7 +110,11 @@ public sealed class GuestComparisonTests
     [Theory]
     [InlineData(Always, ServiceCheckStatus.Passing, "1 container (shop)")]
     [InlineData("", null, "Updated, but not compared: shop.")]
-    public void An_update_is_verified_only_if_its_containers_are_compared(string policy, ServiceCheckStatus? status, string text)
+    public void An_update_is_verified_only_if_its_containers_are_compared(
+        string policy,
+        ServiceCheckStatus? status,
+        string text
+    )
     {
         var report = Parse(Enabled + "\n" + Running + policy + "}");
         var baseline = GuestBaseline.Create(report, report) with { UpdatedContainers = ["shop"] };

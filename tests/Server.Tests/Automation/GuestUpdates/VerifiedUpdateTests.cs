@@ -296,7 +296,15 @@ public sealed class VerifiedUpdateTests
     {
         await using var rig = await StartAsync();
         rig.ConfigureAsRoot(100, ("scsi1", "/dev/sdb,backup=0"));
-        await rig.ApproveAsync(Tool, new { guest = 100, reboot = false, check_timeout_s = 30 });
+        await rig.ApproveAsync(
+            Tool,
+            new
+            {
+                guest = 100,
+                reboot = false,
+                check_timeout_s = 30,
+            }
+        );
         await WaitForAsync(rig, update => update.Step is GuestUpdateStep.Snapshot);
 
         await rig.FaultAsync("app-stopped", "100", ("app", "shop-cache"));

@@ -133,7 +133,9 @@ internal sealed class WatchedContainer(GuestContainer before)
         {
             (AppHealth.Healthy, AppHealth.Unhealthy) => Fail("is unhealthy"),
             (AppHealth.None, AppHealth.Unhealthy) => Unknown($"The new health check of {Name} fails."),
-            (AppHealth.Healthy or AppHealth.None, AppHealth.Starting) => Unknown($"The health check of {Name} has no result yet."),
+            (AppHealth.Healthy or AppHealth.None, AppHealth.Starting) => Unknown(
+                $"The health check of {Name} has no result yet."
+            ),
             _ => Pass(),
         };
     }
