@@ -26,7 +26,6 @@ internal sealed class GuestUpdateJob
 
     /// <summary>Where a backup takes the place of the snapshot. Null for a guest that gets a snapshot.</summary>
     public required string? BackupStorage { get; init; }
-    public required TimeSpan CheckTimeout { get; init; }
     public required GuestUpdate Update { get; set; }
 
     /// <summary>The guest's configuration at the time of its backup.</summary>

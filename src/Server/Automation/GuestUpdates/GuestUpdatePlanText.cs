@@ -64,6 +64,8 @@ internal static class GuestUpdatePlanText
         yield return "If a service, container, port or service check that worked before keeps failing afterwards, Jarvis "
             + "rolls the guest back without asking again. A rollback stops the guest and discards everything written to "
             + $"its disks since the {restorePoint}.";
+        yield return $"The services have {Plural.Format((int)request.CheckTimeout.TotalSeconds, "second")} to start. "
+            + "Allow more time if an app migrates its database, because a longer start counts as a failure.";
         if (request.ScheduledRollback.Count > 0)
         {
             var cluster = planned[0].Handle.Cluster.Current;

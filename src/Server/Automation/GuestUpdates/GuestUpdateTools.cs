@@ -92,6 +92,7 @@ internal sealed class GuestUpdateTools(
             Rollback = rollback,
             ScheduledRollback = scheduledRollback ?? [],
             DeleteSnapshot = deleteSnapshot,
+            CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
         };
         var isScheduled = run.Caller is Caller.Schedule;
         var jobs = targets.ConvertAll(target => new GuestUpdateJob
@@ -107,7 +108,6 @@ internal sealed class GuestUpdateTools(
                 communityScript
                 || (!isScheduled && run.Plan!.Binds.Contains(GuestUpdatePlanner.GetScriptBinding(GetVmid(target)))),
             BackupStorage = FindBackupStorage(run, target),
-            CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
             Update = CreateUpdate(GetVmid(target), target.Name),
         });
         List<GuestUpdate> results;
@@ -208,6 +208,7 @@ internal sealed class GuestUpdateTools(
         bool rollback,
         IReadOnlyList<VmId>? scheduledRollback,
         bool deleteSnapshot,
+        int checkTimeoutS,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -243,6 +244,7 @@ internal sealed class GuestUpdateTools(
             Rollback = rollback,
             ScheduledRollback = scheduledRollback ?? [],
             DeleteSnapshot = deleteSnapshot,
+            CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
         };
         if (!request.Packages && !request.IncludesApps)
         {

@@ -244,7 +244,7 @@ internal sealed class GuestUpdater(
         await steps.BeginAsync(job, GuestUpdateStep.Verify, "Verifying the update.", cancellationToken);
         var rebooted = job.Update.Rebooted || job.RebootFailed;
         var updated = baseline with { Running = baseline.Running with { UpdatedContainers = job.UpdatedContainers } };
-        var verdict = await VerifyAsync(job, handle, updated, rebooted, job.CheckTimeout, cancellationToken);
+        var verdict = await VerifyAsync(job, handle, updated, rebooted, job.Request.CheckTimeout, cancellationToken);
         string? obstacle = null;
         if (verdict.Status is ServiceCheckStatus.Failing && job.Update.Snapshot is null)
         {
@@ -269,7 +269,14 @@ internal sealed class GuestUpdater(
             return GuestUpdateResults.NotRolledBack(job, handle, cause, obstacle);
         }
 
-        var recovery = await VerifyAsync(job, handle, baseline, rebooted: true, job.CheckTimeout, cancellationToken);
+        var recovery = await VerifyAsync(
+            job,
+            handle,
+            baseline,
+            rebooted: true,
+            job.Request.CheckTimeout,
+            cancellationToken
+        );
         return GuestUpdateResults.RolledBack(job, cause, recovery);
     }
 

@@ -266,6 +266,10 @@ public sealed class VerifiedUpdateTests
         var before = (await rig.GetFromProxmoxAsync(Backups)).GetRawText();
         var args = new { guest = 100, delete_snapshot = true };
         AssertContainsAll(await rig.PlanTextAsync(Tool, args), "create a backup", "does not cover: scsi1 (/dev/sdb)");
+        AssertContainsAll(
+            await rig.PlanTextAsync(Tool, new { guest = 104, check_timeout_s = 600 }),
+            "have 600 seconds to start"
+        );
         var fault = await rig.FaultAsync("backup-fail", "100");
 
         AssertResult(await UpdateAsync(rig, args), GuestUpdateState.Blocked, "The backup to nfs");
