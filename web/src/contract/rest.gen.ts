@@ -632,6 +632,45 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/service-checks/suggestions": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists service checks that suit the discovered apps and pass now. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                    readonly vmid?: number | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["SuggestedCheckList"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/clusters/{key}/storages": {
         readonly parameters: {
             readonly query?: never;
@@ -7673,45 +7712,6 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
-    readonly "/api/service-checks/suggestions": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** Lists service checks that suit the discovered apps and pass now. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: {
-                    readonly cluster?: string | null;
-                    readonly vmid?: number | null;
-                };
-                readonly header?: never;
-                readonly path?: never;
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["SuggestedCheckList"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
     readonly "/api/service-checks/{id}/history": {
         readonly parameters: {
             readonly query?: never;
@@ -13601,7 +13601,7 @@ export interface components {
             readonly level: components["schemas"]["HealthLevel"];
             readonly kind: string;
             readonly target: string;
-            /** @description A short statement without untrusted text and without a final period. */
+            /** @description A short statement without a final period. The only untrusted text in it is the name of an app. */
             readonly title: string;
             /** @description The most specific description. May contain untrusted text. */
             readonly summary: string;
@@ -14649,15 +14649,19 @@ export interface components {
         /** @enum {string} */
         readonly StorageTrend: "unknown" | "stable" | "growing";
         readonly Stream: Blob;
+        /** @description A check for a discovered app. To accept it, send its cluster, VMID and settings to `POST /api/service-checks`. */
         readonly SuggestedCheck: {
             readonly cluster: string;
+            /** Format: int32 */
             readonly vmid: number;
             readonly guestName: string;
             readonly appId: string;
             readonly settings: components["schemas"]["ServiceCheckSettings"];
         };
+        /** @description The suggested checks. `Pending` is the number of apps that are still being tested. */
         readonly SuggestedCheckList: {
             readonly items: readonly components["schemas"]["SuggestedCheck"][];
+            /** Format: int32 */
             readonly pending: number;
         };
         /**
