@@ -1,5 +1,6 @@
 import { Page } from '../../components/Page.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { useQueryParams } from '../../hooks/useQueryParams.ts'
 import { formatCount } from '../../lib/format.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { useHasRole } from '../auth/store.ts'
@@ -11,6 +12,8 @@ import { useApps } from './useApps.ts'
 export default function AppsPage({ cluster }: PageProps) {
   const apps = useApps(cluster, null)
   const isAdmin = useHasRole('admin')
+  const [{ q, show }] = useQueryParams()
+  const isFiltered = Boolean(q || show)
   const count = apps.data?.items.length
   return (
     <Page title="Apps" status={count ? <span className="dim">{formatCount(count, 'app')}</span> : null}>
@@ -21,7 +24,9 @@ export default function AppsPage({ cluster }: PageProps) {
               <UnreadGuests guests={list.unread} />
               <IntervalNotes cluster={cluster} />
               <AppTable cluster={cluster} vmid={null} list={list} />
-              {isAdmin && list.items.length > 0 && <SuggestedChecks cluster={cluster} vmid={null} />}
+              {isAdmin && !isFiltered && list.items.length > 0 && (
+                <SuggestedChecks cluster={cluster} vmid={null} />
+              )}
             </>
           ) : (
             <DiscoveryOff title="App discovery is off" />

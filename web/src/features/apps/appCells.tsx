@@ -36,11 +36,20 @@ export const AppStatus = ({ app }: Props) => (
   </span>
 )
 
-export function AppHealth({ app: { health } }: Props) {
+export function AppHealth({ app: { health, state, kind } }: Props) {
   if (health === 'healthy' || health === 'unhealthy') {
     return <Badge tone={health === 'healthy' ? 'ok' : 'bad'}>{capitalize(health)}</Badge>
   }
-  return <span className="dim">{health === 'none' ? 'No check' : capitalize(health)}</span>
+  if (health !== 'none') {
+    return <span className="dim">{capitalize(health)}</span>
+  }
+  // Only a running container reports whether it has a health check.
+  const lacksCheck = state === 'running' && (kind === 'docker' || kind === 'podman')
+  return (
+    <span className="dim" title={lacksCheck ? 'The container has no health check of its own.' : undefined}>
+      {lacksCheck ? 'No check' : '—'}
+    </span>
+  )
 }
 
 export function AppUpdate({ app: { update, updateNote } }: Props) {

@@ -1,4 +1,4 @@
-import { fireEvent, screen } from '@testing-library/react'
+import { fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
@@ -6,6 +6,7 @@ import type { ClusterEntry } from '../../contract/hubs.gen.ts'
 import type { AppItem } from '../../contract/rest.gen.ts'
 import { useClusterListStore } from '../clusters/clusterListStore.ts'
 import AppsPage from './AppsPage.tsx'
+import { AppHealth } from './appCells.tsx'
 import { createProjectGrouping, filterApps } from './appDisplay.ts'
 
 const buildApp = (name: string, changes: Partial<AppItem> = {}): AppItem => ({
@@ -56,6 +57,15 @@ it('groups a Compose project only within its guest', () => {
   const title = 'Compose project shop in web (100)'
   expect(apps.map((app) => groupBy?.(app))).toEqual([title, title, 'Other apps'])
   expect(createProjectGrouping(apps.slice(1), 'lab', null)).toBeUndefined()
+})
+
+it.each([
+  [{}, 'No check'],
+  [{ state: 'failed' }, '—'],
+  [{ kind: 'systemd' }, '—'],
+  [{ state: 'unknown', health: 'unknown' }, 'Unknown'],
+] as const)('shows the health of %o as %s', (changes, text) => {
+  expect(render(<AppHealth app={buildApp('shop', changes)} />).container.textContent).toBe(text)
 })
 
 it('renders few of 1,000 apps, finds one, and states a lengthened interval', async () => {

@@ -1,12 +1,16 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { CircleCheck } from 'lucide-react'
 import { useMemo } from 'react'
 import { type Column, DataTable } from '../../components/DataTable.tsx'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
 import { Panel } from '../../components/Panel.tsx'
 import type { SuggestedCheck } from '../../contract/rest.gen.ts'
+import { formatCount } from '../../lib/format.ts'
+import { showNotice } from '../../lib/noticeStore.ts'
 import { createServiceCheck, getSuggestedChecks, SERVICE_CHECKS_KEY } from './api.ts'
 
 const PENDING_REFRESH_MS = 2_000
+const NOTICE_DURATION_MS = 6_000
 
 interface Props {
   /** Empty for all clusters. */
@@ -26,6 +30,18 @@ async function addChecks(checks: readonly SuggestedCheck[]) {
   }
 }
 
+function showAddedNotice(checks: readonly SuggestedCheck[]) {
+  const only = checks.length === 1 ? checks[0] : undefined
+  showNotice({
+    id: 'suggested-checks',
+    title: only
+      ? `Added a service check for ${only.settings.name} in ${formatGuest(only)}`
+      : `Added ${formatCount(checks.length, 'service check')}`,
+    icon: <CircleCheck size={16} className="text-ok" />,
+    durationMs: NOTICE_DURATION_MS,
+  })
+}
+
 /** Checks for discovered apps. Renders nothing while there are none. */
 export function SuggestedChecks({ cluster, vmid }: Props) {
   const queryClient = useQueryClient()
@@ -40,6 +56,7 @@ export function SuggestedChecks({ cluster, vmid }: Props) {
     isPending,
   } = useMutation({
     mutationFn: addChecks,
+    onSuccess: (_, checks) => showAddedNotice(checks),
     onSettled: () => queryClient.invalidateQueries({ queryKey: [SERVICE_CHECKS_KEY] }),
   })
   const columns = useMemo(
@@ -83,6 +100,7 @@ export function SuggestedChecks({ cluster, vmid }: Props) {
         </button>
       }
     >
+      <p className="dim">A service check raises an alert when its app stops responding.</p>
       <ErrorMessage error={error} />
       <DataTable label="Suggested checks" rows={data.items} columns={columns} getRowId={(row) => row.appId} />
     </Panel>

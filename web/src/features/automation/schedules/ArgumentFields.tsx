@@ -12,6 +12,7 @@ const COMMON_ARGUMENTS = [
   'keep',
   'compose',
   'community_script',
+  'scheduled_rollback',
   'scheduled_comparison',
   'delete_snapshot',
   'prune',

@@ -10,6 +10,7 @@ import { type FormModel, useFormModel } from '../../actions/form/FormModel.ts'
 import { CheckboxInput, NumberInput, TextInput } from '../../actions/form/inputs.tsx'
 import { formatGuest } from '../../actions/resourceActions.ts'
 import { useClusterStore } from '../../clusters/store.ts'
+import '../updates.css'
 
 /** An item of the Apps page fits. */
 interface App {
@@ -124,6 +125,25 @@ export function GuestUpdateDialog(props: Props) {
         submitLabel={submitLabel}
         onClose={onClose}
       >
+        {!onlyGuest && (
+          <>
+            <TextInput name="filter" label="Filter by name, VMID or tag" />
+            <fieldset className="action-checkboxes">
+              <legend>Guests</legend>
+              <div className="updates-guest-choices">
+                {listed.map((guest) => (
+                  <Checkbox
+                    key={guest.vmid}
+                    label={formatGuest(guest)}
+                    checked={selected.includes(guest)}
+                    onChange={(checked) => form.set(selectField(guest.vmid), checked)}
+                  />
+                ))}
+              </div>
+              {listed.length === 0 && <p className="dim">No running guests match</p>}
+            </fieldset>
+          </>
+        )}
         <ScopeFields app={app} />
         {scope.packages && (
           <>
@@ -136,22 +156,7 @@ export function GuestUpdateDialog(props: Props) {
         <CheckboxInput name="delete_snapshot" label="Delete the snapshot or backup after a verified update" />
         <NumberInput name="check_timeout_s" label="Time for the services to start (seconds)" />
         {!onlyGuest && (
-          <>
-            <CheckboxInput name="stop_at_failure" label="Skip the remaining guests after a failure" />
-            <TextInput name="filter" label="Filter by name, VMID or tag" />
-            <fieldset className="action-checkboxes">
-              <legend>Guests</legend>
-              {listed.map((guest) => (
-                <Checkbox
-                  key={guest.vmid}
-                  label={`${guest.name} (${guest.vmid})`}
-                  checked={selected.includes(guest)}
-                  onChange={(checked) => form.set(selectField(guest.vmid), checked)}
-                />
-              ))}
-              {listed.length === 0 && <p className="dim">No running guests match</p>}
-            </fieldset>
-          </>
+          <CheckboxInput name="stop_at_failure" label="Skip the remaining guests after a failure" />
         )}
         {selected.length > 0 && (
           <details>
@@ -163,7 +168,7 @@ export function GuestUpdateDialog(props: Props) {
                   <CheckboxInput
                     key={guest.vmid}
                     name={optInField(guest.vmid)}
-                    label={`Roll back ${guest.name}`}
+                    label={`Roll back ${formatGuest(guest)}`}
                   />
                 ))}
               </fieldset>
