@@ -41,6 +41,7 @@ public sealed class AppChatTests
         await AssertAnswerAsync("why is immich down?", "diagnose get_apps", "exit code 1", "connection refused");
         await AssertAnswerAsync("show the logs of immich", "get_app_logs", "immich_postgres in db (102)", "FATAL");
         await AssertAnswerAsync("which apps have updates?", "get_apps", "No app has a known update", "is unknown");
+        await AssertAnswerAsync("which apps are unhealthy?", "get_apps", "immich_postgres in db (102) has failed");
         await AssertAnswerAsync("restart nginx", "", "web (100) and ci (104)", "“restart nginx in web”");
         await AssertAnswerAsync("restart nginx in ci", "restart_app", "Restarted the app nginx in ci (104)");
         await AssertAnswerAsync("is web running?", "get_guest_status", "web is running on pve1");

@@ -74,6 +74,37 @@ internal static class AppAnswers
         return string.Join(' ', sentences.OfType<string>());
     }
 
+    public static string DescribeProblems(ToolAnswer answer, IReadOnlyList<CurrentGuestApps> guests)
+    {
+        if (answer.Status is not ToolStatus.Completed)
+        {
+            return ResponseFormatter.DescribeReadFailure(answer);
+        }
+
+        var apps = guests.SelectMany(guest => guest.Apps).ToList();
+        var broken = apps.FindAll(app =>
+            app.Item.State is AppState.Failed or AppState.Restarting || app.Item.Health is AppHealth.Unhealthy
+        );
+        var stopped = apps.Count(app => app.Item.State is AppState.Stopped);
+        var unknown = apps.Count(app => app.Item.State is AppState.Unknown);
+        var unread = guests.Count(guest => guest.IsPending || guest.UnreadReason is not null);
+        string?[] sentences =
+        [
+            broken.Count == 0
+                ? "No app has a known problem."
+                : $"Found {Plural.Format(broken.Count, "app")} with a problem.",
+            stopped == 0 ? null : $"{Plural.Format(stopped, "app")} {(stopped == 1 ? "is" : "are")} stopped.",
+            unknown == 0 ? null : $"The state of {Plural.Format(unknown, "app")} is unknown.",
+            unread == 0 ? null : $"{Plural.Format(unread, "guest")} could not be read.",
+        ];
+        var rows = broken
+            .Take(DisplayFormat.MaxListed)
+            .Select(app =>
+                $"- {AppText.GetDisplayName(app.App.Name)} in {app.Guest.DisplayName} {DescribeState(app.Item)}"
+            );
+        return $"{string.Join(' ', sentences.OfType<string>())}\n\n{string.Join('\n', rows)}".TrimEnd();
+    }
+
     private static string DescribeState(AppItem app)
     {
         var state = app.State switch

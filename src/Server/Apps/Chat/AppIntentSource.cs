@@ -42,6 +42,13 @@ internal sealed class AppIntentSource(AppNameSource source, LiveClusters cluster
                 : Lookup([new("get_apps", [])], answers => AppAnswers.DescribeUpdates(answers[0], guests));
         }
 
+        if (request.Kind is AppRequestKind.Problems)
+        {
+            return guests.Count == 0
+                ? null
+                : Lookup([new("get_apps", [])], answers => AppAnswers.DescribeProblems(answers[0], guests));
+        }
+
         var name = request.Name;
         if (name is "it" && context.Previous?.Requests is [{ Arguments: var last }, ..] && last["app"] is { } previous)
         {

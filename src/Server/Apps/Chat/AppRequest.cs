@@ -7,6 +7,7 @@ namespace Jarvis.Server.Apps.Chat;
 internal enum AppRequestKind
 {
     Updates,
+    Problems,
     Logs,
     Restart,
     Cause,
@@ -42,6 +43,12 @@ internal sealed partial record AppRequest(
             + $"|(?:are there )?any (?:app updates|updates for (?:my |the )?{Apps})|are my {Apps} up to date)$"
     )]
     private static partial Regex UpdatesPattern { get; }
+
+    [GeneratedRegex(
+        $"^(?:which|what|are any|are there any|any)(?: of (?:my|the))? {Apps} (?:are |have )?"
+            + "(?:down|broken|unhealthy|failing|failed|crashing|crashed|restarting|problems)$"
+    )]
+    private static partial Regex ProblemsPattern { get; }
 
     [GeneratedRegex($"^(?:(?<noun>docker|podman) logs {App}|{Show}(?:{Logs} (?:of|for|from) {App}|{App} logs?))$")]
     private static partial Regex LogsPattern { get; }
@@ -81,6 +88,7 @@ internal sealed partial record AppRequest(
         (AppRequestKind Kind, Regex Pattern)[] forms =
         [
             (AppRequestKind.Updates, UpdatesPattern),
+            (AppRequestKind.Problems, ProblemsPattern),
             (AppRequestKind.Logs, LogsPattern),
             (AppRequestKind.Restart, RestartPattern),
             (AppRequestKind.Cause, CausePattern),
