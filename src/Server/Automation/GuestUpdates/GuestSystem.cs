@@ -11,7 +11,7 @@ internal sealed partial record GuestSystem(bool UsesApt, IReadOnlyList<string> S
     public string OsRelease { get; init; } = "";
 
     /// <summary>apk or dnf.</summary>
-    public GuestPackageManager? OtherManager => UsesApt ? null : GuestPackageManager.Find(OsRelease);
+    public GuestPackageProgram? OtherManager => UsesApt ? null : GuestPackageProgram.Find(OsRelease);
 
     /// <summary>Parses <c>/etc/os-release</c> followed by <c>/proc/mounts</c>.</summary>
     public static GuestSystem Parse(string output) =>

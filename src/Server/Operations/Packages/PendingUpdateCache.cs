@@ -25,7 +25,7 @@ internal sealed class PendingUpdateCache(TimeProvider time)
         LiveCluster cluster,
         int vmid,
         PendingUpgrade pending,
-        GuestPackageManager? manager
+        GuestPackageProgram? manager
     ) =>
         Save(
             cluster,

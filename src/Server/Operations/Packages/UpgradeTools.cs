@@ -94,7 +94,7 @@ internal sealed class UpgradeTools(
     {
         var (handle, host) = ResolveContainer(guest, cluster);
         await (
-            await GuestPackageManager.FindAsync(host, cancellationToken) is { } manager
+            await GuestPackageProgram.FindAsync(host, cancellationToken) is { } manager
                 ? manager.RefreshAsync(host, run, cancellationToken)
                 : apt.RefreshAsync(host, skipThirdParty: false, run, cancellationToken)
         );
@@ -305,7 +305,7 @@ internal sealed class UpgradeTools(
     }
 
     /// <summary>Tries apt first, so that most containers need a single command.</summary>
-    private static async Task<(PendingUpgrade Pending, GuestPackageManager? Manager)> ListAvailableAsync(
+    private static async Task<(PendingUpgrade Pending, GuestPackageProgram? Manager)> ListAvailableAsync(
         AptHost host,
         CancellationToken cancellationToken
     )
@@ -316,7 +316,7 @@ internal sealed class UpgradeTools(
         }
         catch (WrongStateException)
         {
-            if (await GuestPackageManager.FindAsync(host, cancellationToken) is not { } manager)
+            if (await GuestPackageProgram.FindAsync(host, cancellationToken) is not { } manager)
             {
                 throw;
             }

@@ -10,7 +10,7 @@ internal sealed class PackageManagerUpdate(
     GuestUpdateJob job,
     GuestHandle handle,
     GuestAptHost host,
-    GuestPackageManager manager,
+    GuestPackageProgram manager,
     DetachedGuestRunner detached,
     AptLimits limits
 ) : IPackageUpdate
@@ -52,7 +52,7 @@ internal sealed class PackageManagerUpdate(
         }
 
         // apk restarts no service, and OpenRC cannot tell which one a process belongs to.
-        return manager is ApkPackageManager
+        return manager is ApkPackageProgram
             ? await host.TestAsync(["sh", "-c", FindReplacedCode], cancellationToken)
             : false;
     }

@@ -35,7 +35,7 @@ internal sealed record UpdateSelection(
             null => GuestSystem.UnsupportedReason,
             var manager when request.AptOnly =>
                 $"It uses {manager.Name}, and this update is limited to guests with apt.",
-            ApkPackageManager when request.Options.SecurityOnly => "apk cannot install only security updates.",
+            ApkPackageProgram when request.Options.SecurityOnly => "apk cannot install only security updates.",
             _ => null,
         };
 

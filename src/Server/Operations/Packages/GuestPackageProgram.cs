@@ -6,7 +6,7 @@ using Jarvis.Server.Hosts.Tools;
 namespace Jarvis.Server.Operations.Packages;
 
 /// <summary>A package manager other than apt, which only guests have.</summary>
-internal abstract partial class GuestPackageManager
+internal abstract partial class GuestPackageProgram
 {
     /// <summary>Longer than the limit that the guest enforces.</summary>
     private static readonly TimeSpan RefreshTimeout = TimeSpan.FromMinutes(11);
@@ -22,15 +22,15 @@ internal abstract partial class GuestPackageManager
     private static partial Regex Family { get; }
 
     /// <summary>Returns null for a system with apt, and for an unsupported one.</summary>
-    public static GuestPackageManager? Find(string osRelease) =>
+    public static GuestPackageProgram? Find(string osRelease) =>
         Family.Match(osRelease).Groups["family"].Value switch
         {
-            "alpine" => new ApkPackageManager(),
-            "fedora" or "rhel" or "centos" => new DnfPackageManager(),
+            "alpine" => new ApkPackageProgram(),
+            "fedora" or "rhel" or "centos" => new DnfPackageProgram(),
             _ => null,
         };
 
-    public static async Task<GuestPackageManager?> FindAsync(AptHost host, CancellationToken cancellationToken) =>
+    public static async Task<GuestPackageProgram?> FindAsync(AptHost host, CancellationToken cancellationToken) =>
         Find((await host.QueryAsync(AptCommands.ReadOsRelease, cancellationToken)).Output);
 
     /// <exception cref="ShellFailedException">A repository could not be refreshed.</exception>

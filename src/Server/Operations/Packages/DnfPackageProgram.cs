@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Jarvis.Server.Operations.Packages;
 
 /// <summary>The package manager of Fedora, RHEL and their derivatives.</summary>
-internal sealed partial class DnfPackageManager : GuestPackageManager
+internal sealed partial class DnfPackageProgram : GuestPackageProgram
 {
     private const int UpdatesAvailable = 100;
 

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Jarvis.Server.Operations.Packages;
 
 /// <summary>Alpine's package manager. Its repositories do not mark security updates.</summary>
-internal sealed partial class ApkPackageManager : GuestPackageManager
+internal sealed partial class ApkPackageProgram : GuestPackageProgram
 {
     public override string Name => "apk";
 
