@@ -51,6 +51,14 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
         "boot_position",
         "driver_iso",
         "virtio_drivers",
+        "apt_only",
+        "backup_fallback",
+        "backup_storage",
+        "community_script",
+        "compose",
+        "packages",
+        "scheduled_comparison",
+        "scheduled_rollback",
     ];
 
     /// <summary>Less common tools that the list has no room for either. A model can still find and run them.</summary>
@@ -68,6 +76,7 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
         "refresh_vm_updates",
         "remove_device",
         "remove_from_ha",
+        "restart_app",
         "restore_deleted_guest",
         "revert_pending_changes",
         "run_replication",
