@@ -65,6 +65,30 @@ public sealed class RealGuestUpdateTests
     }
 
     [Fact]
+    public async Task A_project_whose_anonymous_volume_podman_compose_would_replace_is_not_updated()
+    {
+        ExternalProgram.FindOrSkip("update-programs", "podman-compose");
+        await using var guest = await ContainerGuest.StartAsync(withDockerCli: false);
+        await guest.RunAsync(
+            $$"""
+            {{InstallPodmanCompose}}
+            tar -C /run/guest/image -c . | podman import --quiet --change 'VOLUME /data' - 127.0.0.1:1/shop:1
+            mkdir /opt/shop && cd /opt/shop
+            service='image: "127.0.0.1:1/shop:1", network_mode: host, stop_signal: SIGKILL, command: [/bin/sleep, "600"]'
+            echo "services: { web: { container_name: web, $service } }" >compose.yaml
+            podman-compose --project-name shop --file compose.yaml up --detach
+            """
+        );
+        await using var rig = await StartAsync(guest);
+
+        AssertResult(
+            await UpdateAsync(rig.Tools, new { guest = Vmid, app = "web" }),
+            GuestUpdateState.Blocked,
+            "a volume without a name"
+        );
+    }
+
+    [Fact]
     public async Task A_Compose_file_that_an_image_names_is_not_used()
     {
         await using var guest = await ContainerGuest.StartAsync(withDockerCli: false);

@@ -24,6 +24,9 @@ internal sealed class ComposeUpdate(
         "{{range $key, $value := .Config.Labels}}{{if eq $key \"com.docker.compose.project.config_files\" "
         + "\"com.docker.compose.project.working_dir\" \"com.docker.compose.project.environment_file\"}}labeled{{end}}{{end}}";
 
+    /// <summary>See <c>compose.sh</c>.</summary>
+    private const int AnonymousVolumeExitCode = 93;
+
     private static readonly TimeSpan QueryTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Limit = TimeSpan.FromHours(1);
 
@@ -142,6 +145,14 @@ internal sealed class ComposeUpdate(
         }
 
         var loaded = await RunAsync(project.CreateCommand("ps", "--quiet"), cancellationToken);
+        if (loaded.ExitCode == AnonymousVolumeExitCode)
+        {
+            throw Refuse(
+                "podman-compose would replace a volume without a name with an empty one. "
+                    + "Give every volume of its images a name or a folder in the Compose file, and move the data there."
+            );
+        }
+
         if (loaded.ExitCode != 0)
         {
             throw Refuse($"Compose cannot load it. Output: {UpdateText.ShowOutput(loaded.Output)}");

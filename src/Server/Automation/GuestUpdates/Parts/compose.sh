@@ -7,7 +7,13 @@ shift 3
 set -- --project-name "$project" "$@"
 
 if [ "$engine" = podman ]; then
-  if [ -n "$(podman ps --all --quiet --filter "label=io.podman.compose.project=$project")" ]; then
+  containers=$(podman ps --all --quiet --filter "label=io.podman.compose.project=$project")
+  if [ -n "$containers" ]; then
+    # podman-compose gives a new container empty anonymous volumes, whose names are random.
+    # shellcheck disable=SC2086
+    if podman container inspect --format '{{range .Mounts}}{{println .Name}}{{end}}' -- $containers | grep -Eqx '[0-9a-f]{64}'; then
+      exit 93
+    fi
     # podman-compose does not notice a new image.
     for argument; do
       shift
