@@ -15,7 +15,7 @@ internal static class AppDiscoveryBench
 
     /// <summary>A fleet of this size has 100 running VMs.</summary>
     private const int FleetGuests = 166;
-    private const int Speed = 120;
+    private const int Speed = 40;
     private const int Rounds = 2;
 
     private static readonly TimeSpan WarmUp = TimeSpan.FromMinutes(10);
@@ -125,7 +125,7 @@ internal static class AppDiscoveryBench
 
     private static async Task SetDiscoveryAsync(ServerProcess server, bool enabled, CancellationToken cancellationToken)
     {
-        // On this clock, an access token lasts 30 s.
+        // On this clock, an access token lasts 90 s.
         await server.SignInAsync(cancellationToken);
         using var response = await server.Http.PutAsJsonAsync("/api/apps/settings", new { enabled }, cancellationToken);
         response.EnsureSuccessStatusCode();
