@@ -42,6 +42,17 @@ public sealed class AppChatTests
         await AssertAnswerAsync("show the logs of immich", "get_app_logs", "immich_postgres in db (102)", "FATAL");
         await AssertAnswerAsync("which apps have updates?", "get_apps", "No app has a known update", "is unknown");
         await AssertAnswerAsync("which apps are unhealthy?", "get_apps", "immich_postgres in db (102) has failed");
+        await AssertAnswerAsync("what version is immich?", "get_apps", "immich in db (102)", "Its version is v2.");
+        await AssertAnswerAsync("where does gitea run?", "get_apps", "gitea in ci (104) is running");
+        await AssertAnswerAsync(
+            "what is running in db?",
+            "get_apps",
+            "db (102) has 5 apps",
+            "immich_server is running"
+        );
+        await AssertAnswerAsync("start gitea", "get_apps", "gitea in ci (104) is running");
+        await AssertAnswerAsync("stop gitea", "", "I can restart an app, but not stop it");
+        await AssertAnswerAsync("update immich", "", "immich is an app in db (102). Nothing has changed yet");
         await AssertAnswerAsync("restart nginx", "", "web (100) and ci (104)", "“restart nginx in web”");
         await AssertAnswerAsync("restart nginx in ci", "restart_app", "Restarted the app nginx in ci (104)");
         await AssertAnswerAsync("is web running?", "get_guest_status", "web is running on pve1");

@@ -32,6 +32,19 @@ internal static class AppAnswers
         return $"{headline} {age}\n\n{string.Join('\n', rows)}";
     }
 
+    public static string DescribeContents(ToolAnswer answer, CurrentGuestApps guest)
+    {
+        if (answer.Status is not ToolStatus.Completed)
+        {
+            return ResponseFormatter.DescribeReadFailure(answer);
+        }
+
+        var rows = guest
+            .Apps.Take(DisplayFormat.MaxListed)
+            .Select(app => $"- {AppText.GetDisplayName(app.App.Name)} {DescribeState(app.Item)}");
+        return $"{guest.Guest.DisplayName} has {Plural.Format(guest.Apps.Count, "app")}.\n\n{string.Join('\n', rows)}";
+    }
+
     public static string DescribeLog(ToolAnswer answer, CurrentApp app)
     {
         if (answer is not { Status: ToolStatus.Completed, Result: { } result })
@@ -116,6 +129,7 @@ internal static class AppAnswers
             AppState.Unknown => "has an unknown state",
             _ => $"is {app.State.ToString().ToLowerInvariant()}",
         };
-        return $"{state}. {app.Detail}".TrimEnd();
+        var version = app.Version is { } known && AppText.IsSafeName(known) ? $" Its version is {known}." : "";
+        return $"{state}. {app.Detail}".TrimEnd() + version;
     }
 }

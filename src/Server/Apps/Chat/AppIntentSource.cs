@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Apps.Alerts;
 using Jarvis.Server.Apps.Catalog;
@@ -49,6 +50,11 @@ internal sealed class AppIntentSource(AppNameSource source, LiveClusters cluster
                 : Lookup([new("get_apps", [])], answers => AppAnswers.DescribeProblems(answers[0], guests));
         }
 
+        if (request.Kind is AppRequestKind.Contents)
+        {
+            return request.Guests.Count > 0 && guests is [{ Apps.Count: > 0 } only] ? CreateContentsLookup(only) : null;
+        }
+
         var name = request.Name;
         if (name is "it" && context.Previous?.Requests is [{ Arguments: var last }, ..] && last["app"] is { } previous)
         {
@@ -74,9 +80,18 @@ internal sealed class AppIntentSource(AppNameSource source, LiveClusters cluster
         }
 
         var subject = new AppSubject(spelling, host, named, AppLookup.FindWithProject(host.Apps, spelling));
-        var intent = request.Kind switch
+        Intent? intent = request.Kind switch
         {
             AppRequestKind.Restart => CreateRestart(message, subject),
+            AppRequestKind.Start when named is [{ Item.State: AppState.Stopped or AppState.Failed }] => CreateRestart(
+                message,
+                subject
+            ),
+            AppRequestKind.Stop => new Intent.DirectReply(
+                $"{spelling} is an app in {host.Guest.DisplayName}. I can restart an app, but not stop it. "
+                    + "Stop it from the guest's console."
+            ),
+            AppRequestKind.Update => OfferUpdate(subject),
             AppRequestKind.Logs => Lookup([CreateLogsCall(subject, LogLines)], answers =>
                 AppAnswers.DescribeLog(answers[0], subject.Focus)
             ),
@@ -144,6 +159,39 @@ internal sealed class AppIntentSource(AppNameSource source, LiveClusters cluster
         var calls = targets.ConvertAll(app => CreateCall("restart_app", subject.Guest, subject.GetArgument(app)));
         return new(calls, Topic.Action, IsExact: true) { Action = ActionKind.Restart, HasOwnSubject = true };
     }
+
+    /// <summary>An app that is neither a Compose service nor a community script is updated with its guest's packages.</summary>
+    private static Intent OfferUpdate(AppSubject subject)
+    {
+        var (host, app) = (subject.Guest, subject.Named[0]);
+        var guest = host.Guest.DisplayName;
+        if (app.App.Container is { Compose: null })
+        {
+            return new Intent.DirectReply(
+                $"{subject.Name} in {guest} was not started with Compose, so I cannot update it."
+            );
+        }
+
+        var isPackage = app.App is { Container: null, Script: null };
+        var arguments = new JsonObject { ["guest"] = host.Guest.Vmid, ["cluster"] = host.Cluster.Key };
+        if (!isPackage)
+        {
+            arguments["app"] = app.Item.Project == subject.Name ? subject.Name : subject.GetArgument(app);
+        }
+
+        var title = isPackage ? $"Update the packages of {guest}" : $"Update {subject.Name} in {guest}";
+        return new Intent.Suggestion(
+            $"{subject.Name} is an app in {guest}. Nothing has changed yet: use the button to review and run the update."
+        )
+        {
+            Offer = new("safe_update_guest", JsonElement.Parse(arguments.ToJsonString()), title),
+        };
+    }
+
+    private static Intent.ToolCalls CreateContentsLookup(CurrentGuestApps guest) =>
+        Lookup([new("get_apps", new() { ["guest"] = guest.Guest.Vmid, ["cluster"] = guest.Cluster.Key })], answers =>
+            AppAnswers.DescribeContents(answers[0], guest)
+        );
 
     private Intent.ToolCalls CreateCauseLookup(AppSubject subject)
     {

@@ -8,8 +8,12 @@ internal enum AppRequestKind
 {
     Updates,
     Problems,
+    Contents,
     Logs,
     Restart,
+    Start,
+    Stop,
+    Update,
     Cause,
     Status,
 }
@@ -50,11 +54,25 @@ internal sealed partial record AppRequest(
     )]
     private static partial Regex ProblemsPattern { get; }
 
+    [GeneratedRegex(
+        $"^(?:(?:what|(?:which|what) {Apps}) (?:(?:is|are) running|runs?|are)|(?:list|show)(?: me)?(?: the)? {Apps})$"
+    )]
+    private static partial Regex ContentsPattern { get; }
+
     [GeneratedRegex($"^(?:(?<noun>docker|podman) logs {App}|{Show}(?:{Logs} (?:of|for|from) {App}|{App} logs?))$")]
     private static partial Regex LogsPattern { get; }
 
     [GeneratedRegex($"^{Polite}(?:(?<noun>docker|podman) )?(?:restart|bounce) {App}(?: now)?$")]
     private static partial Regex RestartPattern { get; }
+
+    [GeneratedRegex($"^{Polite}(?:(?<noun>docker|podman) )?start {App}(?: now)?$")]
+    private static partial Regex StartPattern { get; }
+
+    [GeneratedRegex($"^{Polite}(?:(?<noun>docker|podman) )?(?:stop|shut down) {App}(?: now)?$")]
+    private static partial Regex StopPattern { get; }
+
+    [GeneratedRegex($"^{Polite}(?:safely )?(?:update|upgrade) {App}(?: now)?$")]
+    private static partial Regex UpdatePattern { get; }
 
     [GeneratedRegex(
         $"^(?:why is {App} {Broken}|why is not {App} (?:running|working|up)|why (?:did|does|has) {App} "
@@ -65,7 +83,8 @@ internal sealed partial record AppRequest(
 
     [GeneratedRegex(
         $"^(?:is {App} (?:still )?(?:up and running|running|up|okay|healthy|working|online|{Broken})|how is {App}(?: doing)?"
-            + $"|(?:what is |show )?(?:the )?(?:status|state|health) of {App}|{App} status)$"
+            + $"|(?:what is |show )?(?:the )?(?:status|state|health|version) of {App}|{App} (?:status|version)"
+            + $"|(?:what|which) version (?:is|of) {App}(?: is)?(?: running| installed)?|where (?:does {App} run|is {App}(?: running)?))$"
     )]
     private static partial Regex StatusPattern { get; }
 
@@ -89,8 +108,12 @@ internal sealed partial record AppRequest(
         [
             (AppRequestKind.Updates, UpdatesPattern),
             (AppRequestKind.Problems, ProblemsPattern),
+            (AppRequestKind.Contents, ContentsPattern),
             (AppRequestKind.Logs, LogsPattern),
             (AppRequestKind.Restart, RestartPattern),
+            (AppRequestKind.Start, StartPattern),
+            (AppRequestKind.Stop, StopPattern),
+            (AppRequestKind.Update, UpdatePattern),
             (AppRequestKind.Cause, CausePattern),
             (AppRequestKind.Status, StatusPattern),
         ];
