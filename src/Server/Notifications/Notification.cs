@@ -18,7 +18,7 @@ public enum NotificationKind
 /// <summary>The current content and state of a notification. It is stored as JSON in the outbox.</summary>
 internal sealed record Notification
 {
-    private const int MaxTitleLength = 200;
+    public const int MaxTitleLength = 200;
     private const int MaxTextLength = 1_500;
     private const int MaxDocumentLength = 200_000;
     private readonly string _title = "";

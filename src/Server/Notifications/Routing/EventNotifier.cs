@@ -31,8 +31,25 @@ internal abstract class EventNotifier(string family)
         CreateBasic(row, $"event {row.Id}", kind, path);
 
     /// <summary>Reports a one-time problem. Returns null for an event that is only informational.</summary>
-    protected static Notification? CreateIfProblem(EventRow row, string path) =>
-        row.Event.Severity >= Severity.Warning ? CreateSingle(row, NotificationKind.Problem, path) : null;
+    protected static Notification? CreateIfProblem(EventRow row, string path)
+    {
+        if (row.Event.Severity < Severity.Warning)
+        {
+            return null;
+        }
+
+        // A summary that is too long for a title continues in the text, after its first sentence.
+        var notification = CreateSingle(row, NotificationKind.Problem, path);
+        var summary = row.Event.Summary;
+        var end = summary.IndexOf(". ", StringComparison.Ordinal) + 1;
+        return summary.Length > Notification.MaxTitleLength && end is > 0 and <= Notification.MaxTitleLength
+            ? notification with
+            {
+                Title = summary[..end],
+                Text = summary[(end + 1)..],
+            }
+            : notification;
+    }
 
     protected static string JoinLines(IEnumerable<string> lines) => string.Join('\n', lines.Where(l => l.Length > 0));
 }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Routing;
@@ -38,6 +39,23 @@ public sealed class NotificationFactoryTests
             Create("incident.investigated", "web (101): the diagnosis found a likely cause.", "escalated").Text,
             StringComparison.Ordinal
         );
+
+    [Fact]
+    public void A_summary_that_is_too_long_for_a_title_continues_in_the_text()
+    {
+        var details = string.Join(' ', Enumerable.Repeat("The port 80/tcp is closed.", 10));
+        var rolledBack = new NewEvent
+        {
+            Type = "guest-update.rolled-back",
+            Severity = Severity.Warning,
+            Source = Source.System,
+            Summary = $"Update of web (101): Rolled back. {details}",
+        };
+
+        var notification = new GuestUpdateNotifier().Create(new(1, DateTimeOffset.UnixEpoch, rolledBack))!;
+
+        Assert.Equal(("Update of web (101): Rolled back.", details), (notification.Title, notification.Text));
+    }
 
     [Fact]
     public void An_expected_state_is_not_called_a_threshold() =>
