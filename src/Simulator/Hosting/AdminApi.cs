@@ -63,7 +63,11 @@ internal sealed class AdminApi(
             root.TryGetProperty("params", out var paramsElement) && paramsElement.ValueKind == JsonValueKind.Object
                 ? paramsElement
                     .EnumerateObject()
-                    .ToDictionary(p => p.Name, p => p.Value.ToString(), StringComparer.Ordinal)
+                    .ToDictionary(
+                        p => p.Name,
+                        p => p.Value.ValueKind == JsonValueKind.String ? p.Value.ToString() : p.Value.GetRawText(),
+                        StringComparer.Ordinal
+                    )
                 : [];
         var id = cluster.Faults.Add(GetString(root, "kind") ?? "", GetString(root, "target") ?? "", parameters);
         await reconcile(http.RequestAborted);
