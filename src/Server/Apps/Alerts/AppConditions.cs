@@ -6,13 +6,24 @@ using Jarvis.Server.Platform.Formatting;
 namespace Jarvis.Server.Apps.Alerts;
 
 /// <summary>Derives the alert conditions of a guest from its apps. One alert of each kind lists all affected apps.</summary>
-[AlertKind(AlertKinds.AppEngineDown, "has a Docker engine that is down", Cleared = Cleared)]
-[AlertKind(AlertKinds.AppFailed, "has a failed app", Cleared = Cleared)]
-[AlertKind(AlertKinds.AppRestarting, "has an app that keeps restarting", Cleared = Cleared)]
-[AlertKind(AlertKinds.AppUnhealthy, "has an unhealthy app", Cleared = Cleared)]
+[AlertKind(
+    AlertKinds.AppEngineDown,
+    "has a Docker engine that is down",
+    Cleared = "Docker in {name} is no longer reported as down."
+)]
+[AlertKind(AlertKinds.AppFailed, "has a failed app", Cleared = "The apps in {name} are no longer reported as failed.")]
+[AlertKind(
+    AlertKinds.AppRestarting,
+    "has an app that keeps restarting",
+    Cleared = "The apps in {name} are no longer reported as restarting."
+)]
+[AlertKind(
+    AlertKinds.AppUnhealthy,
+    "has an unhealthy app",
+    Cleared = "The apps in {name} are no longer reported as unhealthy."
+)]
 internal static class AppConditions
 {
-    private const string Cleared = "The app problem in {name} has ended or no longer applies.";
     private const int MaxListed = 20;
     private const int MaxNamed = 3;
 

@@ -105,9 +105,9 @@ internal sealed class GuestUpdatePlanner(
             Warnings =
             [
                 .. planned.Select(c => c.ReleaseWarning).OfType<string>(),
+                .. GuestUpdatePlanText.DescribeRollback(request, planned),
                 .. GuestUpdatePlanText.DescribePrograms(request, planned),
                 .. request.Packages ? request.Options.Describe() : [],
-                .. GuestUpdatePlanText.DescribeRollback(request, planned),
                 .. planned.SelectMany(c => GuestUpdatePlanText.DescribeGuest(c).Concat(c.RestorePointWarnings)),
                 .. GuestUpdatePlanText.DescribeRetention(request, planned, retention),
                 .. skipped.Select(c => BulkPreflight.SkipPrefix(c.Handle.Guest) + c.SkipReason),

@@ -64,7 +64,10 @@ internal sealed class ScheduleAdvisor(
 
         if (action.Tool is "safe_update_guest" && !action.HasItems("scheduled_rollback"))
         {
-            warnings.Add("A scheduled run rolls back no guest. To allow it, list the guest under Scheduled rollback.");
+            warnings.Add(
+                "A scheduled run rolls back no guest: the rollback in this plan "
+                    + "applies only to the guests that you list under Scheduled rollback."
+            );
         }
 
         if (action.Tool is "safe_update_guest" && !action.IsTrue("scheduled_comparison"))

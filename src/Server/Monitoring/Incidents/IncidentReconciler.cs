@@ -302,10 +302,16 @@ internal sealed partial class IncidentReconciler(
             return "The guest was deleted";
         }
 
-        // The app may also have been stopped or removed.
+        // The app may also have been stopped or removed, or have another problem now.
         if (AlertKinds.IsApp(incident.Kind))
         {
-            return "The app problem has ended";
+            return incident.Kind switch
+            {
+                AlertKinds.AppEngineDown => "Docker is no longer reported as down",
+                AlertKinds.AppFailed => "Its apps are no longer reported as failed",
+                AlertKinds.AppRestarting => "Its apps are no longer reported as restarting",
+                _ => "Its apps are no longer reported as unhealthy",
+            };
         }
 
         var isStillDown = IsCrashKind(incident.Kind) && context.Guest is not { Status: GuestStatus.Running };
