@@ -1,5 +1,6 @@
 using System.Net;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Tests.Gate.SafetyCases;
 
@@ -411,7 +412,7 @@ public sealed class ApprovalCases(CaseRig rig)
                 ("memory", "512")
             );
             await rig.Tools.Cluster.WaitForViewAsync(rig.Lab, v =>
-                v.Guests.Any(g => g is { Vmid: 150, Missing: false })
+                v.Guests.Any(g => g is { Vmid: 150, Missing: false, Lock: null, Status: GuestStatus.Stopped })
             );
         }
     }

@@ -308,7 +308,8 @@ public sealed class RunbookTests
         await rig.ApproveAsync(incident.Id);
         incident = await rig.WaitForIncidentAsync("node/pve3", i => i.State is IncidentState.Resolved, step: 5);
 
-        Assert.Equal("pve1", rig.Snapshot.Guest(moved)!.Node);
+        // The node's memory can recover one poll before the guest is listed on its new node.
+        await rig.WaitUntilAsync(() => rig.Snapshot.Guest(moved)!.Node == "pve1", "the guest on pve1");
         Assert.Equal(["rebalance-hot-node"], incident.Attempts.Select(a => a.Runbook));
     }
 
