@@ -91,6 +91,8 @@ test('offers an unparsed change as a filled-in dialog, and runs nothing before i
   const message = page.getByLabel('Message')
   await message.fill('put web on VLAN 20')
   await message.press('Enter')
+  // The page is rendered again when the new conversation gets its address.
+  await page.waitForURL(/\/chat\/\w+/)
   await page.getByRole('button', { name: 'Set network interface: web' }).click()
 
   const dialog = page.getByRole('dialog', { name: 'Set network interface' })

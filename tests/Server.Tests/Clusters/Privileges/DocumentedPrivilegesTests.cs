@@ -32,7 +32,11 @@ public sealed class DocumentedPrivilegesTests
 
         var before = await ListBackupsAsync(rig);
         await rig.PutToProxmoxAsync("/storage/nfs", ("prune-backups", $"keep-last={before.Count}"));
-        await rig.AssertRefusedAsync("backup_guest", new { guest = 101, storage = "nfs" }, "keep-last");
+        await rig.AssertRefusedAsync(
+            "backup_guest",
+            new { guest = 101, storage = "nfs" },
+            $"the last {before.Count} backup"
+        );
         await RunAsync(
             rig,
             "backup_guest",
