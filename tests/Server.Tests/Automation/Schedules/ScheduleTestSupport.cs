@@ -80,7 +80,15 @@ internal static class ScheduleTestSupport
             return TimeSpan.FromSeconds(20);
         }
 
-        return TimeSpan.FromSeconds(runs.Exists(run => run is { FinishedAt: null, AuditId: not null }) ? 5 : 2);
+        if (runs.Exists(run => run is { FinishedAt: null, AuditId: not null }))
+        {
+            return TimeSpan.FromSeconds(5);
+        }
+
+        // The plan of a guest update runs several commands in a row, and each needs one step.
+        return TimeSpan.FromSeconds(
+            runs.Exists(run => run is { FinishedAt: null, Tool: "safe_update_guest" }) ? 0.5 : 2
+        );
     }
 
     public static Task<List<ScheduleRunEntity>> FinishRunsAsync(this ToolRig rig, int count) =>
