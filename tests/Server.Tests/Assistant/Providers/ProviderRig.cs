@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Assistant.Support;
@@ -92,7 +93,7 @@ internal sealed class ProviderRig : IAsyncDisposable
         );
         builder.Configuration.AddInMemoryCollection(settings.Select(s => KeyValuePair.Create(s.Key, s.Value)));
         builder.AddPersistence();
-        builder.Services.AddSingleton<LiveClusters>();
+        builder.Services.AddSingleton<LiveClusters>().AddSingleton<IGuestContentSource>(new NoGuestContent());
         builder.AddProviders();
         var host = builder.Build();
         await host.StartAsync(Cancellation);
