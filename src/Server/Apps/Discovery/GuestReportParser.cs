@@ -199,7 +199,7 @@ internal static partial class GuestReportParser
             }
 
             var container = ContainerGroup.Match(fields[4]);
-            // OpenRC often runs without control groups, so its PID files and the process name stand in.
+            // OpenRC often runs without control groups, so use its PID files and the process name.
             var candidates = fields[4]
                 .Split('/')
                 .Select(group =>

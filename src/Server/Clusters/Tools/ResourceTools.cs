@@ -228,7 +228,7 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
     }
 
     /// <summary>
-    /// The result holds no untrusted text, so such a name must match exactly and the query stands in for it. A guest of
+    /// The result holds no untrusted text, so such a name must match exactly and the query replaces it. A guest of
     /// the same name ranks higher.
     /// </summary>
     private static ResourceMatch Match(GuestContent content, string searchText)
