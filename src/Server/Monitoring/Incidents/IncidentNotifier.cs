@@ -67,13 +67,18 @@ internal sealed class IncidentNotifier() : EventNotifier("incident")
             ]),
             IsResolved = row.Event.Type is "incident.resolved",
             Urgent = row.Event.Type is "incident.proposed" or "incident.escalated",
-            IsNews = row.Event.Type is "incident.proposed" or "incident.escalated" or "incident.investigated",
+            IsNews = IsNews(row.Event, incident),
             IsAfterFix = incident.Attempts?.Count > 0,
             IsBeingFixed = incident.State?.ToLowerInvariant() is "acting" or "verifying",
             AwaitsApproval = incident.IsProposed,
             NeedsNoReminder = incident.AcknowledgedBy is not null,
             SilencedUntil = incident.SilencedUntil,
         };
+
+    /// <summary>Whether the step is worth replacing a push: it brings a fix, a cause or advice for this case.</summary>
+    private static bool IsNews(NewEvent step, IncidentEventData incident) =>
+        step.Type is "incident.proposed" or "incident.escalated" or "incident.investigated"
+        || (step.Type is "incident.diagnosed" && incident.FreeSpaceAdvice is { Length: > 0 });
 
     private static string DescribeStep(NewEvent step, IncidentEventData incident)
     {

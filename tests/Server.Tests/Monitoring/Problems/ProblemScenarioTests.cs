@@ -102,7 +102,6 @@ public sealed class ProblemScenarioTests
     }
 
     [Fact]
-    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task The_message_about_a_full_storage_has_its_advice_once()
     {
         await using var phone = await FakeWebhookServer.StartAsync();
@@ -110,8 +109,7 @@ public sealed class ProblemScenarioTests
         await AddPhoneAsync(rig, phone);
 
         await rig.FaultAsync("disk-fill", "local-lvm", ("to-percent", "97"), ("node", "pve1"));
-        // Short steps let the diagnosis finish within the 10 s that the first push waits for it.
-        await rig.WaitForIncidentAsync("storage/pve1/local-lvm", i => i.Blocked is not null, step: 0.5);
+        await rig.WaitForIncidentAsync("storage/pve1/local-lvm", i => i.Blocked is not null, step: 5);
         await rig.AdvanceAsync(TimeSpan.FromSeconds(30), 3);
 
         var lines = $"{phone.Requests[^1].Body!["message"]}".Split('\n');
