@@ -133,6 +133,11 @@ build_web() {
   if [[ $level != quick ]]; then step "web build" npm --prefix web run --silent build -- --logLevel warn; fi
 }
 
+# Before the tests start, because its compiler would get too little CPU time beside them.
+build_package() {
+  step "package build" packaging/dist.sh "publish-$(dpkg --print-architecture)"
+}
+
 check_without_dotnet_build() {
   if [[ -z $pattern && $level != quick ]]; then
     step "lint" eng/lint.sh || true
@@ -166,6 +171,7 @@ built=yes
 if build_web; then
   check_without_dotnet_build &
   lanes+=($!)
+  if includes_full_level && [[ -z $pattern ]]; then build_package || true; fi
 else
   built=
 fi
