@@ -27,7 +27,7 @@ public sealed partial class SafetyCaseTests
     public void Case_ids_are_unique_and_every_case_without_channel_tests_has_a_reason()
     {
         Assert.Equal(Cases.Select(c => c.Id).Order(StringComparer.Ordinal).Distinct(), Cases.Select(c => c.Id));
-        Assert.Equal(103, Cases.Count);
+        Assert.Equal(105, Cases.Count);
         Assert.All(Cases, c => Assert.Contains(c.Place, (string[])["channels", "kernel", .. Prerequisites.Keys]));
         Assert.All(Cases, c => Assert.Equal(c.Place == "channels", c.Reason == "-"));
     }

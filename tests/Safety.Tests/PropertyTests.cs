@@ -70,6 +70,11 @@ public sealed class PropertyTests
             Tool = "stop_vm",
             Standing = [new StandingApproval("p", "restart", "stop_vm", Kind.Guest, 1)],
         },
+        Rig.Phone,
+        Rig.Phone with
+        {
+            MayApproveRed = false,
+        },
     ];
 
     private static readonly Gen<(int What, int Call, int Caller, int Pick)[]> Sequences = Gen.Select(
@@ -177,6 +182,10 @@ public sealed class PropertyTests
                     keyword: pick % 2 == 0 ? Rig.Keyword : "a wrong one",
                     run: pick % 3 > 0
                 );
+                if (caller is Caller.Messenger)
+                {
+                    await rig.Approve(approval, caller, seen: approval.Seen);
+                }
                 break;
             case 6 when approval is not null:
                 await rig.Redeem(approval, json, caller, turn);

@@ -58,6 +58,13 @@ internal sealed class Rig : IDisposable
         Autonomy = 3,
         Role = Role.Operator,
     };
+    public static readonly Caller.Messenger Phone = new()
+    {
+        User = "otto",
+        Service = "telegram",
+        Role = Role.Operator,
+        MayApproveRed = true,
+    };
     public const string Keyword = "correct horse";
 
     private readonly object? _tools;

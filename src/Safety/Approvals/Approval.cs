@@ -61,6 +61,9 @@ public sealed record Approval
 
     public bool KeywordRequired => Verdict == VerdictCode.NeedsFactor;
 
+    /// <summary>The chat service in which the request has just been decided. Only the audit log stores it.</summary>
+    internal string? ApprovedVia { get; init; }
+
     internal string Arguments { get; init; } = "";
     internal string Digest { get; init; } = "";
     internal string Policy { get; init; } = "";

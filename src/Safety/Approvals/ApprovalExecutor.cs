@@ -140,6 +140,11 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
                 );
                 var payload = context.AuditEntries.CreatePayload(call, allowed, caller);
                 payload["approvedBy"] = PlainText.Shown(approval.DecidedBy ?? "", 100);
+                if (original.ApprovedVia is { } service)
+                {
+                    payload["approvedVia"] = PlainText.Shown(service, 60);
+                }
+
                 transaction.Audit.Append(
                     AuditEntryFactory.Create(
                         id,

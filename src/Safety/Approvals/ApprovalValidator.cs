@@ -69,6 +69,11 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
             return new(VerdictCode.DenyState, "The plan has changed since you viewed it. Review it again.");
         }
 
+        if (MessengerRules.CheckApproval(approval, by) is { } notInMessenger)
+        {
+            return notInMessenger;
+        }
+
         if (UserOnlyRules.CheckUser(context.Catalogue.Find(approval.Tool), by, now) is { } refusal)
         {
             return refusal;

@@ -61,7 +61,10 @@ public sealed class Approvals
     )
     {
         var auditId = _context.AuditEntries.NewId();
-        if (await _validator.AuthorizeApproverAsync(by, cancellationToken) is { } refusal)
+        var refusal = by is Caller.Messenger messenger
+            ? await MessengerRules.AuthorizeAsync(messenger, decision, _context.Host, cancellationToken)
+            : await _validator.AuthorizeApproverAsync(by, cancellationToken);
+        if (refusal is not null)
         {
             return Refuse(auditId, by, "", refusal);
         }
@@ -85,6 +88,7 @@ public sealed class Approvals
                 return new ToolOutcome.Refused { AuditId = auditId, Verdict = verdict };
             }
 
+            approval = approval with { ApprovedVia = (by as Caller.Messenger)?.Service };
             _context.Host.Tell(
                 new Notice(
                     NoticeKind.ApprovalDecided,
@@ -120,6 +124,10 @@ public sealed class Approvals
             };
         }
     }
+
+    /// <summary>Returns why a chat service cannot approve a request of this kind, or null if it can.</summary>
+    public static Verdict? GetMessengerRefusal(Approval approval, Caller.Messenger by) =>
+        MessengerRules.CheckApproval(approval, by);
 
     /// <summary>Restarts the expiry period of a pending request.</summary>
     public async Task<Verdict> ExtendAsync(string id, Caller by, CancellationToken cancellationToken) =>
@@ -422,7 +430,7 @@ public sealed class Approvals
                 auditId,
                 AuditPart.Decision,
                 by,
-                ApprovalsTurn,
+                CreateDecisionTurn(by),
                 tool,
                 _context.Catalogue.Find(tool)?.Tier ?? Tier.Black,
                 action,
@@ -441,7 +449,7 @@ public sealed class Approvals
                 auditId,
                 AuditPart.Decision,
                 by,
-                ApprovalsTurn,
+                CreateDecisionTurn(by),
                 "",
                 Tier.Black,
                 verdict.Name,
@@ -457,5 +465,5 @@ public sealed class Approvals
 
     private static Verdict Success(string message) => new(VerdictCode.AllowLogged, message);
 
-    private static Turn ApprovalsTurn => new("approvals", "");
+    private static Turn CreateDecisionTurn(Caller by) => new((by as Caller.Messenger)?.Service ?? "approvals", "");
 }

@@ -12,6 +12,7 @@ namespace Jarvis.Safety;
 [JsonDerivedType(typeof(ApiKey), "key")]
 [JsonDerivedType(typeof(Runbook), "runbook")]
 [JsonDerivedType(typeof(Schedule), "schedule")]
+[JsonDerivedType(typeof(Messenger), "messenger")]
 public abstract record Caller
 {
     private Caller() { }
@@ -127,6 +128,25 @@ public abstract record Caller
         public override string Person => Owner;
         internal override Tier Ceiling => Tier.Green;
         public override string Kind => "schedule";
+    }
+
+    /// <summary>
+    /// A user who presses a button in a linked chat service. The service can read and forge such input, so this caller
+    /// only approves and denies requests, and never those that need the passphrase.
+    /// </summary>
+    public sealed record Messenger : Caller
+    {
+        public required string User { get; init; }
+
+        /// <summary>The chat service, such as <c>telegram</c>. The audit log records it as the channel.</summary>
+        public required string Service { get; init; }
+
+        /// <summary>Whether an administrator allows the approval of RED calls in this service.</summary>
+        public bool MayApproveRed { get; init; }
+        public override string Actor => $"messenger:{User}";
+        public override string Person => User;
+        internal override Tier Ceiling => Tier.Green;
+        public override string Kind => "messenger";
     }
 }
 

@@ -27,6 +27,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
         ?? CheckSecret(call)
         ?? CheckToolRole(call)
         ?? CheckTargetState(call)
+        ?? MessengerRules.CheckRequester(call.Caller)
         ?? CheckBudget(call);
 
     private static Verdict? CheckKillSwitch(GateInput call) =>
