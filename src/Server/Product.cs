@@ -35,6 +35,7 @@ using Jarvis.Server.Investigation.Agent;
 using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Mcp;
+using Jarvis.Server.Messaging;
 using Jarvis.Server.Monitoring;
 using Jarvis.Server.Monitoring.HealthChecks.Reports;
 using Jarvis.Server.Notifications;
@@ -133,6 +134,7 @@ internal static class Product
         app.MapGuestBackupsApi();
         app.MapPbs();
         app.MapNotifications();
+        app.MapMessengerApi();
         app.MapWeeklyReportApi();
         app.MapHome();
         app.MapCameras();
@@ -182,6 +184,7 @@ internal static class Product
         builder.AddBackups();
         builder.AddPbs();
         builder.AddNotifications();
+        builder.AddMessaging();
         builder.AddWeeklyReport();
         builder.AddHome();
         builder.AddCameras();

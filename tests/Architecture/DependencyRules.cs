@@ -19,7 +19,7 @@ internal static class DependencyRules
         ["Investigation", "Operations"],
         ["Backups", "Capacity"],
         ["Gate"],
-        ["Automation", "Mcp", "Setup"],
+        ["Automation", "Mcp", "Messaging", "Setup"],
         ["Cli"],
     ];
 
@@ -42,7 +42,7 @@ internal static class DependencyRules
     ];
 
     /// <summary>The namespaces that manage accounts and decide on approvals. No tool class may use them.</summary>
-    public static readonly string[] ClosedToTools = ["Auth", "Gate.Endpoints", "Gate.OAuth"];
+    public static readonly string[] ClosedToTools = ["Auth", "Gate.Endpoints", "Gate.OAuth", "Messaging"];
 
     /// <summary>
     /// The methods and types that write or run commands without being called by a tool, each with the reason why that is safe.
@@ -145,6 +145,7 @@ internal static class DependencyRules
     {
         ["Anthropic"] = ["Assistant.Providers.ClaudeMessagesClient"],
         ["OpenAI"] = ["Assistant.Providers.ChatCompletionsClient"],
+        ["Telegram.Bot"] = ["Messaging.TelegramMessenger"],
         ["DnsClient"] = ["Monitoring.ServiceChecks.Probes.DnsProbe"],
         ["MailKit"] = ["Notifications.Channels.EmailChannel"],
         ["MimeKit"] = ["Notifications.Channels.EmailChannel"],

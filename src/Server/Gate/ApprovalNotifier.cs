@@ -8,6 +8,9 @@ namespace Jarvis.Server.Gate;
 
 internal sealed class ApprovalNotifier() : EventNotifier("approval")
 {
+    /// <summary>A notification's thread is this prefix and the ID of its request.</summary>
+    public const string ThreadPrefix = "approval ";
+
     public override Notification? Create(EventRow row) =>
         row.Event.Correlation is { } id ? CreateApproval(row, id) : null;
 
@@ -15,7 +18,7 @@ internal sealed class ApprovalNotifier() : EventNotifier("approval")
     {
         var notification = CreateBasic(
             row,
-            $"approval {id}",
+            ThreadPrefix + id,
             NotificationKind.Approval,
             DashboardLinks.Approval(id)
         ) with

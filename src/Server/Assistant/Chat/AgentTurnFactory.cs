@@ -60,6 +60,14 @@ internal sealed class AgentTurnFactory(
             };
         }
 
+        if (ChatChannels.IsMessenger(chat.Turn.Channel))
+        {
+            systemPrompt = systemPrompt with
+            {
+                CurrentState = $"{systemPrompt.CurrentState}\n\n{SystemPromptBuilder.MessengerInstructions}",
+            };
+        }
+
         return new()
         {
             Caller = chat.Caller,

@@ -161,7 +161,10 @@ internal sealed partial class ChatOutcomeReporter(
 
     private void OnDecided(string id)
     {
-        if (kernel.Approvals.Find(id) is { Channel: "chat" or "voice", State: not ApprovalState.Requested } approval)
+        if (
+            kernel.Approvals.Find(id) is { State: not ApprovalState.Requested } approval
+            && ChatChannels.HasConversation(approval.Channel)
+        )
         {
             StartTracking(id, cancellationToken => ReportDecisionAsync(approval, cancellationToken));
         }

@@ -54,6 +54,18 @@ internal sealed class ChatRequestHandler(
             return (null, new(403, "CHAT_PERSON", "Sign in to use the chat."));
         }
 
+        return await SendAsUserAsync(caller, request, channel, singleResponse, cancellationToken);
+    }
+
+    /// <summary>Starts an answer for a user whom the transport has already identified.</summary>
+    public async Task<(ChatRun? Run, ApiError? Refused)> SendAsUserAsync(
+        Caller.Model caller,
+        ChatRequest request,
+        string channel,
+        bool singleResponse,
+        CancellationToken cancellationToken
+    )
+    {
         var message = request.Message?.Trim() ?? "";
         if (message.Length is 0 or > ChatApi.MaxMessageLength)
         {

@@ -42,6 +42,11 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, IHealthSource h
     public const string VoiceInstructions =
         "# This answer is spoken\nThe operator is talking to you and will hear the answer. "
         + "Use at most 80 words in whole sentences, without Markdown, lists or code.";
+
+    /// <summary>Extra instructions for an answer in a chat service.</summary>
+    public const string MessengerInstructions =
+        "# This answer is read on a phone\nWrite short plain text, without Markdown or tables. "
+        + "The user also gets a chart of each metric history that you read. Never ask for the approval passphrase.";
     private const int MaxStateLength = 2_100;
     private const int MaxProblems = 8;
     private const int MaxGuestNames = 60;

@@ -216,5 +216,5 @@ internal sealed class MetricsReader(MetricHistory history, LookupService lookupS
     private static bool IsVm(ClusterSnapshot snapshot, string target) =>
         ResourceRef.Parse(target).Vmid is { } vmid && snapshot.Guest(vmid) is { Type: GuestType.Vm };
 
-    private static string GetSeriesName(Metric metric) => char.ToLowerInvariant($"{metric}"[0]) + $"{metric}"[1..];
+    public static string GetSeriesName(Metric metric) => char.ToLowerInvariant($"{metric}"[0]) + $"{metric}"[1..];
 }

@@ -5,10 +5,13 @@ using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Notifications.Channels;
 
-/// <summary>A send-only Telegram bot. Sends one message per thread and edits it on updates.</summary>
-internal sealed partial class TelegramChannel(ChannelHttpClient http) : NotificationChannel
+/// <summary>A Telegram bot. Sends one message per thread and edits it on updates.</summary>
+internal sealed partial class TelegramChannel(ChannelHttpClient http, IMessageButtonSource? buttonSource = null)
+    : NotificationChannel
 {
-    public override string Kind => "telegram";
+    public const string KindName = "telegram";
+
+    public override string Kind => KindName;
     public override string Title => "Telegram";
     public override MessageUpdateMode UpdateMode => MessageUpdateMode.Live;
 
@@ -75,6 +78,16 @@ internal sealed partial class TelegramChannel(ChannelHttpClient http) : Notifica
             };
         }
 
+        var editedId = edit ? message.PreviousMessageId : null;
+        var buttons = buttonSource is null
+            ? null
+            : await buttonSource.CreateAsync(Kind, values, message.Notification, editedId, cancellationToken);
+        // An edit without this field removes the buttons.
+        if (buttons is not null)
+        {
+            body["reply_markup"] = CreateKeyboard(buttons);
+        }
+
         try
         {
             var (response, json) = await http.SendAsync(
@@ -87,10 +100,13 @@ internal sealed partial class TelegramChannel(ChannelHttpClient http) : Notifica
                 [values["token"]],
                 cancellationToken
             );
-            return new(
-                response,
-                (json as JsonObject)?["result"]?["message_id"]?.ToString() ?? message.PreviousMessageId
-            );
+            var messageId = (json as JsonObject)?["result"]?["message_id"]?.ToString() ?? message.PreviousMessageId;
+            if (buttons is not null && messageId is not null)
+            {
+                await buttonSource!.AttachAsync(buttons, messageId);
+            }
+
+            return new(response, messageId);
         }
         catch (ChannelException e)
             when (edit && e.Message.Contains("message is not modified", StringComparison.Ordinal))
@@ -112,8 +128,16 @@ internal sealed partial class TelegramChannel(ChannelHttpClient http) : Notifica
         }
     }
 
-    private static string GetServerUrl(ChannelValues values) =>
+    public static string GetServerUrl(ChannelValues values) =>
         values["server"] is { Length: > 0 } server ? server : "https://api.telegram.org";
+
+    private static JsonObject CreateKeyboard(MessageButtons buttons)
+    {
+        var rows = buttons.Items.Select(button => new JsonArray(
+            new JsonObject { ["text"] = button.Label, ["callback_data"] = button.Data }
+        ));
+        return new() { ["inline_keyboard"] = new JsonArray([.. rows]) };
+    }
 
     [GeneratedRegex(@"\A\d{3,20}:[A-Za-z0-9_-]{30,100}\z")]
     private static partial Regex TokenPattern();

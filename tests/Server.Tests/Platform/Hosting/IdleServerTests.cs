@@ -20,6 +20,7 @@ public sealed class IdleServerTests
         "OpenAI",
         "OpenTelemetry",
         "Renci.SshNet",
+        "Telegram.Bot",
     ];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

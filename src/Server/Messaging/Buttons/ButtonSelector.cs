@@ -1,0 +1,127 @@
+using Jarvis.Safety;
+using Jarvis.Server.Gate;
+using Jarvis.Server.Messaging.Links;
+using Jarvis.Server.Monitoring.Problems;
+using Jarvis.Server.Notifications.Channels;
+
+namespace Jarvis.Server.Messaging.Buttons;
+
+internal enum ButtonAction
+{
+    ReviewFix,
+    Acknowledge,
+    Silence,
+    ReviewRequest,
+    Approve,
+    Deny,
+}
+
+/// <summary>Determines the buttons that a prompt has now, from the state of its subject and the user's access.</summary>
+internal sealed class ButtonSelector(
+    ProblemService problems,
+    ProposedFixSource fixes,
+    SafetyKernel kernel,
+    TimeProvider time
+)
+{
+    public const int SilenceHours = 8;
+    private const int MaxFixLength = 50;
+    private static readonly TimeSpan Lifetime = TimeSpan.FromDays(1);
+
+    /// <summary>Reads a button's data. Returns null if it is not valid.</summary>
+    public static (string PromptId, ButtonAction Action)? ParseData(string data) =>
+        data.Split(':') is [var id, var name] && Enum.TryParse<ButtonAction>(name, out var action)
+            ? (id, action)
+            : null;
+
+    public static string FormatData(PromptEntity prompt, ButtonAction action) => $"{prompt.Id}:{action}";
+
+    public bool HasExpired(PromptEntity prompt) => time.GetUtcNow() - prompt.CreatedAt > Lifetime;
+
+    public async Task<IReadOnlyList<MessageButton>> SelectAsync(
+        MessengerBot bot,
+        LinkedUser user,
+        PromptEntity prompt,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!user.IsOperator || HasExpired(prompt))
+        {
+            return [];
+        }
+
+        using var scope = AmbientScope.Enter(user.Scope);
+        var actions =
+            prompt.Kind is PromptKind.Problem
+                ? SelectForProblem(await FindProblemAsync(prompt, cancellationToken), user)
+                : SelectForApproval(prompt, user.CreateCaller(bot));
+        return [.. actions.Select(entry => new MessageButton(entry.Label, FormatData(prompt, entry.Action)))];
+    }
+
+    /// <summary>Returns the prompt's problem if it is open and in the current scope.</summary>
+    public async Task<Problem?> FindProblemAsync(PromptEntity prompt, CancellationToken cancellationToken)
+    {
+        var open = await problems.ListOpenAsync(null, cancellationToken);
+        return open.FirstOrDefault(problem => problem.Id == prompt.SubjectId);
+    }
+
+    private IEnumerable<(ButtonAction Action, string Label)> SelectForProblem(Problem? problem, LinkedUser user)
+    {
+        if (problem is null || (problem.AlertId ?? problem.IncidentId) is null)
+        {
+            yield break;
+        }
+
+        // A fix runs as its runbook, which has no scope, so a user with a scope cannot approve it.
+        if (
+            user.Scope is null
+            && fixes.List().FirstOrDefault(fix => fix.IncidentId == problem.IncidentId) is { } proposed
+        )
+        {
+            yield return (
+                ButtonAction.ReviewFix,
+                $"Review fix: {PlainText.Shown(kernel.Redacted(proposed.Description).TrimEnd('.'), MaxFixLength)}"
+            );
+        }
+
+        if (problem.AcknowledgedBy is null)
+        {
+            yield return (ButtonAction.Acknowledge, "Acknowledge");
+        }
+
+        if (problem.SilencedUntil is null)
+        {
+            yield return (ButtonAction.Silence, $"Silence for {SilenceHours} hours");
+        }
+    }
+
+    private IEnumerable<(ButtonAction Action, string Label)> SelectForApproval(
+        PromptEntity prompt,
+        Caller.Messenger caller
+    )
+    {
+        if (kernel.Approvals.Find(prompt.SubjectId) is not { State: ApprovalState.Requested } approval)
+        {
+            yield break;
+        }
+
+        if (prompt.Kind is PromptKind.Request)
+        {
+            yield return (ButtonAction.ReviewRequest, "Review request");
+            yield break;
+        }
+
+        // A user has edited the request since this plan was sent.
+        if (prompt.PlanDigest is not null && prompt.PlanDigest != approval.Seen)
+        {
+            yield break;
+        }
+
+        if (prompt.PlanDigest is not null && Approvals.GetMessengerRefusal(approval, caller) is null)
+        {
+            yield return (ButtonAction.Approve, "Approve");
+        }
+
+        yield return (ButtonAction.Deny, "Deny");
+    }
+}

@@ -1,0 +1,75 @@
+using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Messaging.Buttons;
+
+/// <summary>Describes an approval request and its result. The gate has already redacted the plan and escaped its texts.</summary>
+internal static class PlanText
+{
+    /// <summary>The plan of an ORANGE call contains commands and files, so it is not sent to a chat service.</summary>
+    public static bool CanShow(Approval approval) => approval.Tier is not Tier.Orange;
+
+    /// <summary>Returns the action without a final period.</summary>
+    public static string GetTitle(Approval approval) =>
+        CanShow(approval) && HasSummary(approval.Plan)
+            ? approval.Plan.Summary.TrimEnd('.')
+            : ToolTitles.Describe(approval.Tool);
+
+    /// <summary>Returns the whole plan. Nothing is shortened, because an approval covers all of it.</summary>
+    public static string Describe(Approval approval)
+    {
+        var plan = approval.Plan;
+        var heading = $"Approval needed ({approval.Tier.ToString().ToUpperInvariant()}): {GetTitle(approval)}.";
+        if (!CanShow(approval))
+        {
+            return heading;
+        }
+
+        return MessengerText.JoinLines([
+            heading,
+            HasSummary(plan) ? null : $"Arguments: {plan.Arguments}",
+            .. plan.Changes.Select(change =>
+                $"{change.What}: {change.Before ?? "not set"} → {change.After ?? "not set"}"
+            ),
+            .. plan.Targets.Select(DescribeTarget),
+            DestructiveActions.Includes(plan) ? "Warning: This action deletes or discards data." : null,
+            .. plan.Warnings.Select(warning => $"Warning: {warning}"),
+            Label("Warning: Requested after reading untrusted text from", string.Join(", ", plan.AskedAfterReading)),
+            Label("Higher risk because", plan.RaisedBecause),
+            Label("Duration:", plan.Duration),
+            Label("Undo:", plan.Undo),
+            Label("The model's explanation (not verified):", plan.ModelSays),
+            Label("Requested by", approval.Person is { } user ? $"{user}." : null),
+            approval.TwoPersons ? "The user who requested or edited this action cannot approve it." : null,
+        ]);
+    }
+
+    /// <summary>Describes how an approved call ended.</summary>
+    public static string DescribeResult(Approval approval, ToolOutcome? outcome)
+    {
+        var title = GetTitle(approval);
+        // An error can quote a command's output, so it stays in the dashboard.
+        return outcome switch
+        {
+            ToolOutcome.Completed { Verification.State: VerificationState.NotConfirmed } =>
+                $"Ran: {title}. {outcome.Verification!.Describe()}",
+            ToolOutcome.Completed => $"Done: {title}. {outcome.Verification?.Describe()}".TrimEnd(),
+            ToolOutcome.Failed => $"Failed: {title}. See Activity in the dashboard for the error.",
+            _ => $"Result unknown: {title}. Jarvis does not repeat the action. Check its target in the dashboard.",
+        };
+    }
+
+    // For a tool without a plan, the gate's summary is the tool's name and description.
+    private static bool HasSummary(ShownPlan plan) =>
+        !plan.Summary.StartsWith($"{plan.Tool}: ", StringComparison.Ordinal);
+
+    private static string DescribeTarget(ShownTarget target)
+    {
+        var dependents = target.Holds.Count == 0 ? "" : $", with {string.Join(", ", target.Holds)}";
+        var effect = target.Effect is Effect.Adds ? "Affects" : target.Effect.ToString();
+        return $"{effect}: {target.Text}{dependents}";
+    }
+
+    private static string? Label(string label, string? text) => string.IsNullOrEmpty(text) ? null : $"{label} {text}";
+}

@@ -1,0 +1,48 @@
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata.Builders;
+
+namespace Jarvis.Server.Messaging.Buttons;
+
+internal enum PromptKind
+{
+    /// <summary>A problem, with its fix, Acknowledge and Silence.</summary>
+    Problem,
+
+    /// <summary>The notification of an approval request, with a button that shows the plan.</summary>
+    Request,
+
+    /// <summary>The plan of an approval request, with Approve and Deny.</summary>
+    Plan,
+}
+
+/// <summary>A message with buttons. A button carries only the prompt's random ID and an action.</summary>
+internal sealed class PromptEntity : IUserOwned
+{
+    public required string Id { get; set; }
+    public required string UserName { get; set; }
+    public required string ChatId { get; set; }
+    public required PromptKind Kind { get; set; }
+
+    /// <summary>The ID of the problem or the approval request.</summary>
+    public required string SubjectId { get; set; }
+
+    /// <summary>The digest of the plan that the message shows, or null if it shows none.</summary>
+    public string? PlanDigest { get; set; }
+
+    /// <summary>Null until the message has been sent.</summary>
+    public string? MessageId { get; set; }
+
+    /// <summary>The labels of the buttons that the message has now, one per line.</summary>
+    public string Labels { get; set; } = "";
+    public required DateTimeOffset CreatedAt { get; set; }
+
+    internal sealed class Configuration : IEntityTypeConfiguration<PromptEntity>
+    {
+        public void Configure(EntityTypeBuilder<PromptEntity> builder)
+        {
+            builder.ToTable("messenger_prompts");
+            builder.Property(e => e.Kind).HasConversion<string>();
+        }
+    }
+}

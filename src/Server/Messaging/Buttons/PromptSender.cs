@@ -1,0 +1,73 @@
+using Jarvis.Safety;
+using Jarvis.Server.Messaging.Links;
+using Jarvis.Server.Monitoring.Problems;
+using Jarvis.Server.Platform.Http;
+
+namespace Jarvis.Server.Messaging.Buttons;
+
+/// <summary>Sends plans and problems with their buttons.</summary>
+internal sealed class PromptSender(
+    PromptStore prompts,
+    ButtonSelector selector,
+    OutputSignal outputSignal,
+    SafetyKernel kernel
+)
+{
+    public Task SendPlanAsync(MessengerBot bot, LinkedUser user, Approval approval, CancellationToken cancellationToken)
+    {
+        var prompt = prompts.Create(user, PromptKind.Plan, approval.Id);
+        prompt.PlanDigest = PlanText.CanShow(approval) ? approval.Seen : null;
+        var text = PlanText.Describe(approval);
+        if (Approvals.GetMessengerRefusal(approval, user.CreateCaller(bot)) is { } refusal)
+        {
+            var passphraseNote = approval.KeywordRequired ? " Never send the approval passphrase here." : "";
+            text = MessengerText.JoinLines(
+                text,
+                refusal.Why + passphraseNote,
+                bot.CreateLink(DashboardLinks.Approval(approval.Id))
+            );
+        }
+
+        return SendAsync(bot, user, prompt, text, cancellationToken);
+    }
+
+    public Task SendProblemAsync(
+        MessengerBot bot,
+        LinkedUser user,
+        Problem problem,
+        CancellationToken cancellationToken
+    )
+    {
+        var text = MessengerText.JoinLines(
+            $"{problem.Level}: {problem.Summary}",
+            problem.Cause is { } cause ? $"Cause: {cause}" : null,
+            problem.Cluster is { } cluster ? $"Cluster: {cluster}" : null,
+            problem.Fix is { State: ProblemFixState.Manual, Advice.Length: > 0 }
+                ? $"What to do: {problem.Fix.Advice}"
+                : null
+        );
+        var prompt = prompts.Create(user, PromptKind.Problem, problem.Id);
+        return SendAsync(bot, user, prompt, kernel.Redacted(PlainText.Stripped(text)), cancellationToken);
+    }
+
+    private async Task SendAsync(
+        MessengerBot bot,
+        LinkedUser user,
+        PromptEntity prompt,
+        string text,
+        CancellationToken cancellationToken
+    )
+    {
+        var buttons = await selector.SelectAsync(bot, user, prompt, cancellationToken);
+        if (buttons.Count == 0)
+        {
+            await bot.SendAsync(user.ChatId, text, cancellationToken);
+            return;
+        }
+
+        await prompts.SaveAsync(prompt, buttons, cancellationToken);
+        outputSignal.Set();
+        var messageId = await bot.SendAsync(user.ChatId, text, buttons, cancellationToken);
+        await prompts.SetMessageAsync(prompt.Id, messageId, CancellationToken.None);
+    }
+}

@@ -1,0 +1,79 @@
+using System.Security.Cryptography;
+using Jarvis.Server.Messaging.Links;
+using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.EntityFrameworkCore;
+
+namespace Jarvis.Server.Messaging.Buttons;
+
+/// <summary>Stores the messages that have buttons, so that the buttons keep working after a restart.</summary>
+internal sealed class PromptStore(AppDb db, TimeProvider time)
+{
+    public static string FormatLabels(IReadOnlyList<MessageButton> buttons) =>
+        string.Join('\n', buttons.Select(button => button.Label));
+
+    /// <summary>Creates a prompt without storing it.</summary>
+    public PromptEntity Create(LinkedUser user, PromptKind kind, string subjectId) =>
+        new()
+        {
+            Id = RandomNumberGenerator.GetHexString(32, lowercase: true),
+            UserName = user.Name,
+            ChatId = user.ChatId,
+            Kind = kind,
+            SubjectId = subjectId,
+            CreatedAt = time.GetUtcNow(),
+        };
+
+    public Task SaveAsync(
+        PromptEntity prompt,
+        IReadOnlyList<MessageButton> buttons,
+        CancellationToken cancellationToken
+    )
+    {
+        prompt.Labels = FormatLabels(buttons);
+        return db.WriteAsync(context => context.Upsert(prompt), cancellationToken);
+    }
+
+    public Task<List<PromptEntity>> ListAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync(context => context.Set<PromptEntity>().OrderBy(e => e.CreatedAt).ToList(), cancellationToken);
+
+    public Task<PromptEntity?> FindAsync(string id, CancellationToken cancellationToken) =>
+        db.ReadAsync(context => context.Find<PromptEntity>(id), cancellationToken);
+
+    public Task<PromptEntity?> FindByMessageAsync(
+        LinkedUser user,
+        string messageId,
+        CancellationToken cancellationToken
+    ) =>
+        db.ReadAsync(
+            context =>
+                context
+                    .Set<PromptEntity>()
+                    .OrderByDescending(e => e.CreatedAt)
+                    .FirstOrDefault(e =>
+                        e.UserName == user.Name && e.ChatId == user.ChatId && e.MessageId == messageId
+                    ),
+            cancellationToken
+        );
+
+    public Task SetMessageAsync(string id, string messageId, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context => Find(context, id).ExecuteUpdate(s => s.SetProperty(e => e.MessageId, messageId)),
+            cancellationToken
+        );
+
+    public Task SetLabelsAsync(string id, string labels, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context => Find(context, id).ExecuteUpdate(s => s.SetProperty(e => e.Labels, labels)),
+            cancellationToken
+        );
+
+    public Task DeleteAsync(IReadOnlyList<string> ids, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context => context.Set<PromptEntity>().Where(e => ids.Contains(e.Id)).ExecuteDelete(),
+            cancellationToken
+        );
+
+    private static IQueryable<PromptEntity> Find(AppDbContext context, string id) =>
+        context.Set<PromptEntity>().Where(e => e.Id == id);
+}

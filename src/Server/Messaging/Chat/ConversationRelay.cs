@@ -1,0 +1,137 @@
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.Messaging.Buttons;
+using Jarvis.Server.Messaging.Links;
+using Jarvis.Server.Platform.Http;
+
+namespace Jarvis.Server.Messaging.Chat;
+
+/// <summary>Sends the new answers and outcomes of each linked user's conversation, with their charts and plans.</summary>
+internal sealed partial class ConversationRelay(
+    MessengerLinkStore links,
+    ConversationStore conversations,
+    MetricChartFactory charts,
+    PromptSender prompts,
+    ActionHistoryRecorder actionHistory,
+    SafetyKernel kernel,
+    ILogger<ConversationRelay> log
+)
+{
+    private const int MaxCharts = 3;
+    private const int MaxProposalLength = 300;
+    private const int MaxAnswerLength = 12_000;
+
+    public async Task SendNewLinesAsync(MessengerBot bot, CancellationToken cancellationToken)
+    {
+        foreach (var user in await links.ListAsync(cancellationToken))
+        {
+            if (user.Link.ConversationId is { } id)
+            {
+                using var scope = AmbientScope.Enter(user.Scope);
+                await SendNewLinesAsync(bot, user, id, cancellationToken);
+            }
+        }
+    }
+
+    private async Task SendNewLinesAsync(
+        MessengerBot bot,
+        LinkedUser user,
+        string id,
+        CancellationToken cancellationToken
+    )
+    {
+        var lines = await conversations.GetLinesAsync(user.Name, id, all: false, cancellationToken) ?? [];
+        foreach (var line in lines.Where(line => line.Number > user.Link.RelayedLine))
+        {
+            if (line.Role is not "user")
+            {
+                await SendLineAsync(bot, user, line, cancellationToken);
+            }
+
+            var changed = await links.ChangeConversationAsync(
+                user.Name,
+                id,
+                link => Advance(link, line),
+                CancellationToken.None
+            );
+            if (changed?.ConversationId is null)
+            {
+                return;
+            }
+        }
+    }
+
+    private static void Advance(MessengerLinkEntity link, ChatLine line)
+    {
+        link.RelayedLine = line.Number;
+        // The user has continued the conversation in the dashboard. The chat service must not get those answers.
+        if (line.Role is "user" && --link.PendingQuestions < 0)
+        {
+            link.ConversationId = null;
+        }
+    }
+
+    private async Task SendLineAsync(
+        MessengerBot bot,
+        LinkedUser user,
+        ChatLine line,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await bot.SendAsync(user.ChatId, Format(bot, line), cancellationToken);
+            foreach (var call in line.Tools.Where(MetricChartFactory.HasChart).Take(MaxCharts))
+            {
+                if (await charts.CreateAsync(call, cancellationToken) is { } chart)
+                {
+                    await bot.SendImageAsync(user.ChatId, chart.Png, chart.Caption, cancellationToken);
+                }
+            }
+
+            foreach (var approvalId in line.Tools.Select(call => call.ApprovalId).OfType<string>().Distinct())
+            {
+                if (user.IsOperator && kernel.Approvals.Find(approvalId) is { State: ApprovalState.Requested } approval)
+                {
+                    await prompts.SendPlanAsync(bot, user, approval, cancellationToken);
+                }
+            }
+        }
+        catch (MessengerException e) when (e.IsPermanent)
+        {
+            LogDropped(user.Name, e.Message);
+        }
+    }
+
+    private string Format(MessengerBot bot, ChatLine line)
+    {
+        var parts = MessengerText.Split(MessengerText.FromMarkdown(kernel.Redacted(line.Text)), MaxAnswerLength);
+        var details = line.Details;
+        return MessengerText.JoinLines([
+            parts.Count > 0 ? parts[0] : null,
+            parts.Count > 1 ? "The rest of this answer is in the dashboard's chat." : null,
+            details?.Cut is null ? null : "This answer is incomplete.",
+            details?.Unproven is null ? null : "Warning: This answer claims an action that Jarvis has no record of.",
+            .. (details?.Proposals ?? []).Select(proposal => DescribeProposal(bot, proposal)),
+            .. (details?.Choices ?? []).Select(choice => DescribeChoice(bot, choice)),
+        ]);
+    }
+
+    private string DescribeProposal(MessengerBot bot, ChatProposal proposal) =>
+        proposal.DialogTitle is { } title
+            ? $"In the dashboard: {title} {bot.CreateLink(DashboardLinks.Tool(proposal.Tool))}".TrimEnd()
+            : $"Reply “yes” to confirm: {PlainText.Shown(kernel.Redacted(actionHistory.Describe(proposal.Tool, proposal.Args)), MaxProposalLength)}.";
+
+    private static string DescribeChoice(MessengerBot bot, ChatChoice choice)
+    {
+        var path = choice.Proposal is { } proposal ? DashboardLinks.Tool(proposal.Tool) : choice.Link;
+        return path is null
+            ? $"You can reply: {choice.Label}"
+            : $"In the dashboard: {choice.Label} {bot.CreateLink(path)}".TrimEnd();
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot send an answer to {User} in the chat service: {Reason}")]
+    private partial void LogDropped(string user, string reason);
+}

@@ -1,0 +1,150 @@
+using System.Collections.Concurrent;
+using System.Security.Cryptography;
+using System.Text;
+using Jarvis.Server.Auth;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Http;
+using PlainText = Jarvis.Safety.PlainText;
+
+namespace Jarvis.Server.Messaging.Links;
+
+/// <summary>Links accounts with one-time codes, which are kept only in memory, and unlinks them.</summary>
+internal sealed class LinkService(
+    MessengerLinkStore links,
+    MessengerStore store,
+    MessengerConnection connection,
+    OutputSignal outputSignal,
+    EventLog events,
+    TimeProvider time
+)
+{
+    // 100 bits, so guesses need no limit. The alphabet has no characters that look alike.
+    private const string Alphabet = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
+    private const int CodeLength = 20;
+    private const int MaxNameLength = 64;
+    private static readonly TimeSpan CodeLifetime = TimeSpan.FromMinutes(10);
+
+    /// <summary>The latest code of each user.</summary>
+    private readonly ConcurrentDictionary<string, PendingCode> _codes = new(StringComparer.Ordinal);
+
+    public async Task<IReadOnlyList<MessengerLinkView>> ListAsync(CancellationToken cancellationToken)
+    {
+        var notified = (await connection.FindBotAsync(cancellationToken)).Bot is { } bot
+            ? await connection.ListNotifiedChatsAsync(bot, cancellationToken)
+            : [];
+        return
+        [
+            .. from user in await links.ListAsync(cancellationToken)
+            select new MessengerLinkView(
+                user.Name,
+                user.ChatId,
+                user.Link.ChatName,
+                user.Link.LinkedAt,
+                notified.Contains(user.ChatId)
+            ),
+        ];
+    }
+
+    public async Task<MessengerAccountView> GetAsync(string userName, CancellationToken cancellationToken)
+    {
+        var settings = await store.GetSettingsAsync(cancellationToken);
+        var link = (await ListAsync(cancellationToken)).FirstOrDefault(link => link.User == userName);
+        return new(settings.Enabled ? settings.BotName : null, link);
+    }
+
+    public async Task<ApiResult<MessengerLinkCode>> CreateCodeAsync(
+        CurrentUser user,
+        CancellationToken cancellationToken
+    )
+    {
+        if ((await connection.FindBotAsync(cancellationToken)).Bot is not { } bot)
+        {
+            return ApiError.Conflict(
+                "MESSENGER_OFF",
+                "Cannot link the account: the Telegram chat is off or has no bot. Ask an administrator to check Settings → Telegram."
+            );
+        }
+
+        var pending = new PendingCode(
+            RandomNumberGenerator.GetString(Alphabet, CodeLength),
+            user.AccountId,
+            time.GetUtcNow()
+        );
+        _codes[user.Name] = pending;
+        var botName = (await store.GetSettingsAsync(cancellationToken)).BotName;
+        return new MessengerLinkCode(
+            pending.Code,
+            bot.Messenger.CreateStartLink(botName, pending.Code),
+            pending.CreatedAt + CodeLifetime
+        );
+    }
+
+    /// <summary>Links the chat if the message is a valid code, with or without <c>/start</c>. Returns the account's name.</summary>
+    public async Task<string?> RedeemAsync(
+        IncomingMessage message,
+        MessengerBot bot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (TakeCode(message.Text ?? "") is not var (userName, pending))
+        {
+            return null;
+        }
+
+        var link = new MessengerLinkEntity
+        {
+            UserName = userName,
+            ChatId = message.ChatId,
+            ChatName = PlainText.Shown(message.SenderName, MaxNameLength),
+            LinkedAt = pending.CreatedAt,
+        };
+        if (!await links.AddAsync(link, pending.AccountId, cancellationToken))
+        {
+            return null;
+        }
+
+        events.PostUserEvent(
+            "messenger.linked",
+            Severity.Warning,
+            userName,
+            $"{userName} linked the {bot.Messenger.Title} account with the ID {link.ChatId}"
+        );
+        return userName;
+    }
+
+    /// <summary>Also discards the user's code. Does nothing else if the account is not linked.</summary>
+    public async Task UnlinkAsync(string userName, string actor, CancellationToken cancellationToken)
+    {
+        _codes.TryRemove(userName, out _);
+        if (await links.DeleteAsync(userName, cancellationToken))
+        {
+            events.PostUserEvent(
+                "messenger.unlinked",
+                Severity.Info,
+                actor,
+                $"{actor} unlinked the chat account of {userName}"
+            );
+            outputSignal.Set();
+        }
+    }
+
+    /// <summary>Removes the code that ends the text. Returns it with its user, unless it has expired.</summary>
+    public (string UserName, PendingCode Code)? TakeCode(string text)
+    {
+        var sent = Encoding.UTF8.GetBytes(text.Trim().Split(' ')[^1].ToUpperInvariant());
+        foreach (var entry in _codes)
+        {
+            if (
+                CryptographicOperations.FixedTimeEquals(sent, Encoding.UTF8.GetBytes(entry.Value.Code))
+                && _codes.TryRemove(entry)
+            )
+            {
+                return time.GetUtcNow() - entry.Value.CreatedAt <= CodeLifetime ? (entry.Key, entry.Value) : null;
+            }
+        }
+
+        return null;
+    }
+
+    internal sealed record PendingCode(string Code, Guid? AccountId, DateTimeOffset CreatedAt);
+}

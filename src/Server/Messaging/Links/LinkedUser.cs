@@ -1,0 +1,35 @@
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Messaging.Links;
+
+/// <summary>A link with the role and scope that its account has now. Read it again for each update.</summary>
+internal sealed record LinkedUser(MessengerLinkEntity Link, Guid AccountId, Role Role, AccessScope? Scope)
+{
+    public string Name => Link.UserName;
+
+    public string ChatId => Link.ChatId;
+
+    public bool IsOperator => Role >= Role.Operator;
+
+    /// <summary>Creates the caller for the assistant, which acts on this user's messages.</summary>
+    public Caller.Model CreateModelCaller() =>
+        new()
+        {
+            User = Name,
+            Role = Role,
+            Access = Scope,
+            AccountId = AccountId,
+        };
+
+    /// <summary>Creates the caller for this user's decisions.</summary>
+    public Caller.Messenger CreateCaller(MessengerBot bot) =>
+        new()
+        {
+            User = Name,
+            Service = bot.Messenger.Service,
+            MayApproveRed = bot.AllowsRedApprovals,
+            Role = Role,
+            Access = Scope,
+            AccountId = AccountId,
+        };
+}

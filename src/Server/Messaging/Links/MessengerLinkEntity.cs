@@ -1,0 +1,33 @@
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata.Builders;
+
+namespace Jarvis.Server.Messaging.Links;
+
+/// <summary>Links an account to a private chat with the bot, and that chat to its current conversation.</summary>
+internal sealed class MessengerLinkEntity : IUserOwned
+{
+    public required string UserName { get; set; }
+    public required string ChatId { get; set; }
+    public required string ChatName { get; set; }
+
+    /// <summary>When the code was created. A later change of the password ends the link.</summary>
+    public required DateTimeOffset LinkedAt { get; set; }
+    public string? ConversationId { get; set; }
+
+    /// <summary>The last line of the conversation that needs no more sending.</summary>
+    public int RelayedLine { get; set; }
+
+    /// <summary>The number of messages from the chat service that are in the conversation after that line.</summary>
+    public int PendingQuestions { get; set; }
+
+    internal sealed class Configuration : IEntityTypeConfiguration<MessengerLinkEntity>
+    {
+        public void Configure(EntityTypeBuilder<MessengerLinkEntity> builder)
+        {
+            builder.ToTable("messenger_links");
+            builder.HasKey(e => e.UserName);
+            builder.HasIndex(e => e.ChatId, "messenger_links_by_chat").IsUnique();
+        }
+    }
+}

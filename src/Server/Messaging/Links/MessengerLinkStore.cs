@@ -1,0 +1,99 @@
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Gate;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.EntityFrameworkCore;
+using AccessScope = Jarvis.Safety.AccessScope;
+
+namespace Jarvis.Server.Messaging.Links;
+
+/// <summary>Stores the links of accounts. It returns only links that are still valid.</summary>
+internal sealed class MessengerLinkStore(AppDb db)
+{
+    public Task<IReadOnlyList<LinkedUser>> ListAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync<IReadOnlyList<LinkedUser>>(
+            context =>
+            {
+                var links = context.Set<MessengerLinkEntity>().OrderBy(e => e.UserName).ToList();
+                return links.Select(link => Resolve(context, link)).OfType<LinkedUser>().ToList();
+            },
+            cancellationToken
+        );
+
+    public Task<LinkedUser?> FindByChatAsync(string chatId, CancellationToken cancellationToken) =>
+        db.ReadAsync(
+            context => Resolve(context, context.Set<MessengerLinkEntity>().SingleOrDefault(e => e.ChatId == chatId)),
+            cancellationToken
+        );
+
+    /// <summary>Replaces the earlier links of the account and the chat. Returns false if the account cannot be linked.</summary>
+    public Task<bool> AddAsync(MessengerLinkEntity link, Guid? accountId, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+            {
+                if (Resolve(context, link) is not { } user || user.AccountId != accountId)
+                {
+                    return false;
+                }
+
+                context
+                    .Set<MessengerLinkEntity>()
+                    .Where(e => e.UserName == link.UserName || e.ChatId == link.ChatId)
+                    .ExecuteDelete();
+                context.Insert(link);
+                return true;
+            },
+            cancellationToken
+        );
+
+    public Task<bool> DeleteAsync(string userName, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context => context.Set<MessengerLinkEntity>().Where(e => e.UserName == userName).ExecuteDelete() > 0,
+            cancellationToken
+        );
+
+    /// <summary>Switches to a new conversation, or to none.</summary>
+    public Task SetConversationAsync(string userName, string? conversationId, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+                context
+                    .Set<MessengerLinkEntity>()
+                    .Where(e => e.UserName == userName)
+                    .ExecuteUpdate(s =>
+                        s.SetProperty(e => e.ConversationId, conversationId)
+                            .SetProperty(e => e.RelayedLine, 0)
+                            .SetProperty(e => e.PendingQuestions, 0)
+                    ),
+            cancellationToken
+        );
+
+    /// <summary>Changes a link only if it still has this conversation. Returns the changed link, or null.</summary>
+    public Task<MessengerLinkEntity?> ChangeConversationAsync(
+        string userName,
+        string conversationId,
+        Action<MessengerLinkEntity> change,
+        CancellationToken cancellationToken
+    ) =>
+        db.WriteAsync(
+            context =>
+            {
+                var link = context.Find<MessengerLinkEntity>(userName);
+                if (link?.ConversationId != conversationId)
+                {
+                    return null;
+                }
+
+                change(link);
+                context.Save(link);
+                return link;
+            },
+            cancellationToken
+        );
+
+    // Like a session, a link ends with the password. A voice device is an operator for the gate, but cannot chat.
+    private static LinkedUser? Resolve(AppDbContext context, MessengerLinkEntity? link) =>
+        link is not null
+        && context.Find<AccountEntity>(link.UserName) is { Role: >= Role.Viewer } account
+        && account.PasswordChangedAt <= link.LinkedAt
+            ? new(link, account.Id, CallerFactory.ToSafetyRole(account.Role), AccessScope.FromJson(account.Scope))
+            : null;
+}

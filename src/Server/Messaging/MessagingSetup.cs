@@ -1,0 +1,41 @@
+using Jarvis.Server.Messaging.Buttons;
+using Jarvis.Server.Messaging.Chat;
+using Jarvis.Server.Messaging.Links;
+using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
+
+namespace Jarvis.Server.Messaging;
+
+/// <summary>Registers the two-way chat with linked users.</summary>
+internal static class MessagingSetup
+{
+    public static IHostApplicationBuilder AddMessaging(this IHostApplicationBuilder builder)
+    {
+        builder.AddPersonalTable<MessengerLinkEntity>().AddPersonalTable<PromptEntity>();
+        builder
+            .Services.AddSingleton<IMessenger, TelegramMessenger>()
+            .AddSingleton<MessengerStore>()
+            .AddSingleton<MessengerConnection>()
+            .AddSingleton<MessengerSettingsService>()
+            .AddSingleton<OutputSignal>()
+            .AddSingleton<UpdateDispatcher>()
+            .AddSingleton<MessengerLinkStore>()
+            .AddSingleton<LinkService>()
+            .AddSingleton<MessageHandler>()
+            .AddSingleton<ConversationRelay>()
+            .AddSingleton<MetricChartFactory>()
+            .AddSingleton<PromptStore>()
+            .AddSingleton<ButtonSelector>()
+            .AddSingleton<PromptSender>()
+            .AddSingleton<PromptRefresher>()
+            .AddSingleton<PressHandler>()
+            .AddSingleton<IMessageButtonSource, NotificationButtonSource>()
+            .AddWorker<MessengerPoller>()
+            .AddWorker<MessengerOutputWorker>();
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, MessagingJson.Default)
+        );
+        return builder;
+    }
+}

@@ -1,0 +1,96 @@
+using Jarvis.Safety;
+using Jarvis.Server.Messaging.Buttons;
+using Jarvis.Server.Messaging.Chat;
+using Jarvis.Server.Messaging.Links;
+
+namespace Jarvis.Server.Messaging;
+
+/// <summary>Identifies the sender of an update, and lets only a new, original update of a linked user act.</summary>
+internal sealed class UpdateDispatcher(
+    MessengerConnection connection,
+    MessengerStore store,
+    MessengerLinkStore links,
+    LinkService linkService,
+    MessageHandler messages,
+    PressHandler presses,
+    TimeProvider time
+)
+{
+    private const int MaxAgeMinutes = 2;
+
+    public async Task DispatchAsync(MessengerUpdate update, CancellationToken cancellationToken)
+    {
+        // The settings and the channel can change during a long poll.
+        if ((await connection.FindBotAsync(cancellationToken)).Bot is not { } bot)
+        {
+            return;
+        }
+
+        var user = await links.FindByChatAsync(update.ChatId, cancellationToken);
+        if (user is null)
+        {
+            // A stranger gets no reply, and causes no write.
+            if (
+                update is IncomingMessage first
+                && GetRefusal(first) is null
+                && await linkService.RedeemAsync(first, bot, cancellationToken) is { } name
+            )
+            {
+                await store.TryClaimAsync(update.Id, cancellationToken);
+                await bot.SendAsync(
+                    update.ChatId,
+                    $"Linked to the Jarvis account {name}.\n\n{MessageHandler.Help}",
+                    cancellationToken
+                );
+            }
+
+            return;
+        }
+
+        // Recorded first: a crash can lose an update, but never repeat it.
+        if (!await store.TryClaimAsync(update.Id, cancellationToken))
+        {
+            return;
+        }
+
+        using var scope = AmbientScope.Enter(user.Scope);
+        switch (update)
+        {
+            case ButtonPress press:
+                await presses.HandleAsync(bot, user, press, cancellationToken);
+                break;
+            case IncomingMessage { IsEdited: true, Text: null }:
+                // A live location is edited every few seconds.
+                break;
+            case IncomingMessage message when GetRefusal(message) is { } refusal:
+                await bot.SendAsync(update.ChatId, refusal, cancellationToken);
+                break;
+            case IncomingMessage { Text: { } text }:
+                await messages.HandleAsync(bot, user, text, cancellationToken);
+                break;
+        }
+    }
+
+    private string? GetRefusal(IncomingMessage message)
+    {
+        if (message.IsEdited)
+        {
+            return "Jarvis ignores edited messages. Send a new message.";
+        }
+
+        if (message.IsForwarded)
+        {
+            return "Jarvis ignores forwarded messages. Type your request.";
+        }
+
+        if (message.Text is null)
+        {
+            return "Jarvis reads only text messages.";
+        }
+
+        // The service queues messages while Jarvis is down, so yesterday's "stop plex" can arrive now.
+        return time.GetUtcNow() - message.SentAt > TimeSpan.FromMinutes(MaxAgeMinutes)
+            ? $"Jarvis ignored a message that was more than {MaxAgeMinutes} minutes old when it arrived. Send it again if it still applies."
+            : null;
+    }
+}

@@ -1,0 +1,23 @@
+using Jarvis.Server.Messaging;
+
+namespace Jarvis.Server.Tests.Messaging;
+
+public sealed class MessengerTextTests
+{
+    [Theory]
+    [InlineData("**db (102)** runs `postgres`.", "db (102) runs postgres.")]
+    [InlineData("[the manual](https://evil.example/x)", "the manual (https://evil.example/x)")]
+    [InlineData("| Name | CPU |\n|---|--:|\n| db | 4 |", "Name · CPU\ndb · 4")]
+    [InlineData("```sh\nls **a**\n```", "ls **a**")]
+    [InlineData("a\u202eb\n|", "ab\n|")]
+    public void Markdown_becomes_plain_text_that_hides_nothing(string markdown, string expected) =>
+        Assert.Equal(expected, MessengerText.FromMarkdown(markdown));
+
+    [Theory]
+    [InlineData("one two\nthree", new[] { "one two", "three" })]
+    [InlineData("0123456789abc", new[] { "0123456789", "abc" })]
+    [InlineData("012345678😀b", new[] { "012345678", "😀b" })]
+    [InlineData(" \n", new string[0])]
+    public void Long_text_is_split_at_line_breaks_and_never_inside_a_character(string text, string[] expected) =>
+        Assert.Equal(expected, MessengerText.Split(text, 10));
+}
