@@ -12,6 +12,7 @@ import { isSsoSession } from '../../lib/tokens.ts'
 import { changePassword } from '../auth/api.ts'
 import { SecondFactorsPanel } from '../auth/second-factors/SecondFactorsPanel.tsx'
 import { useSessionStore } from '../auth/store.ts'
+import { OwnLinkPanel } from '../messenger/OwnLinkPanel.tsx'
 import { SessionPanel } from './SessionPanel.tsx'
 
 export default function AccountSettings() {
@@ -37,6 +38,7 @@ export default function AccountSettings() {
         )}
       </Panel>
       <SecondFactorsPanel />
+      <OwnLinkPanel />
       <SessionPanel allUsers={false} />
     </>
   )

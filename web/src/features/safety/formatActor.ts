@@ -1,7 +1,11 @@
 import type { ApprovalView } from '../../contract/rest.gen.ts'
 import { capitalize } from '../../lib/format.ts'
 
-const channelNames: Readonly<Record<string, string>> = { rest: 'the dashboard or API', mcp: 'MCP' }
+const channelNames: Readonly<Record<string, string>> = {
+  rest: 'the dashboard or API',
+  mcp: 'MCP',
+  telegram: 'Telegram',
+}
 
 /** Names the user or runbook that requested an approval. A runbook's actor is `runbook:NAME:INCIDENT`. */
 export function formatRequester({

@@ -31,7 +31,7 @@ const groups: readonly (SettingsGroup & { readonly sectionIds: readonly string[]
     sectionIds: ['models', 'memory', 'voice'],
     links: [{ title: 'AI spending', path: '/spend', role: 'operator' }],
   },
-  { title: 'Integrations', sectionIds: ['home', 'cameras'], links: [] },
+  { title: 'Integrations', sectionIds: ['home', 'cameras', 'telegram'], links: [] },
   {
     title: 'Developer',
     sectionIds: [],

@@ -165,6 +165,14 @@ export const sections: readonly SettingsSection[] = [
     view: lazy(() => import('../../../features/notifications/NotificationSettings.tsx')),
   },
   {
+    id: 'telegram',
+    title: 'Telegram',
+    role: 'admin',
+    settings: ['Two-way chat', 'Bot', 'Approve RED actions in Telegram', 'Linked accounts'],
+    examples: ['chat with Jarvis in Telegram', 'approve fixes from my phone', 'unlink a Telegram account'],
+    view: lazy(() => import('../../../features/messenger/MessengerSettings.tsx')),
+  },
+  {
     id: 'safety',
     title: 'Safety',
     role: 'operator',

@@ -41,6 +41,7 @@ const CHANNEL_LABELS: Readonly<Record<string, string>> = {
 
 const ACTOR_PREFIXES: Readonly<Record<string, string>> = {
   person: '',
+  messenger: '',
   model: 'Assistant for ',
   mcp: 'MCP key ',
   key: 'API key ',

@@ -1,0 +1,72 @@
+import { useQuery, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import { EmptyState } from '../../components/EmptyState.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { RemoveDialog } from '../../components/RemoveDialog.tsx'
+import { RowButton } from '../../components/RowButton.tsx'
+import { formatTimestamp } from '../../lib/format.ts'
+import { getLinks, MESSENGER_KEY, unlinkUser } from './api.ts'
+
+const REFRESH_INTERVAL_MS = 10_000
+
+/** The linked accounts of all users, for administrators. */
+export function LinkList() {
+  const queryClient = useQueryClient()
+  const links = useQuery({
+    queryKey: [MESSENGER_KEY, 'links'],
+    queryFn: getLinks,
+    refetchInterval: REFRESH_INTERVAL_MS,
+  })
+  const [userToUnlink, setUserToUnlink] = useState<string | null>(null)
+  return (
+    <Panel title="Linked accounts">
+      <QueryBoundary subject="linked accounts" query={links}>
+        {(list) =>
+          list.length === 0 ? (
+            <EmptyState title="No linked accounts" />
+          ) : (
+            <ul className="rows" aria-label="Linked accounts">
+              {list.map((link) => (
+                <li key={link.user}>
+                  <div className="row-main">
+                    <b>{link.user}</b>
+                    <span className="row-description">
+                      {link.chatName} · Chat ID {link.chatId} · Linked {formatTimestamp(link.linkedAt)}
+                    </span>
+                    {!link.getsNotifications && (
+                      <span className="row-description">No notification channel sends to this chat.</span>
+                    )}
+                  </div>
+                  <RowButton
+                    label="Unlink"
+                    subject={link.user}
+                    danger
+                    onClick={() => setUserToUnlink(link.user)}
+                  />
+                </li>
+              ))}
+            </ul>
+          )
+        }
+      </QueryBoundary>
+      {userToUnlink && (
+        <RemoveDialog
+          title={`Unlink the Telegram account of ${userToUnlink}?`}
+          confirmLabel="Unlink account"
+          remove={() => unlinkUser(userToUnlink)}
+          onClose={() => setUserToUnlink(null)}
+          onDone={() => {
+            setUserToUnlink(null)
+            void queryClient.invalidateQueries({ queryKey: [MESSENGER_KEY] })
+          }}
+        >
+          <p>
+            Jarvis stops answering this chat, and its buttons stop working. Notification channels keep sending
+            to it.
+          </p>
+        </RemoveDialog>
+      )}
+    </Panel>
+  )
+}
