@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Monitoring.Incidents;
 using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Messaging.TelegramRig;
 using AccountRole = Jarvis.Server.Auth.Accounts.Role;
@@ -106,5 +107,35 @@ public sealed class TelegramChatTests
 
         Assert.DoesNotContain(rig.Api.Messages, message => message.Text.Contains("cache", StringComparison.Ordinal));
         Assert.Equal(2, (await conversations.ListAsync("admin", null, Cancellation)).Count);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Commands_list_the_problems_in_scope_and_start_a_new_conversation()
+    {
+        await using var rig = await StartAsync();
+        await rig.AddOlgaAsync();
+        await rig.Lab.FaultAsync("guest-crash", "102");
+        await rig.Lab.WaitForIncidentAsync("guest/102", incident => incident.State is IncidentState.Proposed);
+
+        await rig.ChangeOlgaAsync(AccountRole.Operator, new AccessScope { Pools = ["other"] });
+        await rig.AskAsync(Olga, "/problems", "No open problems.");
+        await rig.ChangeOlgaAsync(AccountRole.Operator, new AccessScope { Pools = ["prod"] });
+        var problem = await rig.AskAsync(Olga, "/problems", "db (102)");
+        Assert.Equal(["Acknowledge", "Silence for 8 hours"], problem.Buttons.Keys);
+        rig.Api.Press(
+            Olga,
+            problem.Id,
+            problem.GetData("Acknowledge").Replace("Acknowledge", "ReviewFix", StringComparison.Ordinal)
+        );
+        await rig.ReceiveAsync(Olga, "no longer valid");
+        Assert.Empty(rig.Kernel.Approvals.List());
+
+        await rig.AskAsync(Olga, "/stop", "No answer is in progress.");
+        await rig.AskAsync(Olga, "is web running?", "web (100)");
+        await rig.AskAsync(Olga, "/new", "starts a new conversation.");
+        await rig.AskAsync(Olga, "is web running?", "web (100)");
+        var conversations = rig.Server.Services.GetRequiredService<ConversationStore>();
+        Assert.Equal(2, (await conversations.ListAsync("olga", null, Cancellation)).Count);
     }
 }
