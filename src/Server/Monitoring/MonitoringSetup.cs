@@ -21,7 +21,11 @@ namespace Jarvis.Server.Monitoring;
 /// <summary>Registers the services and endpoints for alerts, incidents, remediation and health checks.</summary>
 internal static class MonitoringSetup
 {
-    public static IHostApplicationBuilder AddMonitoring(this IHostApplicationBuilder builder)
+    /// <summary>
+    /// Registers only what turns the cluster state into alerts. The caller adds an <see cref="IAlertSilencePolicy"/>, and
+    /// the stores of maintenance windows and service checks.
+    /// </summary>
+    public static IHostApplicationBuilder AddDetection(this IHostApplicationBuilder builder, AlertCheckSet checks)
     {
         builder
             .Services.AddOptions<MonitoringOptions>()
@@ -35,22 +39,15 @@ internal static class MonitoringSetup
                 ?? []
         ));
         builder
-            .Services.AddSingleton<AlertStore>()
+            .Services.AddSingleton(checks)
+            .AddSingleton<AlertStore>()
             .AddClusterData<MonitorSettingsStore>()
             .AddSingleton<GuestStopAnalyzer>()
             .AddSingleton<GuestAgentTracker>()
             .AddSingleton<HealthDataReader>()
-            .AddSingleton<UnknownErrorTracker>()
-            .AddSingleton<DuplicateFilter>()
             .AddSingleton<IncidentStore>()
             .AddSingleton<AlertReconciler>()
-            .AddSingleton<ThresholdReplayer>()
             .AddSingleton<FirstCheckTracker>()
-            .AddSingleton<HealthSource>()
-            .AddSingleton<IHealthSource>(s => s.GetRequiredService<HealthSource>())
-            .AddSingleton<ProblemService>()
-            .AddSingleton<ProblemActions>()
-            .AddSingleton<IGaugeSource, ResourceGaugeSource>()
             .AddClusterData<LastKnownStateStore>()
             .AddSingleton<MonitorStateRegistry>()
             .AddSingleton<EvaluationContextFactory>()
@@ -58,8 +55,23 @@ internal static class MonitoringSetup
             .AddSingleton<StatusEvaluator>()
             .AddSingleton<CheckRunner>()
             .AddSingleton<MonitorCleanup>()
-            .AddGuestData<GuestMonitoringCleanup>()
             .AddWorker<ClusterMonitor>();
+        return builder;
+    }
+
+    public static IHostApplicationBuilder AddMonitoring(this IHostApplicationBuilder builder)
+    {
+        builder.AddDetection(new([.. ServerTypes.GetSubclasses<IAlertCheck>()]));
+        builder
+            .Services.AddSingleton<UnknownErrorTracker>()
+            .AddSingleton<DuplicateFilter>()
+            .AddSingleton<ThresholdReplayer>()
+            .AddSingleton<HealthSource>()
+            .AddSingleton<IHealthSource>(s => s.GetRequiredService<HealthSource>())
+            .AddSingleton<ProblemService>()
+            .AddSingleton<ProblemActions>()
+            .AddSingleton<IGaugeSource, ResourceGaugeSource>()
+            .AddGuestData<GuestMonitoringCleanup>();
         builder
             .Services.AddSingleton<HealthScanReporter>()
             .AddWorker<HealthScanWorker>()

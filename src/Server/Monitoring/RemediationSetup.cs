@@ -1,3 +1,4 @@
+using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
@@ -24,6 +25,7 @@ internal static class RemediationSetup
             .AddCustomRunbooks()
             .AddSingleton<RunbookToolInvoker>()
             .AddSingleton<RunbookResolver>()
+            .AddSingleton<IAlertSilencePolicy>(s => s.GetRequiredService<RunbookResolver>())
             .AddSingleton<EvidenceCollector>()
             .AddSingleton<RemediationEngine>()
             .AddSingleton<ProposalPreviewCache>()

@@ -10,7 +10,8 @@ namespace Jarvis.Server.Notifications;
 /// <summary>Registers the notification channels and services.</summary>
 internal static class NotificationsSetup
 {
-    public static IHostApplicationBuilder AddNotifications(this IHostApplicationBuilder builder)
+    /// <summary>Registers only the channels and the outbox. The caller decides what is queued.</summary>
+    public static IHostApplicationBuilder AddDelivery(this IHostApplicationBuilder builder)
     {
         foreach (var channel in ServerTypes.GetSubclasses<NotificationChannel>())
         {
@@ -25,15 +26,23 @@ internal static class NotificationsSetup
             .AddSingleton<ChannelStore>()
             .AddSingleton<NotificationOutbox>()
             .AddSingleton<ChannelSender>()
-            .AddSingleton<Heartbeat>()
             .AddSingleton<SimulatedSources>()
+            .AddSingleton<NotificationEventConsumer>()
+            .AddWorker<OutboxDispatcher>();
+        return builder;
+    }
+
+    public static IHostApplicationBuilder AddNotifications(this IHostApplicationBuilder builder)
+    {
+        builder.AddDelivery();
+        builder
+            .Services.AddSingleton<Heartbeat>()
             .AddAccountData<ReminderStore>()
             .AddSingleton<WeeklyReportMailer>()
             .AddSingleton<NotificationConfigService>();
         builder
             .Services.AddSingleton<MessagePublisher>()
             .AddWorker<NotificationEventConsumer>()
-            .AddWorker<OutboxDispatcher>()
             .AddWorker<NotificationScheduler>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, NotificationsJson.Default)

@@ -176,6 +176,14 @@ internal static class PrivilegeCatalog
     public static IReadOnlyList<string> GrantManage(int majorVersion, string tokenId) =>
         PveumCommands.RepairRole(ManageRole, GetManagePrivileges(majorVersion), tokenId);
 
+    /// <summary>Returns the commands that create a watcher's token, which has the privileges of "Monitor only".</summary>
+    public static IReadOnlyList<string> CreateWatcherCommands(string tokenId) =>
+        [
+            .. PveumCommands.CreateToken(tokenId),
+            PveumCommands.Grant(PveumCommands.AuditorRole, tokenId),
+            .. PveumCommands.GrantNewRole("JarvisWatcher", MonitorPrivileges, tokenId),
+        ];
+
     private static TokenProfile CreateMonitorProfile(int major) =>
         new(
             Monitor,

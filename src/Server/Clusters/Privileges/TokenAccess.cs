@@ -32,15 +32,25 @@ public sealed record TokenAccess(
             return new(PrivilegeCatalog.Manage, [], []);
         }
 
-        var isReadOnly = permissions
-            .Values.SelectMany(granted => granted.Keys)
-            .All(p => p == "Sys.Syslog" || p.EndsWith(".Audit", StringComparison.Ordinal));
+        var isReadOnly = FindWritePrivileges(permissions).Count == 0;
         return new(
             isReadOnly ? PrivilegeCatalog.Monitor : Partial,
             missing,
             PrivilegeCatalog.GrantManage(major, tokenId)
         );
     }
+
+    /// <summary>Returns the privileges, on any path, that allow more than reading.</summary>
+    internal static List<string> FindWritePrivileges(
+        IReadOnlyDictionary<string, IReadOnlyDictionary<string, bool>> permissions
+    ) =>
+        [
+            .. permissions
+                .Values.SelectMany(granted => granted.Keys)
+                .Where(p => p != "Sys.Syslog" && !p.EndsWith(".Audit", StringComparison.Ordinal))
+                .Distinct()
+                .Order(StringComparer.Ordinal),
+        ];
 
     internal string Describe() =>
         Level switch

@@ -3,7 +3,6 @@ using System.Data.Common;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Storage;
 
 namespace Jarvis.Server.Monitoring.Alerts;
@@ -15,7 +14,7 @@ namespace Jarvis.Server.Monitoring.Alerts;
 internal sealed class AlertReconciler(
     AlertStore alerts,
     LiveClusters clusters,
-    RunbookResolver runbookResolver,
+    IAlertSilencePolicy silencePolicy,
     TimeProvider time
 ) : IDisposable
 {
@@ -176,7 +175,7 @@ internal sealed class AlertReconciler(
         var raised = alert with
         {
             ProblemId = alert.ProblemKey,
-            SilencedUntil = await runbookResolver.GetSilencedUntilAsync(alert, cancellationToken),
+            SilencedUntil = await silencePolicy.GetSilencedUntilAsync(alert, cancellationToken),
         };
         if (alert.Cause is not null)
         {

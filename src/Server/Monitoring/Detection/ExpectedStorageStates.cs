@@ -30,7 +30,8 @@ internal interface IExpectedStorageStateSource
 /// <summary>Remembers which states of storages are expected, so that they are not reported as problems.</summary>
 internal sealed class ExpectedStorageStates(IEnumerable<IExpectedStorageStateSource> sources)
 {
-    private readonly ConditionalWeakTable<LiveCluster, HashSet<(string, ExpectedStorageState)>> _states = [];
+    private readonly ConditionalWeakTable<LiveCluster, HashSet<(string Target, ExpectedStorageState State)>> _states =
+    [];
 
     public async Task RefreshAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
@@ -56,6 +57,18 @@ internal sealed class ExpectedStorageStates(IEnumerable<IExpectedStorageStateSou
 
         return names;
     }
+
+    /// <summary>Returns the targets that were expected to be in a state at the last refresh.</summary>
+    public IReadOnlyList<string> List(LiveCluster cluster, ExpectedStorageState state) =>
+        _states.TryGetValue(cluster, out var states)
+            ?
+            [
+                .. states
+                    .Where(entry => entry.State == state)
+                    .Select(entry => entry.Target)
+                    .Order(StringComparer.Ordinal),
+            ]
+            : [];
 
     /// <summary>Whether an expected state explains a problem of this alert kind on this target.</summary>
     public bool Explains(LiveCluster cluster, string kind, string target) =>

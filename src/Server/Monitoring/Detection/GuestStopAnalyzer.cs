@@ -43,9 +43,9 @@ internal sealed record GuestSighting(string Node, DateTimeOffset At, DateTimeOff
 internal sealed partial class GuestStopAnalyzer(
     LookupService lookupService,
     WriteAccess writeAccess,
-    SshHostResolver hosts,
-    SshCommandRunner commands,
-    TimeProvider time
+    TimeProvider time,
+    SshHostResolver? hosts = null,
+    SshCommandRunner? commands = null
 )
 {
     private const int JournalLineCount = 300;
@@ -337,6 +337,12 @@ internal sealed partial class GuestStopAnalyzer(
         if (apiResult.Value is { } lines)
         {
             return lines;
+        }
+
+        // A watcher has no SSH access.
+        if (hosts is null || commands is null)
+        {
+            return null;
         }
 
         if (hosts.IsSimulated(cluster.Key) || hosts.Find(cluster.Key, node) is not { } host)

@@ -8,16 +8,16 @@ using Microsoft.Extensions.Options;
 namespace Jarvis.Server.Monitoring.Detection;
 
 /// <summary>Closes the alerts and findings of clusters that were removed while the server was down, and applies retention.</summary>
+/// <remarks>A watcher has no findings.</remarks>
 internal sealed class MonitorCleanup(
     LiveClusters clusters,
     AlertStore alerts,
     IncidentStore incidents,
     LastKnownStateStore lastKnownStates,
-    HealthScanWorker healthScans,
-    FindingCleanup findings,
     ClusterStateHistory stateHistory,
     IOptions<MonitoringOptions> options,
-    TimeProvider time
+    TimeProvider time,
+    FindingCleanup? findings = null
 )
 {
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -31,13 +31,21 @@ internal sealed class MonitorCleanup(
                 await alerts.ClearAsync(alert.Id, $"{alert.Cluster} is no longer monitored.", cancellationToken);
             }
 
-            await findings.CloseAsync(finding => clusters.Find(finding.Cluster) is null, cancellationToken);
+            if (findings is not null)
+            {
+                await findings.CloseAsync(finding => clusters.Find(finding.Cluster) is null, cancellationToken);
+            }
+
             await lastKnownStates.DeleteOtherClustersAsync([.. clusters.All.Select(c => c.Key)], cancellationToken);
         }
 
         await alerts.Entries.ApplyRetentionAsync(time.GetUtcNow(), cancellationToken);
         await incidents.Entries.ApplyRetentionAsync(time.GetUtcNow(), cancellationToken);
-        await healthScans.Findings.ApplyRetentionAsync(time.GetUtcNow(), cancellationToken);
+        if (findings is not null)
+        {
+            await findings.ApplyRetentionAsync(time.GetUtcNow(), cancellationToken);
+        }
+
         await stateHistory.DeleteOlderThanAsync(
             time.GetUtcNow().AddDays(-options.Value.SnapshotDays),
             cancellationToken

@@ -5,7 +5,6 @@ using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
@@ -17,6 +16,7 @@ internal sealed class MonitorStateRegistry(
     GuestStopAnalyzer stopAnalyzer,
     GuestFileSystems fileSystems,
     CheckPacing pacing,
+    AlertCheckSet checkSet,
     IServiceProvider services,
     TimeProvider time
 )
@@ -78,7 +78,7 @@ internal sealed class MonitorStateRegistry(
             }
 
             var activeAlerts = alerts.Active.Where(a => a.Cluster == cluster.Key).ToList();
-            var checks = ServerTypes.CreateAll<IAlertCheck>(services).ToLookup(PeriodicChecks.IsFrequent);
+            var checks = checkSet.Create(services).ToLookup(PeriodicChecks.IsFrequent);
             _monitored[cluster] = (
                 new(
                     cluster,

@@ -21,6 +21,9 @@ internal sealed class FindingCleanup(HealthScanWorker scans) : IClusterData
         }
     }
 
+    public Task ApplyRetentionAsync(DateTimeOffset now, CancellationToken cancellationToken) =>
+        scans.Findings.ApplyRetentionAsync(now, cancellationToken);
+
     /// <exception cref="EventStoreUnavailableException">A change could not be stored.</exception>
     public async Task CloseAsync(Func<Finding, bool> isRemoved, CancellationToken cancellationToken)
     {

@@ -153,6 +153,21 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
         return ended;
     }
 
+    /// <summary>Replaces all windows with a watcher's copy. Posts no event.</summary>
+    /// <exception cref="DbException">The database cannot be written.</exception>
+    public Task ReplaceWindowsAsync(IReadOnlyList<MaintenanceWindow> windows, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+            {
+                context.Set<MaintenanceWindowEntity>().ExecuteDelete();
+                foreach (var window in windows)
+                {
+                    SaveWindow(context, window);
+                }
+            },
+            cancellationToken
+        );
+
     public static string NewId() => RandomNumberGenerator.GetHexString(16, lowercase: true);
 
     public void DeleteRows(AppDbContext context, string key)

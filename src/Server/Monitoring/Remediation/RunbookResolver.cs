@@ -18,7 +18,7 @@ internal sealed class RunbookResolver(
     LiveClusters clusters,
     WriteAccess rights,
     TimeProvider time
-)
+) : IAlertSilencePolicy
 {
     private static readonly TimeSpan QuietFixWindow = TimeSpan.FromMinutes(15);
 

@@ -98,6 +98,32 @@ internal sealed class ChannelStore(AppDb db, TimeProvider time)
             cancellationToken
         );
 
+    /// <summary>Replaces all channels with a watcher's copy. They keep their IDs, which the routes refer to.</summary>
+    public Task ReplaceAllAsync(IReadOnlyList<StoredChannel> channels, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+            {
+                context.Set<ChannelEntity>().ExecuteDelete();
+                foreach (var channel in channels)
+                {
+                    context.Insert(
+                        new ChannelEntity
+                        {
+                            Id = channel.Id,
+                            Kind = channel.Kind,
+                            Name = channel.Name,
+                            ValuesJson = JsonSerializer.Serialize(
+                                new Dictionary<string, string>(channel.Values),
+                                NotificationsJson.Default.DictionaryStringString
+                            ),
+                            Secrets = string.Join(' ', channel.Secrets),
+                        }
+                    );
+                }
+            },
+            cancellationToken
+        );
+
     public Task RemoveAsync(long id, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context => context.Set<ChannelEntity>().Where(e => e.Id == id).ExecuteDelete(),

@@ -12,6 +12,11 @@ internal sealed class PushKeys(ChannelSecrets secrets)
     private const string Name = "push";
     private readonly Lock _lock = new();
 
+    /// <summary>Stores a watcher's copy of the keys, to which the browsers' subscriptions are bound.</summary>
+    public void Replace(string publicKey, string privateKey) => secrets.Write(Name, $"{publicKey}.{privateKey}");
+
+    public void Delete() => secrets.Remove(Name);
+
     /// <summary>Returns the public and the private key, in base64url.</summary>
     /// <exception cref="IOException">The keys cannot be read or created.</exception>
     /// <exception cref="UnauthorizedAccessException">The keys cannot be read or created.</exception>

@@ -317,6 +317,72 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
             cancellationToken
         );
 
+    /// <summary>Returns when the newest pending delivery that has failed was queued, or null if none has failed.</summary>
+    public Task<DateTimeOffset?> GetNewestFailureAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync(
+            context =>
+                context
+                    .Set<DeliveryEntity>()
+                    .Where(e =>
+                        (e.State == DeliveryState.Waiting || e.State == DeliveryState.Sending) && e.Response != null
+                    )
+                    .Max(e => (DateTimeOffset?)e.CreatedAt),
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Returns those of the threads that need no first message: a channel has accepted it, or no route matched it.
+    /// </summary>
+    public Task<HashSet<string>> FindAnnouncedAsync(List<string> threads, CancellationToken cancellationToken) =>
+        db.ReadAsync(
+            context =>
+            {
+                var deliveries = context
+                    .Set<DeliveryEntity>()
+                    .Where(e => threads.Contains(e.Thread) && e.ShouldAlert)
+                    .Select(e => new
+                    {
+                        e.Thread,
+                        e.State,
+                        e.CreatedAt,
+                    })
+                    .ToLookup(e => e.Thread);
+                return context
+                    .Set<NotificationThreadEntity>()
+                    .Where(e => threads.Contains(e.Thread))
+                    .Select(e => e.Thread)
+                    .AsEnumerable()
+                    .Where(IsAnnounced)
+                    .ToHashSet(StringComparer.Ordinal);
+
+                bool IsAnnounced(string thread)
+                {
+                    var pendingSince = deliveries[thread]
+                        .Where(e => e.State is DeliveryState.Waiting or DeliveryState.Sending)
+                        .Min(e => (DateTimeOffset?)e.CreatedAt);
+                    return pendingSince is null
+                        || deliveries[thread].Any(e => e.State is DeliveryState.Sent && e.CreatedAt >= pendingSince);
+                }
+            },
+            cancellationToken
+        );
+
+    /// <summary>Ends a thread without a message: drops its pending deliveries and stops its reminders.</summary>
+    public Task DiscardThreadAsync(string thread, string reason, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+            {
+                foreach (var row in Waiting(context).Where(e => e.Thread == thread).ToList())
+                {
+                    row.Drop(Now, reason);
+                    context.Save(row);
+                }
+
+                context.Set<NotificationThreadEntity>().Where(e => e.Thread == thread).ExecuteDelete();
+            },
+            cancellationToken
+        );
+
     public void Dispose() => _changed.Dispose();
 
     private void DropOverflow(AppDbContext context)
