@@ -48,6 +48,7 @@ using Jarvis.Server.Search;
 using Jarvis.Server.Setup;
 using Jarvis.Server.Voice;
 using Jarvis.Server.Voice.Hubs;
+using Jarvis.Server.Watchers;
 using Jarvis.Server.WebAccess;
 
 namespace Jarvis.Server;
@@ -135,6 +136,7 @@ internal static class Product
         app.MapPbs();
         app.MapNotifications();
         app.MapMessengerApi();
+        app.MapWatchersApi();
         app.MapWeeklyReportApi();
         app.MapHome();
         app.MapCameras();
@@ -185,6 +187,7 @@ internal static class Product
         builder.AddPbs();
         builder.AddNotifications();
         builder.AddMessaging();
+        builder.AddWatchers();
         builder.AddWeeklyReport();
         builder.AddHome();
         builder.AddCameras();

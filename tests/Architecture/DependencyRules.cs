@@ -15,7 +15,7 @@ internal static class DependencyRules
         ["Home"],
         ["Assistant"],
         ["Monitoring", "Voice"],
-        ["Apps"],
+        ["Apps", "Watchers"],
         ["Investigation", "Operations"],
         ["Backups", "Capacity"],
         ["Gate"],
@@ -79,6 +79,8 @@ internal static class DependencyRules
             "Investigation.Diagnosis",
             "Monitoring",
             "Operations",
+            "Watchers.WatcherSettingsReader",
+            "Watchers.WatcherTokenVerifier",
         ],
         ["Jarvis.Simulator"] = ["Demo"],
         ["Microsoft.AspNetCore.SignalR"] =

@@ -16,6 +16,10 @@ internal static class CliCommands
         "the data folder (default ./data; /var/lib/jarvis/data for the package)"
     );
 
+    private static readonly (string, string) WatcherDataOption = (
+        "--data=",
+        "the watcher's folder (default ./watcher; /var/lib/jarvis/watcher for the package)"
+    );
     private static readonly (string, string) PassphraseOption = (
         "--passphrase-file=",
         "a file whose first line is the passphrase of the encrypted backup"
@@ -36,6 +40,26 @@ internal static class CliCommands
             ],
             0,
             ServeCommand.RunAsync
+        ),
+        // Before "watch", because the first command whose words match is chosen.
+        new(
+            "watch pair",
+            " ADDRESS CODE [options]",
+            "Pairs this machine as a watcher, with the command from Settings → Watchers.",
+            [
+                ("--fingerprint=", "the SHA-256 fingerprint of the main instance's certificate authority"),
+                WatcherDataOption,
+            ],
+            2,
+            WatchCommands.PairAsync
+        ),
+        new(
+            "watch",
+            " [options]",
+            "Runs the watcher, which sends alerts while the main instance is down.",
+            [WatcherDataOption],
+            0,
+            WatchCommands.WatchAsync
         ),
         new(
             "doctor",

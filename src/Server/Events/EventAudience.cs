@@ -26,6 +26,7 @@ public sealed partial record EventAudience(string? User, bool IsOperator, bool I
         "terminal",
         "user",
         "wall",
+        "watcher",
     ];
 
     private static readonly string[] OperatorAndAdminFamilies = [.. AdminFamilies, "spend"];

@@ -1,0 +1,106 @@
+using System.Data.Common;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.Problems;
+using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Outbox;
+
+namespace Jarvis.Server.Watchers;
+
+/// <summary>Reports to a watcher whether this instance polls, detects and delivers, and which alerts it has.</summary>
+internal sealed class MainStatusReader(
+    LiveClusters clusters,
+    MonitorStateRegistry monitor,
+    AlertStore alerts,
+    EventLog events,
+    NotificationEventConsumer consumer,
+    NotificationOutbox outbox,
+    ChannelStore channels,
+    TimeProvider time
+)
+{
+    private const int MaxAlerts = 1_000;
+    private const string StorageFault = "it cannot store alerts";
+    private const string DeliveryFault = "it cannot deliver notifications";
+
+    /// <summary>Work that is overdue by this much has stalled.</summary>
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(1);
+
+    public IReadOnlyList<string> ListUnpolledClusters() =>
+        [.. clusters.All.Where(cluster => !cluster.Entry.Paused && !IsPolled(cluster)).Select(cluster => cluster.Key)];
+
+    /// <returns>Why no alert would reach a user, or null; and the open alerts, or null if they cannot be read.</returns>
+    public async Task<(string? Fault, IReadOnlyList<MainAlert>? Alerts)> ReadAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (!await alerts.Entries.TryCatchUpAsync(cancellationToken) || !events.Health.Available)
+            {
+                return (StorageFault, null);
+            }
+
+            var fault = await IsDeliveringAsync(cancellationToken) ? null : DeliveryFault;
+            return (fault, await ListAlertsAsync(cancellationToken));
+        }
+        catch (DbException)
+        {
+            return (StorageFault, null);
+        }
+    }
+
+    private bool IsPolled(LiveCluster cluster)
+    {
+        var now = time.GetUtcNow();
+        var header = cluster.Current.View.Header;
+        return header.UnreachableSince is null
+            && now - header.ObservedAt < TimeSpan.FromSeconds(header.CadenceSeconds) + MaxDelay
+            && now - monitor.GetLastEvaluatedAt(cluster) < MaxDelay;
+    }
+
+    private async Task<bool> IsDeliveringAsync(CancellationToken cancellationToken)
+    {
+        var unprocessed = await events.ReadAfterAsync(consumer.LastProcessedId, 1, cancellationToken);
+        if (unprocessed.Any(row => time.GetUtcNow() - row.At > MaxDelay))
+        {
+            return false;
+        }
+
+        if (await outbox.GetTimeUntilNextAsync(cancellationToken) < -MaxDelay)
+        {
+            return false;
+        }
+
+        // One failing channel is no reason for a takeover while another one works.
+        return await outbox.GetNewestFailureAsync(cancellationToken) is not { } failedSince
+            || (await channels.ReadAsync(cancellationToken)).Any(channel =>
+                channel.LastAttempt is { Accepted: true } attempt && attempt.At >= failedSince
+            );
+    }
+
+    private async Task<IReadOnlyList<MainAlert>> ListAlertsAsync(CancellationToken cancellationToken)
+    {
+        var active = alerts.Active;
+        if (active.Count == 0)
+        {
+            return [];
+        }
+
+        var alertsById = active.ToDictionary(alert => alert.Id, StringComparer.Ordinal);
+        var listed = active.OrderBy(alert => alert.Cause is not null).Take(MaxAlerts).ToList();
+        var announced = await outbox.FindAnnouncedAsync([.. listed.Select(GetThread).Distinct()], cancellationToken);
+        var now = time.GetUtcNow();
+        return listed.ConvertAll(alert => new MainAlert(
+            alert.Cluster,
+            alert.Kind,
+            alert.Target,
+            alert.Severity,
+            IsDependent: alert.Cause is not null,
+            IsAnnounced: alert.AcknowledgedBy is not null || announced.Contains(GetThread(alert)),
+            alert.SilencedUntil > now ? alert.SilencedUntil : null
+        ));
+
+        string GetThread(Alert alert) => ProblemGroup.FindRoot(alert, alertsById).ProblemKey;
+    }
+}

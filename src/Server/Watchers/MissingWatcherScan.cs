@@ -1,0 +1,39 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Notifications;
+
+namespace Jarvis.Server.Watchers;
+
+/// <summary>Recommends a watcher if neither a watcher nor a dead-man's switch would notice that Jarvis is down.</summary>
+internal sealed class MissingWatcherScan(WatcherStore store, Heartbeat heartbeat, LiveClusters clusters)
+    : IHealthScanStep
+{
+    private const string Kind = "no-watcher";
+
+    public Task RunAsync(HealthScan scan, CancellationToken cancellationToken)
+    {
+        bool isWatched;
+        try
+        {
+            isWatched = heartbeat.IsSet || store.List().Count > 0;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // The monitor of the watchers reports the error. An earlier finding stays as it is.
+            return Task.CompletedTask;
+        }
+
+        scan.Checked.Add((Kind, ResourceRef.Cluster));
+        if (!isWatched && !scan.Cluster.Entry.IsDemo && scan.Cluster == SilentWatcherMonitor.SelectCluster(clusters))
+        {
+            scan.AddFinding(
+                Kind,
+                ResourceRef.Cluster,
+                "Nothing would notify you if Jarvis itself failed.",
+                [new("watchers", "none"), new("heartbeat", "not set up")]
+            );
+        }
+
+        return Task.CompletedTask;
+    }
+}

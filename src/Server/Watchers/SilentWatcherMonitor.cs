@@ -1,0 +1,100 @@
+using System.Globalization;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Platform.Workers;
+
+namespace Jarvis.Server.Watchers;
+
+/// <summary>Raises one alert for the watchers that have not checked in for longer than a restart may take.</summary>
+[AlertKind(Kind, "has a watcher that has gone silent", Cleared = "No watcher is silent any more.")]
+internal sealed class SilentWatcherMonitor(
+    WatcherStore store,
+    WatcherPresence presence,
+    LiveClusters clusters,
+    AlertStore alerts,
+    AlertReconciler reconciler,
+    TimeProvider time,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "watchers")
+{
+    public const string Kind = "watcher-silent";
+
+    private static readonly IReadOnlySet<string> Kinds = AlertCatalog.GetDeclaredKinds(typeof(SilentWatcherMonitor));
+
+    private readonly DateTimeOffset _startedAt = time.GetUtcNow();
+
+    protected override TimeSpan Period => TimeSpan.FromSeconds(15);
+
+    protected override bool IsIdle =>
+        store.List().Count == 0 && alerts.Error is null && !alerts.Active.Any(a => a.Kind == Kind);
+
+    /// <summary>Alerts and findings belong to a cluster. Those about Jarvis's watchers are listed with only one.</summary>
+    public static LiveCluster? SelectCluster(LiveClusters clusters) =>
+        clusters.All.Where(cluster => !cluster.Entry.Paused).MinBy(cluster => cluster.Entry.IsDemo);
+
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        store.Changed += Wake;
+        return base.StartAsync(cancellationToken);
+    }
+
+    protected override async Task TickAsync(CancellationToken cancellationToken)
+    {
+        foreach (var watcher in store.List())
+        {
+            var silentSince = GetSilentSince(watcher);
+            if (silentSince != watcher.SilentSince)
+            {
+                store.SetSilentSince(watcher.Id, silentSince);
+            }
+        }
+
+        if (!await alerts.Entries.TryCatchUpAsync(cancellationToken))
+        {
+            return;
+        }
+
+        var silent = store.List().Where(watcher => watcher.SilentSince is not null).ToList();
+        var selected = SelectCluster(clusters);
+        foreach (var cluster in clusters.All)
+        {
+            AlertCondition[] conditions =
+                cluster == selected && silent.Count > 0 ? [CreateCondition(cluster, silent)] : [];
+            if (conditions.Length > 0 || alerts.Active.Any(alert => alert.Kind == Kind && alert.Cluster == cluster.Key))
+            {
+                await reconciler.ReconcileAsync(cluster.Key, Kinds, conditions, cancellationToken);
+            }
+        }
+    }
+
+    private DateTimeOffset? GetSilentSince(PairedWatcher watcher)
+    {
+        var contact = presence.Find(watcher.Id);
+        if (contact is null && watcher.SilentSince is not null)
+        {
+            return watcher.SilentSince;
+        }
+
+        var lastSeenAt = contact?.At ?? (watcher.PairedAt > _startedAt ? watcher.PairedAt : _startedAt);
+        return time.GetUtcNow() - lastSeenAt > WatchProtocol.RestartAllowance ? lastSeenAt : null;
+    }
+
+    private static AlertCondition CreateCondition(LiveCluster cluster, List<PairedWatcher> silent)
+    {
+        var names = string.Join(", ", silent.Select(watcher => watcher.Name));
+        var summary =
+            silent.Count == 1 ? $"The watcher {names} has gone silent." : $"The watchers {names} have gone silent.";
+        var evidence = silent.ConvertAll(watcher => new Evidence(
+            "silent watcher",
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{watcher.Name}, since {watcher.SilentSince:yyyy-MM-dd HH:mm} UTC"
+            )
+        ));
+        return new(Kind, ResourceRef.Cluster, null, cluster.Entry.Name, AlertSeverity.Warning, summary, evidence)
+        {
+            Causes = silent.ConvertAll(watcher => $"{watcher.Name}, since"),
+        };
+    }
+}

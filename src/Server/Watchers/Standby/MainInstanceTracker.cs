@@ -1,0 +1,46 @@
+namespace Jarvis.Server.Watchers.Standby;
+
+/// <summary>
+/// Judges the main instance by consecutive check-ins. It counts instead of reading a clock, because the clock of a
+/// small computer jumps when it is first synchronized.
+/// </summary>
+internal sealed class MainInstanceTracker
+{
+    internal const int MissesUntilDown = 3;
+
+    /// <summary>After a power cut, the watcher usually boots before the main instance.</summary>
+    internal const int MissesUntilDownAtStart = 24;
+
+    /// <summary>Longer than a start, and than the default delay of messages that cannot be edited.</summary>
+    internal const int FaultsUntilDown = 18;
+
+    /// <summary>An instance that crashes soon after each start has one outage, not many.</summary>
+    internal const int AnswersUntilRecovered = 6;
+
+    private bool _hasAnswered;
+    private int _misses;
+    private int _faults;
+    private int _healthyAnswers;
+
+    /// <summary>Whether the last check-in got an answer without a fault.</summary>
+    public bool IsHealthy => _healthyAnswers > 0;
+
+    public bool HasRecovered => _healthyAnswers >= AnswersUntilRecovered;
+
+    public bool IsDown =>
+        _misses >= (_hasAnswered ? MissesUntilDown : MissesUntilDownAtStart) || _faults >= FaultsUntilDown;
+
+    public void RecordAnswer(bool hasFault)
+    {
+        _hasAnswered = true;
+        _misses = 0;
+        _faults = hasFault ? _faults + 1 : 0;
+        _healthyAnswers = hasFault ? 0 : _healthyAnswers + 1;
+    }
+
+    public void RecordMiss()
+    {
+        _misses++;
+        _healthyAnswers = 0;
+    }
+}

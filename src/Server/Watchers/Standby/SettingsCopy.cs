@@ -1,0 +1,103 @@
+using System.Globalization;
+using System.Text.Json;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Outbox;
+
+namespace Jarvis.Server.Watchers.Standby;
+
+/// <summary>Writes the main instance's settings into the stores that detection and delivery read on the watcher.</summary>
+internal sealed class SettingsCopy(
+    WatcherFiles files,
+    CopiedClusterRules clusterRules,
+    WatchedClusters clusters,
+    ChannelStore channels,
+    ChannelSender sender,
+    ChannelSecrets secrets,
+    PushKeys pushKeys,
+    NotificationOutbox outbox,
+    MonitorSettingsStore thresholds,
+    RemediationRuleStore rules
+)
+{
+    /// <summary>The version of the last complete copy.</summary>
+    public string? Version => clusterRules.Current.Version;
+
+    /// <summary>Starts polling with the stored copy, because the main instance may already be down.</summary>
+    public Task RestoreAsync(CancellationToken cancellationToken) =>
+        clusters.ApplyAsync(clusterRules.Current.Clusters, cancellationToken);
+
+    /// <summary>The version is stored last, so an interrupted copy is sent again.</summary>
+    public async Task ApplyAsync(WatcherSettings settings, CancellationToken cancellationToken)
+    {
+        // A newer release may have more kinds of channel.
+        var usable = settings.Channels.Where(channel => sender.Kinds.Any(kind => kind.Kind == channel.Kind)).ToList();
+        await ReplaceChannelsAsync(usable, settings.PushKeys, cancellationToken);
+
+        // Messages are delayed to include a cause or a fix, and a watcher finds neither.
+        await channels.SaveAsync(settings.Notifications with { GroupSeconds = 0 }, cancellationToken);
+        await thresholds.SaveAsync(settings.Thresholds, "Jarvis", cancellationToken);
+        await rules.ReplaceWindowsAsync(settings.Windows, cancellationToken);
+        await clusters.ApplyAsync(settings.Clusters, cancellationToken);
+
+        var copied = new CopiedClusters(settings.Version, settings.Clusters);
+        files.Save(copied);
+        clusterRules.Current = copied;
+    }
+
+    /// <summary>Deletes the secrets of a revoked watcher: its channels, its tokens and its credential.</summary>
+    public async Task DeleteAsync(CancellationToken cancellationToken)
+    {
+        await ReplaceChannelsAsync([], null, cancellationToken);
+        files.DeleteAll();
+    }
+
+    private async Task ReplaceChannelsAsync(
+        List<WatcherChannel> copies,
+        WatcherPushKeys? keys,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (
+            var removed in (await channels.ReadAsync(cancellationToken)).ExceptBy(copies.Select(c => c.Id), c => c.Id)
+        )
+        {
+            secrets.Remove(GetSecretName(removed.Id));
+            await outbox.RemoveChannelAsync(removed.Id, cancellationToken);
+        }
+
+        foreach (var copy in copies)
+        {
+            var values = new Dictionary<string, string>(copy.Secrets);
+            secrets.Write(
+                GetSecretName(copy.Id),
+                JsonSerializer.Serialize(values, NotificationsJson.Default.DictionaryStringString)
+            );
+        }
+
+        if (keys is null)
+        {
+            pushKeys.Delete();
+        }
+        else
+        {
+            pushKeys.Replace(keys.PublicKey, keys.PrivateKey);
+        }
+
+        await channels.ReplaceAllAsync(
+            copies.ConvertAll(copy => new StoredChannel(
+                copy.Id,
+                copy.Kind,
+                copy.Name,
+                copy.Values,
+                [.. copy.Secrets.Keys],
+                null
+            )),
+            cancellationToken
+        );
+    }
+
+    private static string GetSecretName(long channel) => channel.ToString(CultureInfo.InvariantCulture);
+}

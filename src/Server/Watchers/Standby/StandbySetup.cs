@@ -1,0 +1,80 @@
+using Jarvis.Server.Clusters;
+using Jarvis.Server.Demo;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Server.Monitoring.ServiceChecks.Storage;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
+
+namespace Jarvis.Server.Watchers.Standby;
+
+/// <summary>
+/// The composition root of <c>jarvis watch</c>: the server's polling, detection and delivery, without a listener, the
+/// safety gate, tools or runbooks.
+/// </summary>
+internal static class StandbySetup
+{
+    /// <summary>Ends before the next check-in is due.</summary>
+    private static readonly TimeSpan CheckInTimeout = WatchProtocol.CheckInInterval - TimeSpan.FromSeconds(1);
+
+    /// <param name="settings">The only configuration: the data folder, the key of the secrets and logging.</param>
+    /// <param name="pairing">The watcher's pairing.</param>
+    public static HostApplicationBuilder CreateBuilder(
+        IEnumerable<KeyValuePair<string, string?>> settings,
+        Pairing pairing
+    )
+    {
+        var builder = Host.CreateEmptyApplicationBuilder(new() { ContentRootPath = AppContext.BaseDirectory });
+        builder.Configuration.AddInMemoryCollection(settings);
+        builder.Logging.AddConfiguration(builder.Configuration.GetSection("Logging"));
+        builder.Logging.AddSimpleConsole(console => console.SingleLine = true);
+        builder.Services.AddSingleton<IHostLifetime, PassiveLifetime>();
+
+        builder.AddPersistence();
+        builder.AddEvents();
+        builder.AddCluster();
+
+        // The other checks need privileges, backup servers, tools or a history that a watcher does not have.
+        builder.AddDetection(
+            new([
+                typeof(CertificateCheck),
+                typeof(DiskHealthCheck),
+                typeof(NodeServiceCheck),
+                typeof(PoolHealthCheck),
+                typeof(QDeviceCheck),
+            ])
+        );
+        builder.AddDelivery();
+
+        // The demo is never started, and the service checks stay empty.
+        builder
+            .Services.AddSingleton<DemoSimulator>()
+            .AddSingleton<ServiceCheckStore>()
+            .AddSingleton<ServiceCheckRegistry>()
+            .AddSingleton<RemediationRuleStore>();
+        builder
+            .Services.AddSingleton(pairing)
+            .AddSingleton(_ => new MainInstanceClient(pairing.Address, pairing.AuthorityPem, CheckInTimeout))
+            .AddSingleton<WatcherFiles>()
+            .AddSingleton<WatchStateStore>()
+            .AddSingleton<CopiedClusterRules>()
+            .AddSingleton<IAlertSilencePolicy>(s => s.GetRequiredService<CopiedClusterRules>())
+            .AddSingleton<IExpectedStorageStateSource>(s => s.GetRequiredService<CopiedClusterRules>())
+            .AddSingleton<WatchedClusters>()
+            .AddSingleton<SettingsCopy>()
+            .AddSingleton<WatcherMessenger>()
+            .AddSingleton<OutageReporter>()
+            .AddSingleton<AlertRelay>()
+            .AddSingleton<TakeoverCoordinator>()
+            .AddWorker<CheckInWorker>()
+            .AddWorker<WatcherReminderWorker>();
+        return builder;
+    }
+}

@@ -1,0 +1,115 @@
+using System.Data.Common;
+using System.Security.Cryptography;
+using System.Text.Json;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Notifications.Channels;
+
+namespace Jarvis.Server.Watchers;
+
+/// <summary>Collects the settings of which a watcher keeps a copy. They never include a Proxmox API token.</summary>
+internal sealed class WatcherSettingsReader(
+    LiveClusters clusters,
+    ClusterClients clients,
+    ChannelStore channels,
+    ChannelSender sender,
+    PushKeys pushKeys,
+    MonitorSettingsStore thresholds,
+    RemediationRuleStore rules,
+    ExpectedStorageStates expectedStates,
+    TimeProvider time
+)
+{
+    /// <summary>Returns null if a setting cannot be read, so that the watcher keeps its last complete copy.</summary>
+    public async Task<WatcherSettings?> ReadAsync(PairedWatcher watcher, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var stored = await channels.ReadAsync(cancellationToken);
+            var now = time.GetUtcNow();
+            var settings = new WatcherSettings(
+                Version: "",
+                await ReadClustersAsync(watcher, cancellationToken),
+                [.. stored.Select(TryCopyChannel).OfType<WatcherChannel>()],
+                await channels.ReadSettingsAsync(cancellationToken),
+                stored.Any(channel => sender.GetImplementation(channel) is BrowserPushChannel) ? ReadPushKeys() : null,
+                await thresholds.ReadAsync(cancellationToken),
+                [.. (await rules.GetWindowsAsync(cancellationToken)).Where(window => !(window.Until <= now))]
+            );
+            var json = JsonSerializer.SerializeToUtf8Bytes(settings, WatchersJson.Default.WatcherSettings);
+            return settings with { Version = Convert.ToHexStringLower(SHA256.HashData(json)) };
+        }
+        catch (Exception e) when (e is DbException or IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
+    private async Task<List<WatcherCluster>> ReadClustersAsync(
+        PairedWatcher watcher,
+        CancellationToken cancellationToken
+    )
+    {
+        List<WatcherCluster> copies = [];
+        foreach (var cluster in clusters.All.Where(c => !c.Entry.Paused && watcher.TokenIds.ContainsKey(c.Key)))
+        {
+            if (clients.Find(cluster) is not { } connection)
+            {
+                continue;
+            }
+
+            copies.Add(
+                new(
+                    cluster.Key,
+                    cluster.Entry.Name,
+                    CopyConnection(connection),
+                    await rules.GetRulesAsync(cluster.Key, cancellationToken),
+                    expectedStates.List(cluster, ExpectedStorageState.Offline),
+                    expectedStates.List(cluster, ExpectedStorageState.Cache)
+                )
+            );
+        }
+
+        return copies;
+    }
+
+    /// <summary>The learned values are sorted, so that a failover between nodes does not change the version.</summary>
+    internal static WatcherConnection CopyConnection(ClusterConnection connection)
+    {
+        var options = connection.Options;
+        var learned = connection.Client.Statistics.Endpoints.Select(node => node.Endpoint).Except(options.Endpoints);
+        return new(
+            options.Endpoints,
+            [.. learned.OrderBy(endpoint => endpoint.AbsoluteUri, StringComparer.Ordinal)],
+            options.Fingerprints,
+            [.. connection.Client.LearnedFingerprints.Order(StringComparer.Ordinal)],
+            options.ReadCaPem(),
+            options.CadenceSeconds,
+            options.TimeoutSeconds
+        );
+    }
+
+    /// <summary>A channel whose secrets are lost cannot send, and must not keep the other settings from the watcher.</summary>
+    private WatcherChannel? TryCopyChannel(StoredChannel channel)
+    {
+        try
+        {
+            var values = sender.GetValues(channel);
+            var secrets = channel.Secrets.ToDictionary(id => id, id => values[id]);
+            return new(channel.Id, channel.Kind, channel.Name, channel.Values, secrets);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
+        {
+            return null;
+        }
+    }
+
+    private WatcherPushKeys ReadPushKeys()
+    {
+        var (publicKey, privateKey) = pushKeys.Read();
+        return new(publicKey, privateKey);
+    }
+}

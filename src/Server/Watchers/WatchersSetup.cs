@@ -1,0 +1,43 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Jarvis.Server.Platform.Tls;
+using Jarvis.Server.Platform.Workers;
+
+namespace Jarvis.Server.Watchers;
+
+/// <summary>Registers the main instance's side of the watchers. The watcher itself is in <c>Standby</c>.</summary>
+internal static class WatchersSetup
+{
+    public static void AddWatchers(this IHostApplicationBuilder builder)
+    {
+        builder
+            .Services.AddSingleton<WatcherStore>()
+            .AddSingleton<WatcherPresence>()
+            .AddSingleton<WatcherTokenVerifier>()
+            .AddSingleton<WatcherPairingService>()
+            .AddSingleton<WatcherViewFactory>()
+            .AddSingleton<WatcherSettingsReader>()
+            .AddSingleton<MainStatusReader>()
+            .AddSingleton<CheckInService>()
+            .AddSingleton<PlannedAbsence>()
+            .AddHostedService(services => services.GetRequiredService<PlannedAbsence>())
+            .AddWorker<MainLocationWorker>()
+            .AddWorker<SilentWatcherMonitor>();
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, WatchersJson.Default)
+        );
+    }
+}
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
+[JsonSerializable(typeof(IReadOnlyList<WatcherView>))]
+[JsonSerializable(typeof(WatcherSetupView))]
+[JsonSerializable(typeof(WatcherPairingRequest))]
+[JsonSerializable(typeof(NewWatcherPairing))]
+[JsonSerializable(typeof(AuthorityView))]
+[JsonSerializable(typeof(WatcherPairRequest))]
+[JsonSerializable(typeof(WatcherPairResponse))]
+[JsonSerializable(typeof(WatcherCheckIn))]
+[JsonSerializable(typeof(WatcherCheckInResponse))]
+[JsonSerializable(typeof(List<PairedWatcher>))]
+internal sealed partial class WatchersJson : JsonSerializerContext;
