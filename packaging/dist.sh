@@ -17,7 +17,7 @@ ARCH is amd64 or arm64.
   tar-ARCH       jarvis-VERSION-linux-x64.tar.gz or jarvis-VERSION-linux-arm64.tar.gz
   deb-ARCH       jarvis_VERSION_ARCH.deb
   image          jarvis-VERSION-amd64.oci.tar (needs root and an amd64 machine)
-  checksums      add install.sh and compose.yaml, and write SHA256SUMS
+  checksums      add install.sh and the Compose files, and write SHA256SUMS
 USAGE
 }
 
@@ -102,9 +102,11 @@ build_deb() {
   mkdir -p "$tree"/{DEBIAN,etc/jarvis,usr/bin,usr/lib,usr/share/man/man1} "$doc"
   cp -r "$program" "$tree/usr/lib/jarvis"
   ln -s ../lib/jarvis/jarvis "$tree/usr/bin/jarvis"
-  install -D -m 644 -t "$tree/usr/lib/systemd/system" "$source"/{jarvis.service,jarvis-backup.service,jarvis-backup.timer}
+  install -D -m 644 -t "$tree/usr/lib/systemd/system" "$source"/{jarvis,jarvis-backup,jarvis-watch}.service \
+    "$source/jarvis-backup.timer"
   install -D -m 644 -t "$tree/usr/share/jarvis" "$source"/{jarvis.json,manual.service}
   install -m 755 "$source/adopt.sh" "$tree/usr/share/jarvis/adopt"
+  install -D -m 755 "$source/watch-setup.sh" "$tree/usr/sbin/jarvis-watch-setup"
   install -D -m 644 "$source/lintian-overrides" "$tree/usr/share/lintian/overrides/jarvis"
   gzip -9 --no-name <"$source/jarvis.1" >"$tree/usr/share/man/man1/jarvis.1.gz"
 
@@ -135,6 +137,7 @@ write_checksums() {
   if [[ -f install.sh ]]; then install -m 755 install.sh "$dist/"; fi
   # The released file names the released image and has no source code to build from.
   sed -e '/^ *build:/d' -e "s/image: jarvis:.*/image: jarvis:$version/" compose.yaml >"$dist/compose.yaml"
+  sed "s/image: jarvis:.*/image: jarvis:$version/" packaging/compose.watcher.yaml >"$dist/compose.watcher.yaml"
   (cd "$dist" && find . -maxdepth 1 -type f ! -name SHA256SUMS -printf '%P\0' | sort -z | xargs -0 sha256sum >"$work/SHA256SUMS")
   mv "$work/SHA256SUMS" "$dist/"
 }

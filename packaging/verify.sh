@@ -16,6 +16,8 @@ Without a check, runs all of them. Needs root or sudo, and an amd64 machine.
   adoption   install over installations that were made by hand
   tar        run the demo from the archive
   image      run the demo from the image's root file system
+  watcher    pair the package as a watcher, restart and kill the server, revoke the watcher
+  arm64      the same with the arm64 package's program under qemu-user
 
 After a build without the arm64 stages, set ARCHITECTURES=amd64.
 USAGE
@@ -25,10 +27,13 @@ deb="$dist/jarvis_${version}_amd64.deb"
 scratch="$work/verify"
 root="$scratch/root"
 prometheus="$work/prometheus/usr/bin/prometheus"
+arm64_libraries="$work/arm64-libraries"
 # shellcheck source=packaging/verify/server.sh
 source "$repo/packaging/verify/server.sh"
 # shellcheck source=packaging/verify/checks.sh
 source "$repo/packaging/verify/checks.sh"
+# shellcheck source=packaging/verify/watcher.sh
+source "$repo/packaging/verify/watcher.sh"
 
 # A fresh root with the package's dependencies, but not its recommendations. Only this step uses the network.
 prepare_root() {
@@ -53,6 +58,25 @@ prepare_prometheus() {
   dpkg-deb --extract "$work"/prometheus/prometheus_*.deb "$work/prometheus"
 }
 
+# Unpacks Debian's arm64 libraries for qemu-user. No arm64 program runs here, so binfmt_misc is not needed.
+prepare_arm64_libraries() {
+  local partial="$arm64_libraries.partial" package
+  need_packages qemu-user
+  [[ ! -d $arm64_libraries ]] || return 0
+  need_packages debootstrap debian-archive-keyring
+  step "Downloading Debian's arm64 libraries"
+  rm -rf --one-file-system "$partial" "$partial-download"
+  logged arm64-libraries debootstrap --download-only --variant=minbase --arch=arm64 --include=libssl3t64,libstdc++6 \
+    "$debian_suite" "$partial-download" "$debian_mirror"
+  mkdir -p "$partial"
+  for package in "$partial-download"/var/cache/apt/archives/{lib,zlib}*.deb; do
+    dpkg-deb --extract "$package" "$partial"
+  done
+  [[ -e $partial/lib ]] || ln -s usr/lib "$partial/lib"
+  rm -rf --one-file-system "$partial-download"
+  mv "$partial" "$arm64_libraries"
+}
+
 # Each check runs in its own namespaces: it has only a loopback interface, and its processes end with it.
 if [[ ${1:-} == --isolated ]]; then
   ip link set lo up
@@ -63,11 +87,14 @@ if [[ ${1:-} == --isolated ]]; then
 fi
 
 checks=("$@")
-((${#checks[@]})) || checks=(files deb examples adoption tar image)
+if ((${#checks[@]} == 0)); then
+  checks=(files deb examples adoption tar image watcher)
+  if [[ " ${ARCHITECTURES:-amd64 arm64} " == *" arm64 "* ]]; then checks+=(arm64); fi
+fi
 for check in "${checks[@]}"; do
   case $check in
     -h | --help) usage && exit 0 ;;
-    files | deb | examples | adoption | tar | image) ;;
+    files | deb | examples | adoption | tar | image | watcher | arm64) ;;
     *) usage >&2 && fail "unknown check '$check'" 2 ;;
   esac
 done
@@ -80,6 +107,7 @@ fi
 need_packages curl file iproute2 jq lintian socat umoci
 prepare_root
 if [[ " ${checks[*]} " == *" examples "* ]]; then prepare_prometheus; fi
+if [[ " ${checks[*]} " == *" arm64 "* ]]; then prepare_arm64_libraries; fi
 failed=0
 for check in "${checks[@]}"; do
   step "Checking $check"
