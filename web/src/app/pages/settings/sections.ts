@@ -173,6 +173,14 @@ export const sections: readonly SettingsSection[] = [
     view: lazy(() => import('../../../features/messenger/MessengerSettings.tsx')),
   },
   {
+    id: 'watchers',
+    title: 'Watchers',
+    role: 'admin',
+    settings: ['Paired watchers', 'Pairing command'],
+    examples: ['add a watcher', 'pair a Raspberry Pi as a watcher', 'revoke a watcher'],
+    view: lazy(() => import('../../../features/watchers/WatcherSettings.tsx')),
+  },
+  {
     id: 'safety',
     title: 'Safety',
     role: 'operator',

@@ -1,0 +1,113 @@
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { EmptyState } from '../../components/EmptyState.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { RemoveDialog } from '../../components/RemoveDialog.tsx'
+import type { NewWatcherPairing, WatcherView } from '../../contract/rest.gen.ts'
+import { deleteWatcher, getWatchers } from './api.ts'
+import { PairingCommand } from './PairingCommand.tsx'
+import { PairingForm } from './PairingForm.tsx'
+import { WatcherRow } from './WatcherRow.tsx'
+
+const REFRESH_INTERVAL_MS = 5_000
+
+interface PendingPairing extends NewWatcherPairing {
+  /** The watchers that existed before, one of which the new one may replace. */
+  readonly earlierIds: readonly string[]
+}
+
+export default function WatcherSettings() {
+  const watchers = useQuery({
+    queryKey: ['watchers'],
+    queryFn: getWatchers,
+    refetchInterval: REFRESH_INTERVAL_MS,
+  })
+  const [isAdding, setIsAdding] = useState(false)
+  const [pairing, setPairing] = useState<PendingPairing | null>(null)
+  const [watcherToRemove, setWatcherToRemove] = useState<WatcherView | null>(null)
+  const known = watchers.data ?? []
+  const closePairing = () => {
+    setIsAdding(false)
+    setPairing(null)
+  }
+  return (
+    <>
+      <Panel
+        title="Paired watchers"
+        actions={
+          !isAdding && (
+            <button type="button" className="btn btn-small" onClick={() => setIsAdding(true)}>
+              Add watcher
+            </button>
+          )
+        }
+      >
+        <p className="dim">
+          A watcher runs on another node, or on a small computer outside the cluster. While Jarvis is down, it
+          notifies you and sends the alerts. It cannot change the cluster.
+        </p>
+        <QueryBoundary subject="watchers" query={watchers}>
+          {(list) =>
+            list.length === 0 ? (
+              <EmptyState title="No watchers" />
+            ) : (
+              <ul className="rows" aria-label="Watchers">
+                {list.map((watcher) => (
+                  <WatcherRow
+                    key={watcher.id}
+                    watcher={watcher}
+                    onRemove={() => setWatcherToRemove(watcher)}
+                  />
+                ))}
+              </ul>
+            )
+          }
+        </QueryBoundary>
+      </Panel>
+      {isAdding && (
+        <Panel title="New watcher">
+          {pairing ? (
+            <PairingCommand
+              pairing={pairing}
+              isPaired={known.some(
+                ({ id, name }) => name === pairing.name && !pairing.earlierIds.includes(id),
+              )}
+              onDone={closePairing}
+            />
+          ) : (
+            <PairingForm
+              onCreated={(created) => setPairing({ ...created, earlierIds: known.map(({ id }) => id) })}
+              onCancel={closePairing}
+            />
+          )}
+        </Panel>
+      )}
+      {watcherToRemove && (
+        <RemoveDialog
+          title={`Remove ${watcherToRemove.name}?`}
+          confirmLabel="Remove watcher"
+          remove={() => deleteWatcher(watcherToRemove.id)}
+          onClose={() => setWatcherToRemove(null)}
+          onDone={() => {
+            setWatcherToRemove(null)
+            void watchers.refetch()
+          }}
+        >
+          <p>
+            Its credential stops working immediately. At its next check-in, it deletes its secrets and stops.
+            If its machine was lost or stolen, also change the secrets of your notification channels.
+          </p>
+          <TokenReminder watcher={watcherToRemove} />
+        </RemoveDialog>
+      )}
+    </>
+  )
+}
+
+function TokenReminder({ watcher }: { readonly watcher: WatcherView }) {
+  const tokens = watcher.clusters.flatMap(({ name, tokenId }) => (tokenId ? [`${tokenId} on ${name}`] : []))
+  return tokens.length === 0 ? null : (
+    <p>In Proxmox, remove {tokens.join(', ')} under Datacenter → Permissions → API Tokens.</p>
+  )
+}
