@@ -49,6 +49,7 @@ IReadOnlyList<Scenario> scenarios =
     .. ChatBench.Scenarios,
     .. BackupCoverageBench.Scenarios,
     .. AppDiscoveryBench.Scenarios,
+    .. WatcherBench.Scenarios,
     .. SshBench.Scenarios,
     .. VoiceBench.Scenarios,
     .. SpokenActionBench.Scenarios,

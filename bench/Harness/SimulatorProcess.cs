@@ -23,6 +23,7 @@ internal sealed class SimulatorProcess : IAsyncDisposable
     private SimulatorProcess(ChildProcess childProcess, JsonNode ready)
     {
         _child = childProcess;
+        PveumToken = ready["pveumToken"]?.GetValue<string>();
         Endpoints = [.. ready["endpoints"]!.AsArray().Select(e => e!.GetValue<string>())];
         Fingerprints = [.. ready["fingerprints"]!.AsObject().Select(f => f.Value!.GetValue<string>()).Distinct()];
         _admin = new()
@@ -53,6 +54,9 @@ internal sealed class SimulatorProcess : IAsyncDisposable
     public IReadOnlyList<string> Fingerprints { get; }
 
     public string TokenFile { get; }
+
+    /// <summary>The token that the commands of <c>--pveum</c> created.</summary>
+    public string? PveumToken { get; }
 
     public static Task<SimulatorProcess> StartFleetAsync(
         Rig rig,

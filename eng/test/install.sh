@@ -3,7 +3,7 @@
 
 install_debian_packages() {
   local package missing=() as_root=()
-  local needed=(chromium shellcheck procps openssh-server mosquitto mosquitto-clients sudo sqlite3
+  local needed=(chromium curl iproute2 shellcheck procps openssh-server mosquitto mosquitto-clients sudo sqlite3
     libpocketsphinx3 pocketsphinx-en-us espeak-ng flite libopus0)
   # Starts faster than the full browser, but older Debian releases do not have it.
   if apt-cache show chromium-headless-shell >/dev/null 2>&1; then needed+=(chromium-headless-shell); fi

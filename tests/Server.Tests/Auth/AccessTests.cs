@@ -57,6 +57,9 @@ public sealed class AccessTests(SharedServers shared) : IClassFixture<SharedServ
                 "/api/oauth/token",
                 "/api/setup",
                 "/api/setup/admin",
+                "/api/watchers/authority",
+                "/api/watchers/check-in",
+                "/api/watchers/pair",
                 "/openapi/{documentName}.json",
             ],
             anonymous

@@ -38,6 +38,16 @@ public sealed class RecentSignInTests
             }
         ),
         (HttpMethod.Post, "/api/wall", new { name = "Hall" }),
+        (
+            HttpMethod.Post,
+            "/api/watchers",
+            new
+            {
+                name = "pi",
+                address = "https://jarvis.test",
+                tokens = new { },
+            }
+        ),
         (HttpMethod.Put, "/api/oidc", new { settings = OidcRig.CreateSettings("http://127.0.0.1:1") }),
         (HttpMethod.Delete, "/api/oidc", new { }),
         (HttpMethod.Post, "/api/oauth/clients", new { name = "App", redirectUris = RedirectUris }),

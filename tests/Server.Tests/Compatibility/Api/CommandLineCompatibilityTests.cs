@@ -59,6 +59,8 @@ public sealed class CommandLineCompatibilityTests : IDisposable
     [InlineData("ssh setup lab --data {dir}/missing", 1, "")]
     [InlineData("ssh trust lab --data {dir}/missing", 1, "")]
     [InlineData("rebuild --data {dir}/missing", 1, "")]
+    [InlineData("watch --data {dir}/missing", 78, "")]
+    [InlineData("watch pair https://127.0.0.1:9 code --fingerprint 00 --data {dir}/missing", 64, "--fingerprint")]
     [InlineData("keyword reset --data {dir}/missing", 1, "")]
     [InlineData("admin reset-password --data {dir}/missing", 1, "")]
     public async Task Jarvis_returns_the_released_exit_code(string commandLine, int exitCode, string mentions)

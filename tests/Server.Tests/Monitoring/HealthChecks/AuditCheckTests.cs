@@ -5,7 +5,7 @@ namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
 
 public sealed class AuditCheckTests
 {
-    /// <summary>The kinds that <see cref="ScanRulesTests"/> and the backup tests cover.</summary>
+    /// <summary>The kinds that <see cref="ScanRulesTests"/> and the tests of backups and watchers cover.</summary>
     private static readonly string[] UsageKinds =
     [
         "no-backup",
@@ -18,6 +18,7 @@ public sealed class AuditCheckTests
         "old-snapshot",
         "oversized",
         "starved",
+        "no-watcher",
     ];
 
     public static TheoryData<string, string, string> Firing =>
