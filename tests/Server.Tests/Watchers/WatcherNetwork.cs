@@ -150,27 +150,15 @@ internal sealed class WatcherNetwork : IDisposable
         await IpAsync(Lan, $"link set to-watcher type bridge_slave isolated {state}");
     }
 
-    /// <returns>The fault's ID.</returns>
-    public async Task<string> AddFaultAsync(string kind, string target)
+    public async Task AddFaultAsync(string kind, string target)
     {
         var body = JsonSerializer.Serialize(new { kind, target });
-        var response = AssertSucceeded(await CurlAsync($"{_simulator.GetProperty("admin")}/faults", "--json", body));
-        return JsonElement.Parse(response).GetProperty("id").ToString();
+        AssertSucceeded(await CurlAsync($"{_simulator.GetProperty("admin")}/faults", "--json", body));
     }
 
-    public async Task EndFaultAsync(string id) =>
-        AssertSucceeded(await CurlAsync($"{_simulator.GetProperty("admin")}/faults/{id}", "--request", "DELETE"));
+    public Task WakeNodeAsync(string node) => PostToProxmoxAsync($"/nodes/{node}/wakeonlan");
 
-    public async Task StartVmAsync(string node, int vmid) =>
-        AssertSucceeded(
-            await CurlAsync(
-                $"{_simulator.GetProperty("endpoints")[0]}/api2/json/nodes/{node}/qemu/{vmid}/status/start",
-                "--data",
-                "",
-                "--header",
-                $"Authorization: PVEAPIToken={_simulator.GetProperty("token")}"
-            )
-        );
+    public Task StartVmAsync(string node, int vmid) => PostToProxmoxAsync($"/nodes/{node}/qemu/{vmid}/status/start");
 
     /// <summary>Returns the messages whose title contains the text, oldest first.</summary>
     public async Task<List<NtfyMessage>> ReadMessagesAsync(string text) =>
@@ -255,6 +243,13 @@ internal sealed class WatcherNetwork : IDisposable
         await File.WriteAllTextAsync(_folder.File("token"), _simulator.GetProperty("token").GetString(), Cancellation);
 
         static bool IsReadyLine(string line) => line.StartsWith("{\"ready\"", StringComparison.Ordinal);
+    }
+
+    private async Task PostToProxmoxAsync(string path)
+    {
+        var url = $"{_simulator.GetProperty("endpoints")[0]}/api2/json{path}";
+        var header = $"Authorization: PVEAPIToken={_simulator.GetProperty("token")}";
+        AssertSucceeded(await CurlAsync(url, "--data", "", "--header", header));
     }
 
     private async Task IpAsync(NetworkNamespace machine, string arguments) =>

@@ -65,7 +65,7 @@ public sealed class WatcherProcessTests
 
         await network.SetMainLinkAsync(isUp: false);
         await network.KillMainAsync();
-        var fault = await network.AddFaultAsync("node-off", "pve3");
+        await network.AddFaultAsync("node-off", "pve3");
         await network.WaitForMessageAsync(Down, message => message.IsLoud);
         await network.WaitForMessageAsync(NodeOffline, message => message is { IsLoud: true, IsFromWatcher: true });
 
@@ -74,7 +74,7 @@ public sealed class WatcherProcessTests
         await network.StartMainAsync();
         await network.WaitForMessageAsync(NodeOffline, message => !message.IsFromWatcher);
         await network.WaitForMessageAsync(Down, message => message.IsResolved);
-        await network.EndFaultAsync(fault);
+        await network.WakeNodeAsync("pve3");
 
         await AssertResolvedOnceAsync(network, Down, NodeOffline);
     }
