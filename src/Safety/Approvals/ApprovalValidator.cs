@@ -182,6 +182,11 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
                 return (null, narrowed);
             }
 
+            if (await InclusionRules.CheckApprovalAsync(call, approval, context.Host, cancellationToken) is { } refused)
+            {
+                return (null, refused);
+            }
+
             return (call, null);
         }
         catch (InvalidArgumentsException e)

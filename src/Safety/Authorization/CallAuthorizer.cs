@@ -213,6 +213,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             IsQuestion = turn.IsQuestion && !(turn.AllowsScheduling && call.Schedule is not null),
             ScheduledTool = call.Schedule?.Tool,
             ScheduleRefusal = call.ScheduleRefusal,
+            IncludedTargets = InclusionRules.Read(call),
             RequiresTwoPersons = RequiresTwoPersons(call),
             KillSwitchOn = kill.Active,
             StoreProblem = kill == KillState.Unreadable && !context.KillSwitch.ForcedOn ? context.Store.Error : null,

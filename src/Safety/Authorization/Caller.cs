@@ -12,6 +12,7 @@ namespace Jarvis.Safety;
 [JsonDerivedType(typeof(ApiKey), "key")]
 [JsonDerivedType(typeof(Runbook), "runbook")]
 [JsonDerivedType(typeof(Schedule), "schedule")]
+[JsonDerivedType(typeof(PowerPlan), "power-plan")]
 public abstract record Caller
 {
     private Caller() { }
@@ -127,6 +128,22 @@ public abstract record Caller
         public override string Person => Owner;
         internal override Tier Ceiling => Tier.Green;
         public override string Kind => "schedule";
+    }
+
+    /// <summary>
+    /// A power plan that runs the steps of its approved call during a power cut. No user is present to answer.
+    /// </summary>
+    public sealed record PowerPlan : Caller
+    {
+        public required string Id { get; init; }
+
+        /// <summary>The administrator who set up the plan.</summary>
+        public required string Owner { get; init; }
+        public required ScheduleApproval Approval { get; init; }
+        public override string Actor => $"power-plan:{Id}";
+        public override string Person => Owner;
+        internal override Tier Ceiling => Tier.Green;
+        public override string Kind => "power-plan";
     }
 }
 

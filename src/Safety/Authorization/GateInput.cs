@@ -37,6 +37,9 @@ internal sealed record GateInput
     /// <inheritdoc cref="PreparedToolCall.ScheduleRefusal"/>
     public Verdict? ScheduleRefusal { get; init; } = ScheduleRules.NotVerified;
 
+    /// <summary>The protected targets that the call includes explicitly.</summary>
+    public IReadOnlyList<Target> IncludedTargets { get; init; } = [];
+
     /// <summary>Whether a two-person rule matches a target.</summary>
     public required bool RequiresTwoPersons { get; init; }
     public required bool KillSwitchOn { get; init; }
@@ -60,5 +63,6 @@ internal sealed record GateInput
     public int BudgetUnits => Math.Max(1, Targets.Count);
 
     /// <summary>A schedule has no budget, because its approval covers how often it runs.</summary>
-    public bool CountsAgainstBudget => Tier > Tier.Green && Caller is not (Caller.Operator or Caller.Schedule);
+    public bool CountsAgainstBudget =>
+        Tier > Tier.Green && Caller is not (Caller.Operator or Caller.Schedule or Caller.PowerPlan);
 }

@@ -26,6 +26,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
         ?? CheckUserIntent(call)
         ?? CheckSecret(call)
         ?? CheckToolRole(call)
+        ?? InclusionRules.CheckRequester(call)
         ?? CheckTargetState(call)
         ?? CheckBudget(call);
 
@@ -39,7 +40,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
 
     private Verdict? CheckProtectedTargets(GateInput call)
     {
-        foreach (var target in call.Targets)
+        foreach (var target in call.Targets.SelectMany(t => InclusionRules.Exclude(t, call.IncludedTargets)))
         {
             if (call.Tier > Tier.Green && protectedTargets.GetRefusalReason(target) is { } reason)
             {
@@ -144,9 +145,19 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
             );
     }
 
-    /// <summary>Evaluates a schedule's run or a request for a schedule. Returns null for all other calls.</summary>
+    /// <summary>Evaluates the run of a schedule or power plan, or a request for one. Returns null for all other calls.</summary>
     private Verdict? EvaluateSchedule(GateInput call)
     {
+        if (PowerPlanRules.CheckCaller(call.Tool, call.Caller) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (call.Caller is Caller.PowerPlan plan)
+        {
+            return call.ScheduleRefusal ?? EvaluateScheduledRun(call, plan.Approval);
+        }
+
         if (call.Caller is Caller.Schedule schedule)
         {
             return call.ScheduleRefusal ?? EvaluateScheduledRun(call, schedule.Approval);

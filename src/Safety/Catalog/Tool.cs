@@ -36,6 +36,7 @@ public sealed class Tool
         SnapshotFirst = attribute.SnapshotFirst;
         MinRole = attribute.MinRole;
         UserOnly = attribute.UserOnly;
+        CanIncludeProtected = attribute.CanIncludeProtected;
         Scope = attribute.Scope;
         Timeout = TimeSpan.FromSeconds(attribute.TimeoutSeconds);
         ReadBack = GetReadBackDeclarations(declaration).FirstOrDefault();
@@ -59,6 +60,12 @@ public sealed class Tool
 
     /// <inheritdoc cref="ToolAttribute.UserOnly"/>
     public bool UserOnly { get; }
+
+    /// <inheritdoc cref="ToolAttribute.CanIncludeProtected"/>
+    public bool CanIncludeProtected { get; }
+
+    /// <summary>Whether only a <see cref="Caller.PowerPlan"/> can call the tool.</summary>
+    public bool PowerPlanOnly => Name == PowerPlanRules.ToolName;
 
     /// <summary>Whether the tool only reads its targets, and is therefore called for its result.</summary>
     public bool Reads => Parameters.Members.All(m => m.Target is null or { Effect: Effect.Reads });

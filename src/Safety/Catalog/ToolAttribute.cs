@@ -36,6 +36,13 @@ public sealed class ToolAttribute(Tier tier) : Attribute
     /// </summary>
     public bool UserOnly { get; set; }
 
+    /// <summary>
+    /// Whether the tool can interrupt the protected targets that its argument <c>include_protected</c> lists, as
+    /// <c>guest/VMID</c> or <c>node/NAME</c>. Only a signed-in administrator, or a power plan that one has set up, can
+    /// list any. The tier must be ORANGE.
+    /// </summary>
+    public bool CanIncludeProtected { get; set; }
+
     /// <summary>Which callers with a scope can use the tool. By default, none can.</summary>
     public ScopeAccess Scope { get; set; }
 

@@ -122,6 +122,10 @@ public sealed class ToolCatalogue
         );
         Require(!attribute.UserOnly || attribute.Tier == Tier.Orange, "UserOnly requires the tier Orange");
         Require(
+            !attribute.CanIncludeProtected || attribute.Tier == Tier.Orange,
+            "CanIncludeProtected requires the tier Orange"
+        );
+        Require(
             objectType.Members.Count(m => m.Type == typeof(ClusterKey)) <= 1,
             "a tool can take at most one cluster"
         );

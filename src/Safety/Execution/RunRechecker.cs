@@ -16,7 +16,8 @@ internal sealed class RunRechecker(KernelContext context, PreparedToolCall call,
         {
             var state = await ReadStateAsync(touched.State, cancellationToken);
             var protectedTargets = new ProtectedTargets(context.Rules.Options.Protected);
-            if (protectedTargets.GetRefusalReason(touched with { State = state }) is { } reason)
+            var notIncluded = InclusionRules.Exclude(touched with { State = state }, InclusionRules.Read(call));
+            if (notIncluded.Select(protectedTargets.GetRefusalReason).OfType<string>().FirstOrDefault() is { } reason)
             {
                 return reason;
             }

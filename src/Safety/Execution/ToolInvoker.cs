@@ -318,7 +318,8 @@ public sealed class ToolInvoker
             }
 
             var call = await _context.Preparer.PrepareAsync(tool, json, cancellationToken);
-            return (await ScheduleRules.VerifyAsync(call, caller, _context.Host, cancellationToken), null);
+            var scheduled = PowerPlanRules.AsSchedule(caller, call);
+            return (await ScheduleRules.VerifyAsync(call, scheduled, _context.Host, cancellationToken), null);
         }
         catch (InvalidArgumentsException e)
         {
