@@ -8,6 +8,7 @@ using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
 using Jarvis.Server.Automation.GuestUpdates;
+using Jarvis.Server.Automation.Power;
 using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Backups;
@@ -119,6 +120,7 @@ internal static class Product
         app.MapFileRestore();
         app.MapHostConfig();
         app.MapRollingUpdates();
+        app.MapPower();
         app.MapGuestUpdates();
         app.MapAssistant();
         app.MapMemory();
@@ -169,6 +171,7 @@ internal static class Product
         builder.AddRestoreDrills();
         builder.AddGuestDeletion();
         builder.AddRollingUpdates();
+        builder.AddPower();
         builder.AddGuestUpdates();
         builder.AddSchedules();
         builder.AddAssistant();

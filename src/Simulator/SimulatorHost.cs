@@ -12,6 +12,7 @@ namespace Jarvis.Simulator;
 public sealed class SimulatorHost : IAsyncDisposable
 {
     private readonly ApiServer server;
+    private WakeListener? wakeListener;
 
     private SimulatorHost(ApiServer server) => this.server = server;
 
@@ -43,6 +44,9 @@ public sealed class SimulatorHost : IAsyncDisposable
     /// <summary>The server behind the scenario's <c>pbs</c> storage, with <see cref="SimulatorOptions.PbsPort"/>.</summary>
     public PbsHost? BackupServer { get; private set; }
 
+    /// <summary>Where the nodes receive Wake-on-LAN packets, with <see cref="SimulatorOptions.WakePort"/>.</summary>
+    public IPEndPoint? WakeEndpoint => wakeListener?.Endpoint;
+
     internal VirtualCluster Cluster => server.Cluster;
 
     internal ReportReplay? Replay => server.Replay;
@@ -71,6 +75,7 @@ public sealed class SimulatorHost : IAsyncDisposable
                 }
             }
 
+            host.wakeListener = options.WakePort is { } wakePort ? new(host.Cluster, wakePort) : null;
             return host;
         }
         catch
@@ -130,6 +135,11 @@ public sealed class SimulatorHost : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        if (Interlocked.Exchange(ref wakeListener, null) is { } listener)
+        {
+            await listener.DisposeAsync();
+        }
+
         if (BackupServer is not null)
         {
             await BackupServer.DisposeAsync();

@@ -68,6 +68,9 @@ public sealed record SimulatorOptions
     /// <summary>How long a 401 response is delayed.</summary>
     public TimeSpan UnauthorizedDelay { get; init; } = TimeSpan.FromSeconds(3);
 
+    /// <summary>UDP port for Wake-on-LAN packets on 127.0.0.1; null: none, 0: chosen by the system.</summary>
+    public int? WakePort { get; init; }
+
     /// <summary>Times delayed responses. These follow real time, however fast the cluster's own clock runs.</summary>
     public TimeProvider TransportClock { get; init; } = TimeProvider.System;
 

@@ -48,6 +48,9 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     /// <summary>The simulated Proxmox Backup Server, or null unless the homelab scenario is running.</summary>
     public DemoBackupServer? BackupServer => Volatile.Read(ref _backupServer);
 
+    /// <summary>The loopback address on which the simulated nodes receive Wake-on-LAN packets.</summary>
+    public IPEndPoint? GetWakeEndpoint() => (_simulator as SimulatorHost)?.WakeEndpoint;
+
     public bool AreServicesUp(int vmid) => _simulator is SimulatorHost host && host.AreServicesUp(vmid);
 
     /// <summary>Runs a command inside a simulated guest. Returns null if the guest does not answer.</summary>
@@ -123,6 +126,7 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
                 AdminPort = demo.AdminPort,
                 Listen = new(IPAddress.Loopback, 0),
                 DataFolder = folder,
+                WakePort = 0,
             },
             clock,
             cancellationToken

@@ -29,6 +29,7 @@ internal static class ApprovalDescriber
             rolling_update run_backup_job run_pbs_job safe_update_guest set_network_interface set_thermostat
             shutdown_container shutdown_vm silence_alert start_container start_vm stop_container stop_vm suspend_vm
             convert_to_template restart_app
+            shutdown_cluster shutdown_node start_cluster
             add_to_ha create_replication_job refresh_vm_updates remove_from_ha run_replication
             test_restore unlock_door unlock_guest upgrade_container upgrade_node wake_node
             """.Split([' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries).ToFrozenSet(StringComparer.Ordinal);

@@ -58,6 +58,7 @@ internal static class McpFacade
     public static bool IsVisible(Jarvis.Safety.Tool tool, Caller.McpClient client) =>
         tool.Tier != Tier.Black
         && !tool.UserOnly
+        && !tool.PowerPlanOnly
         && client.Role >= tool.MinRole
         && (client.Role >= Safety.Role.Operator || tool.Tier is Tier.Green)
         && (client.Scope is null || client.Scope.Contains(tool.Name))

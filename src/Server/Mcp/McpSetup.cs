@@ -277,7 +277,7 @@ internal sealed class McpToolLists
         All =
         [
             .. handler
-                .Catalog.Tools.Where(t => t.Tier != Tier.Black && !t.UserOnly)
+                .Catalog.Tools.Where(t => t.Tier != Tier.Black && !t.UserOnly && !t.PowerPlanOnly)
                 .Select(t => new GatedMcpTool(t, handler)),
         ];
         foreach (var tool in McpFacade.CreateTools(handler))

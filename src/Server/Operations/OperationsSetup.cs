@@ -20,6 +20,7 @@ internal static class OperationsSetup
         builder.Services.AddSingleton<NewGuestFinisher>().AddSingleton<DownloadUrlChecker>();
         builder.Services.AddSingleton<ProvisioningChoicesReader>();
         builder.Services.AddSingleton<IsoUploader>();
+        builder.Services.AddSingleton<NodeWaker>();
         builder.Services.AddSingleton(new AptLimits()).AddSingleton<AptRunner>();
         builder.Services.AddSingleton<CephRebootGuard>().AddSingleton<QDeviceRebootGuard>();
         builder.Services.AddSingleton<PackageUpgrader>().AddSingleton<CephNooutLog>();

@@ -50,6 +50,8 @@ internal sealed class VirtualCluster
         Ha = new HaResourceService(this);
         HaPlacement = new HaPlacementService(this);
         HaController = new HaController(this);
+        HaArm = new HaArmState(this);
+        PowerLog = new PowerLog(this);
         Quorum = new QuorumService(this);
         NodeLifecycle = new NodeLifecycleService(this);
         BulkActions = new BulkActionService(this);
@@ -114,6 +116,10 @@ internal sealed class VirtualCluster
     public HaResourceService Ha { get; }
     public HaPlacementService HaPlacement { get; }
     public HaController HaController { get; }
+
+    public HaArmState HaArm { get; }
+
+    public PowerLog PowerLog { get; }
     public QuorumService Quorum { get; }
     public NodeLifecycleService NodeLifecycle { get; }
     public BulkActionService BulkActions { get; }

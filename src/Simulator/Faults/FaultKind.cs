@@ -38,6 +38,7 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
         new("node-off", "node", []),
         new("node-reboot", "node", ["seconds"]),
         new("node-hang", "node", []),
+        new("node-no-wake", "node", []),
         new("pvestatd-stalled", "node", []),
         new("quorum-lost", "cluster", []),
         new("ceph", "cluster", ["seconds"]),

@@ -11,7 +11,7 @@ internal static class CommandLine
 {
     public const string Usage =
         "--scenario homelab|three-nodes|fleet [--nodes N --guests M] [--listen 127.0.0.1:8006] [--admin-port P] "
-        + "[--pbs-port P] [--pveum FILE] "
+        + "[--pbs-port P] [--pveum FILE] [--wake-port P] "
         + "[--user root@pam --password S] [--token 'root@pam!test=UUID'] [--seed N] [--speed X] [--single-endpoint] "
         + "[--data DIR] [--clock-origin ISO] [--terminal] [--pve-version 7|8|9] "
         + "[--vnc-server 127.0.0.1:5901 --vnc-password S] "
@@ -54,6 +54,7 @@ internal static class CommandLine
                 "--pbs-port" => options with { PbsPort = ParseInt("--pbs-port", NextValue(), 0, 65535) },
                 "--user" => options with { User = NextValue() },
                 "--pveum" => options with { PveumCommands = ReadCommands(NextValue()) },
+                "--wake-port" => options with { WakePort = ParseInt("--wake-port", NextValue(), 1, 65535) },
                 "--password" => options with { Password = NextValue() },
                 "--token" => options with { Token = NextValue() },
                 "--seed" => options with { Seed = ParseInt("--seed", NextValue(), int.MinValue, int.MaxValue) },

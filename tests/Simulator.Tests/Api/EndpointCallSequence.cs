@@ -95,6 +95,8 @@ internal static class EndpointCallSequence
             ),
             Get("/cluster/ha/rules"),
             Delete("/cluster/ha/rules/main"),
+            Post("/cluster/ha/status/disarm-ha", ("resource-mode", "ignore")),
+            Post("/cluster/ha/status/arm-ha"),
         ];
 
     private static IEnumerable<Step> AccessSteps() =>

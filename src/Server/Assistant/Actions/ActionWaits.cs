@@ -24,6 +24,9 @@ internal sealed record ActionWaits
         "refresh_updates",
         "refresh_vm_updates",
         "run_replication",
+        "shutdown_cluster",
+        "shutdown_node",
+        "start_cluster",
         "transfer_file",
         "wake_node"
     );

@@ -21,7 +21,7 @@ internal sealed class Sandbox(WebApplication server, SimulatedCluster cluster, s
     public const string User = "admin";
 
     /// <summary>These need no configuration to reach the internet or the LAN. Neither do tools that are marked as sending.</summary>
-    private static readonly string[] NetworkTools = ["fetch_webpage", "wake_node", "web_search"];
+    private static readonly string[] NetworkTools = ["fetch_webpage", "start_cluster", "wake_node", "web_search"];
 
     private static readonly TimeSpan PollPause = TimeSpan.FromMilliseconds(50);
 

@@ -86,7 +86,7 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
     }
 
     /// <summary>Models are not told about tools that they can never run.</summary>
-    internal static bool IsOffered(Tool? tool) => tool is { Tier: < Tier.Black, UserOnly: false };
+    internal static bool IsOffered(Tool? tool) => tool is { Tier: < Tier.Black, UserOnly: false, PowerPlanOnly: false };
 
     internal static AIFunctionDeclaration Declare(Tool tool) =>
         AIFunctionFactory.CreateDeclaration(

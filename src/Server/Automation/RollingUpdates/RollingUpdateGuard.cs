@@ -59,7 +59,8 @@ internal sealed class RollingUpdateGuard(
         }
     }
 
-    private string? FindProtection(TargetState state)
+    /// <summary>Explains why the target itself is protected. Returns null if it is not.</summary>
+    public string? FindProtection(TargetState state)
     {
         var kernel = getKernel();
         TargetRule[] rules =

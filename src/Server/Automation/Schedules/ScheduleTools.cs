@@ -31,6 +31,7 @@ internal sealed class ScheduleTools(
         "pause_schedule",
         "remember",
         "resume_schedule",
+        "run_power_plan",
         "transfer_file",
         "upload_file",
         "upload_iso"

@@ -24,6 +24,8 @@ internal sealed class ScheduledAction(string tool, string arguments)
         "reboot_node",
         "resume_rolling_update",
         "rolling_update",
+        "shutdown_cluster",
+        "shutdown_node",
         "upgrade_node"
     );
 

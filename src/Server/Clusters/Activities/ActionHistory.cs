@@ -37,6 +37,9 @@ internal sealed class ActionHistory(
         "reboot_node",
         "resume_rolling_update",
         "rolling_update",
+        "run_power_plan",
+        "shutdown_cluster",
+        "shutdown_node",
         "upgrade_node",
         "wake_node",
     ];

@@ -17,6 +17,7 @@ internal static class ActorNames
             ["key", var key] => showKeyName ? $"The API key “{key}”{owner}" : $"An API key{owner}",
             ["mcp", var key] => showKeyName ? $"The MCP client “{key}”{owner}" : $"An MCP client{owner}",
             ["schedule", _] => $"A schedule{owner}",
+            ["power-plan", _] => "The power plan",
             ["runbook", _] => "An automatic fix",
             _ => user ?? "Jarvis",
         };

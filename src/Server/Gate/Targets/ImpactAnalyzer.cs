@@ -19,6 +19,12 @@ internal sealed class ImpactAnalyzer(
 {
     public async ValueTask<IReadOnlyList<Consequence>> AnalyzeAsync(Intended call, CancellationToken cancellationToken)
     {
+        // The end of quorum and of every replica is the purpose of these calls, not a side effect.
+        if (call.Tool is "shutdown_cluster" or "run_power_plan")
+        {
+            return [];
+        }
+
         if (call.Tool is not ("rolling_update" or "resume_rolling_update" or "safe_update_guest"))
         {
             return await AnalyzeTogetherAsync(call, cancellationToken);

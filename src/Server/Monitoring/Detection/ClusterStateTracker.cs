@@ -87,7 +87,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
         {
             var isRebooting = view.Nodes is [var onlyNode] && context.RebootingNodes.Contains(onlyNode.Name);
             return new(
-                isRebooting ? [] : [CreateUnreachableCondition(view, since)],
+                isRebooting || context.IsClusterShutDown ? [] : [CreateUnreachableCondition(view, since)],
                 IsUnreachable: true,
                 [],
                 IsSettled: false
@@ -106,7 +106,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
         if (view.Header.Quorate is { } quorate)
         {
             // The plan of a reboot states when it costs quorum.
-            _noQuorum = !quorate && (_noQuorum || context.RebootingNodes.Count == 0);
+            _noQuorum = !quorate && (_noQuorum || (context.RebootingNodes.Count == 0 && !context.IsClusterShutDown));
         }
 
         if (_noQuorum)

@@ -18,6 +18,9 @@ internal sealed record EvaluationContext(
     /// <summary>The nodes that Jarvis is rebooting.</summary>
     public IReadOnlyList<string> RebootingNodes { get; init; } = [];
 
+    /// <summary>Whether Jarvis is shutting down or starting the whole cluster, or has shut it down.</summary>
+    public bool IsClusterShutDown { get; init; }
+
     public static EvaluationContext WithoutMaintenance(TimeSpan at, DateTimeOffset now) =>
         new(at, now, static (_, _) => null);
 }

@@ -9,6 +9,7 @@ namespace Jarvis.Server.Monitoring.Detection;
 internal sealed class EvaluationContextFactory(
     RemediationRuleStore rules,
     ServiceCheckRegistry serviceChecks,
+    IPlannedDowntimeSource plannedDowntime,
     TimeProvider time
 )
 {
@@ -20,15 +21,17 @@ internal sealed class EvaluationContextFactory(
         var windows = await rules.GetWindowsOrCachedAsync(cancellationToken);
         var checks = await GetServiceChecksAsync(cancellationToken);
         var rebooting = state.Cluster.PlannedReboots.Nodes;
+        var downtime = await plannedDowntime.FindAsync(state.Cluster, cancellationToken);
         var now = time.GetUtcNow();
         return new(time.GetElapsedTime(_startedAt), now, (target, node) =>
             windows.FirstOrDefault(w => w.Covers(key, target, node, now))?.Description
-            ?? FindReboot(rebooting, target, node)
+            ?? FindReboot(rebooting, target, node) ?? (downtime?.Covers(target, node) is true ? "a shutdown by Jarvis" : null)
         )
         {
             HasServiceCheck = vmid =>
                 checks.Any(c => c.Definition.Vmid == vmid && c.Definition.Cluster == key && c.Settings.Enabled),
             RebootingNodes = rebooting,
+            IsClusterShutDown = downtime is { IsWholeCluster: true },
         };
     }
 

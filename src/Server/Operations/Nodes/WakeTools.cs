@@ -1,13 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Net;
-using System.Net.NetworkInformation;
-using System.Net.Sockets;
-using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Ssh;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Operations.Nodes;
@@ -16,8 +11,7 @@ namespace Jarvis.Server.Operations.Nodes;
 internal sealed class WakeTools(
     TargetResolver resolver,
     ProxmoxTaskRunner taskRunner,
-    SshHostResolver hosts,
-    IReadOnlyList<WakeOptions> configured,
+    NodeWaker waker,
     TimeProvider time
 )
 {
@@ -54,7 +48,7 @@ internal sealed class WakeTools(
         var (liveCluster, _) = resolver.GetNode(node, cluster);
         var client = resolver.GetClient(liveCluster);
         var sentAt = time.GetUtcNow();
-        var (mac, sentBy) = await SendAsync(liveCluster, client, node.Value, cancellationToken);
+        var (mac, sentBy) = await waker.SendAsync(liveCluster, node.Value, null, cancellationToken);
         run.Progress($"Sent the Wake-on-LAN packet for {node} ({mac}) from {sentBy}.");
         try
         {
@@ -107,7 +101,7 @@ internal sealed class WakeTools(
                 Summary = $"Power on {node} with Wake-on-LAN.",
                 Changes = [new(node.Value, "off", "on")],
                 Duration = "a few minutes",
-                Undo = "shut the node down in Proxmox",
+                Undo = "shut the node down",
             };
     }
 
@@ -118,65 +112,6 @@ internal sealed class WakeTools(
         liveCluster.Current.View.Header is { UnreachableSince: null, ObservedAt: { } observedAt }
         && observedAt > since
         && liveCluster.Current.Node(node) is { Status: NodeStatus.Online, Missing: false };
-
-    /// <summary>
-    /// Sends the packet from an online node, which is usually on the same network, and from this server.
-    /// </summary>
-    private async Task<(string Mac, string Sender)> SendAsync(
-        LiveCluster liveCluster,
-        ProxmoxClient client,
-        string node,
-        CancellationToken cancellationToken
-    )
-    {
-        var options = configured.FirstOrDefault(o => o.Matches(liveCluster.Key, node)) ?? new();
-        var mac = options.Mac;
-        var reason = "";
-        List<string> senders = [];
-        try
-        {
-            var proxmoxMac = await client.WakeNodeAsync(node, cancellationToken);
-            senders.Add("another node");
-            if (mac.Length == 0)
-            {
-                mac = proxmoxMac;
-            }
-        }
-        catch (ProxmoxException e)
-        {
-            reason = e.Kind is ProxmoxFailure.Forbidden ? e.Message : $"Proxmox reported: {e.Reason ?? e.Message}";
-        }
-
-        // The MAC address of a simulated node could belong to a real machine on this network.
-        if (
-            !hosts.IsSimulated(liveCluster.Key)
-            && PhysicalAddress.TryParse(mac, out var macAddress)
-            && macAddress.GetAddressBytes().Length == 6
-        )
-        {
-            try
-            {
-                await MagicPacket.SendAsync(
-                    macAddress,
-                    new(IPAddress.Parse(options.Address), options.Port),
-                    cancellationToken
-                );
-                senders.Add("this server");
-            }
-            catch (SocketException e)
-            {
-                reason = $"{reason} This server could not send it: {e.Message}".Trim();
-            }
-        }
-
-        return senders.Count > 0
-            ? (mac, string.Join(" and ", senders))
-            : throw new InvalidOperationException(
-                $"Could not send a Wake-on-LAN packet to {node}. "
-                    + $"{reason} Set its MAC address in Proxmox (Node → System → Options) or in the Jarvis configuration "
-                    + $"(Wake:Nodes:0:Mac)."
-            );
-    }
 }
 
 /// <summary>The MAC address and senders of the packet, and whether the node came online within the wait time.</summary>

@@ -133,6 +133,7 @@ internal static class ActionPrivileges
             new("delete_install_media", Below("/storage", "Datastore.Allocate")),
             new("evacuate_node", Below("/vms", "VM.Migrate")),
             new("reboot_node", new PrivilegeRequirement(path, "Sys.PowerMgmt")),
+            new("shutdown_node", new PrivilegeRequirement(path, "Sys.PowerMgmt")),
             new("refresh_updates", new PrivilegeRequirement(path, "Sys.Modify")),
         ];
     }

@@ -42,6 +42,8 @@ internal static class DashboardLinks
 
     public static string RollingUpdates(string? cluster) => InCluster(cluster, "/updates/history");
 
+    public static string Power(string? cluster) => InCluster(cluster, "/power");
+
     public static string RestoreDrills(string? cluster) => InCluster(cluster, "/backups/drills");
 
     public static string HostBackups(string? cluster) => InCluster(cluster, "/backups/hosts");

@@ -129,6 +129,11 @@ internal static class HaApi
     public static void Remove(ApiCall call, Utf8JsonWriter json) =>
         call.Cluster.Ha.Remove(call.Path["sid"], call.GetFlag("purge", true));
 
+    public static void Disarm(ApiCall call, Utf8JsonWriter json) =>
+        call.Cluster.HaArm.Request(call.GetRequired("resource-mode"));
+
+    public static void Arm(ApiCall call, Utf8JsonWriter json) => call.Cluster.HaArm.Request(null);
+
     public static void Migrate(ApiCall call, Utf8JsonWriter json)
     {
         var resource = call.Cluster.Ha.Get(call.Path["sid"]);
@@ -178,8 +183,9 @@ internal static class HaApi
             json.WriteString("id"u8, "fencing");
             json.WriteString("type"u8, "fencing");
             json.WriteString("node"u8, cluster.Ha.Master);
-            json.WriteString("status"u8, "armed");
-            json.WriteString("armed-state"u8, "armed");
+            json.WriteString("status"u8, cluster.HaArm.State);
+            json.WriteString("armed-state"u8, cluster.HaArm.State);
+            json.WriteOptionalString("resource_mode"u8, cluster.HaArm.ResourceMode);
             json.WriteEndObject();
         }
 
@@ -204,8 +210,11 @@ internal static class HaApi
         json.WriteString("type"u8, "service");
         json.WriteString("sid"u8, resource.Sid);
         json.WriteString("node"u8, resource.Node);
-        json.WriteString("state"u8, resource.State);
-        json.WriteString("crm_state"u8, resource.State);
+
+        // The manager drops an ignored resource from its state.
+        var isIgnored = resource.RequestedState == "ignored";
+        json.WriteString("state"u8, isIgnored ? "ignored" : resource.State);
+        json.WriteOptionalString("crm_state"u8, isIgnored ? null : resource.State);
         json.WriteString("request_state"u8, resource.RequestedState);
         json.WriteString("status"u8, $"{resource.Sid} ({resource.Node}, {resource.State})");
         json.WriteNumber("max_restart"u8, resource.MaxRestart);

@@ -28,6 +28,8 @@ internal static partial class EndpointTable
             ),
             Get("/cluster/ha/status/current", Audit, "", HaApi.Current),
             Get("/cluster/ha/status/manager_status", Audit, "", HaApi.ManagerStatus),
+            Post("/cluster/ha/status/disarm-ha", "/ Sys.Console", "resource-mode:enum(freeze|ignore)", HaApi.Disarm),
+            Post("/cluster/ha/status/arm-ha", "/ Sys.Console", "", HaApi.Arm),
             Get("/cluster/ha/resources", Audit, "type?:enum(ct|vm)", HaApi.List),
             Post(
                 "/cluster/ha/resources",

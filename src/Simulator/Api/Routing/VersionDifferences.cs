@@ -14,6 +14,8 @@ internal static class VersionDifferences
         ("GET", "/cluster/ha/rules", new(9, 0)),
         ("POST", "/cluster/ha/rules", new(9, 0)),
         ("DELETE", "/cluster/ha/rules/{rule}", new(9, 0)),
+        ("POST", "/cluster/ha/status/disarm-ha", new(9, 0)),
+        ("POST", "/cluster/ha/status/arm-ha", new(9, 0)),
     ];
 
     private static readonly FrozenDictionary<string, Version> Parameters = new Dictionary<string, Version>

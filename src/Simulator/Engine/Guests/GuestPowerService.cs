@@ -278,12 +278,14 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
         guest.Refresh();
         var node = cluster.GetNode(guest.Node);
         guest.MarkStarted(cluster.Now, cluster.Tasks.NextPid(node));
+        cluster.PowerLog.Add(PowerChange.GuestStarted, guest.VmId);
         cluster.Journal.Write(node, "systemd", $"Started {guest.VmId}.scope.");
         cluster.Faults.OnGuestStarted(guest);
     }
 
     public void PowerOff(VirtualGuest guest)
     {
+        cluster.PowerLog.Add(PowerChange.GuestStopped, guest.VmId);
         guest.MarkStopped(cluster.Now);
         cluster.Journal.Write(cluster.GetNode(guest.Node), "systemd", $"{guest.VmId}.scope: Deactivated successfully.");
     }

@@ -98,6 +98,11 @@ internal sealed class HaController(VirtualCluster cluster)
 
     private void RunStep()
     {
+        if (cluster.HaArm.ResourceMode is not null)
+        {
+            return;
+        }
+
         foreach (
             var resource in cluster
                 .Ha.Resources.Values.Where(r => cluster.Quorum.IsQuorate && r.RequestedState != "ignored")
@@ -134,6 +139,7 @@ internal sealed class HaController(VirtualCluster cluster)
             cluster.Status.CatchUp(cluster.Now);
             node.WatchdogArmed = false;
             cluster.Faults.Discard("node-hang", node.Name);
+            cluster.PowerLog.Add(PowerChange.NodeFenced, node.Name);
             foreach (
                 var resource in cluster.Ha.Resources.Values.Where(h => h.Node == node.Name && h.State == "started")
             )

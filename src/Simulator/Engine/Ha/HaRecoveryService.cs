@@ -23,6 +23,7 @@ internal sealed class HaRecoveryService(VirtualCluster cluster)
             $"recover service '{resource.Sid}' from fenced node '{guest.Node}' to node '{target}'",
             5
         );
+        cluster.PowerLog.Add(PowerChange.NodeFenced, guest.Node);
         guest.MarkStopped(cluster.Now);
         guest.Lock = null;
         guest.Node = resource.Node = target;

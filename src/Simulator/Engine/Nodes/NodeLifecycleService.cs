@@ -96,9 +96,11 @@ internal sealed class NodeLifecycleService(VirtualCluster cluster)
         node.Power = NodePower.Off;
         node.LostAt ??= cluster.Now;
         node.BackupRunning = false;
+        cluster.PowerLog.Add(orderly ? PowerChange.NodeShutDown : PowerChange.NodeLostPower, node.Name);
         foreach (var guest in cluster.GuestsOn(node.Name).Where(g => g.Running).ToArray())
         {
             guest.MarkStopped(cluster.Now);
+            cluster.PowerLog.Add(PowerChange.GuestKilled, guest.VmId);
         }
 
         cluster.Tasks.KillAllOn(node.Name);
@@ -201,6 +203,11 @@ internal sealed class NodeLifecycleService(VirtualCluster cluster)
         if (node is null)
         {
             return false;
+        }
+
+        if (cluster.Faults.OfKind("node-no-wake").Any(fault => fault.Target == node.Name))
+        {
+            return true;
         }
 
         cluster.Faults.Discard("node-off", node.Name);

@@ -185,8 +185,8 @@ internal sealed class ActionCallBuilder(
                 isExact
             ),
             ActionKind.Shutdown or ActionKind.Stop => new Intent.DirectReply(
-                $"{name} is a node. I can reboot it (“reboot {name}”) or migrate its guests (“evacuate "
-                    + $"{name}”), but I cannot power it off. To shut down its guests, say “shut down all guests on {name}”."
+                $"{name} is a node. To power it off, choose Shut down node on its page. "
+                    + $"To shut down only its guests, say “shut down all guests on {name}”."
             ),
             _ => new Intent.DirectReply(AskForTarget(actionKind)),
         };
