@@ -3,6 +3,7 @@ using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Hosting;
+using Jarvis.Simulator.Nut;
 using Jarvis.Simulator.Pbs;
 using Jarvis.Simulator.Replay;
 
@@ -43,6 +44,9 @@ public sealed class SimulatorHost : IAsyncDisposable
     /// <summary>The server behind the scenario's <c>pbs</c> storage, with <see cref="SimulatorOptions.PbsPort"/>.</summary>
     public PbsHost? BackupServer { get; private set; }
 
+    /// <summary>The server of the cluster's UPS, with <see cref="SimulatorOptions.NutPort"/>.</summary>
+    public NutHost? Nut { get; private set; }
+
     internal VirtualCluster Cluster => server.Cluster;
 
     internal ReportReplay? Replay => server.Replay;
@@ -71,6 +75,7 @@ public sealed class SimulatorHost : IAsyncDisposable
                 }
             }
 
+            host.Nut = options.NutPort is { } nutPort ? new(host.Cluster, nutPort) : null;
             return host;
         }
         catch
@@ -105,6 +110,25 @@ public sealed class SimulatorHost : IAsyncDisposable
     public bool AreServicesUp(int vmid) =>
         Cluster.Read(cluster => cluster.FindGuest(vmid) is { } guest && GuestServices.AreUp(cluster, guest));
 
+    /// <summary>Returns the NUT variables of the cluster's UPS, or null if a fault hides them.</summary>
+    public IReadOnlyDictionary<string, string>? ReadUps() =>
+        Cluster.Read(cluster => cluster.Ups.Failure is null ? cluster.Ups.GetVariables() : null);
+
+    /// <summary>Starts a power cut unless one is active, or ends all power cuts.</summary>
+    public void SetPowerCut(bool isCut)
+    {
+        using var scope = Cluster.Enter();
+        var active = Cluster.Faults.OfKind(VirtualUps.PowerCut).ToList();
+        if (!isCut)
+        {
+            active.ForEach(fault => Cluster.Faults.Remove(fault.Id));
+        }
+        else if (active.Count == 0)
+        {
+            Cluster.Faults.Add(VirtualUps.PowerCut, "cluster");
+        }
+    }
+
     /// <summary>Runs a command inside a VM or container. Returns null if the guest does not answer.</summary>
     public (int Exit, string Out, string Err)? RunInGuest(int vmid, IReadOnlyList<string> command, string input)
     {
@@ -130,6 +154,11 @@ public sealed class SimulatorHost : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        if (Nut is not null)
+        {
+            await Nut.DisposeAsync();
+        }
+
         if (BackupServer is not null)
         {
             await BackupServer.DisposeAsync();

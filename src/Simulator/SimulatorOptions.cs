@@ -28,6 +28,9 @@ public sealed record SimulatorOptions
     /// <summary>Port of a simulated Proxmox Backup Server on 127.0.0.1; null: none, 0: chosen by the system.</summary>
     public int? PbsPort { get; init; }
 
+    /// <summary>Port of a simulated NUT server on 127.0.0.1; null: none, 0: chosen by the system.</summary>
+    public int? NutPort { get; init; }
+
     /// <summary>A user with all privileges, such as root@pam. Requires a password.</summary>
     public string? User { get; init; }
 

@@ -5,6 +5,7 @@ using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Engine.Storage;
 using Jarvis.Simulator.Engine.Tasks;
 using Jarvis.Simulator.Faults;
+using Jarvis.Simulator.Nut;
 using Jarvis.Simulator.Scenarios;
 
 namespace Jarvis.Simulator.Engine;
@@ -54,6 +55,7 @@ internal sealed class VirtualCluster
         NodeLifecycle = new NodeLifecycleService(this);
         BulkActions = new BulkActionService(this);
         Hosts = new HostService(this);
+        Ups = new VirtualUps(this);
         Journal = new JournalService(this);
         Ceph = new CephState(this);
         Metrics = new MetricsSampler(this);
@@ -118,6 +120,7 @@ internal sealed class VirtualCluster
     public NodeLifecycleService NodeLifecycle { get; }
     public BulkActionService BulkActions { get; }
     public HostService Hosts { get; }
+    public VirtualUps Ups { get; }
     public JournalService Journal { get; }
     public CephState Ceph { get; }
     public MetricsSampler Metrics { get; }

@@ -2,6 +2,7 @@ using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Engine.Storage;
+using Jarvis.Simulator.Nut;
 
 namespace Jarvis.Simulator.Faults;
 
@@ -16,6 +17,10 @@ internal sealed class FaultEffects(VirtualCluster cluster)
         if (fault.Kind.StartsWith("guest-", StringComparison.Ordinal) || fault.Kind == "stale-lock")
         {
             ApplyTo(FaultKind.FindGuest(cluster, fault.Target), fault);
+        }
+        else if (fault.Kind == VirtualUps.PowerCut)
+        {
+            cluster.Ups.BeginPowerCut(fault);
         }
         else if (fault.Kind == "replication-disabled")
         {
@@ -286,6 +291,9 @@ internal sealed class FaultEffects(VirtualCluster cluster)
                 break;
             case "node-hang":
                 cluster.NodeLifecycle.RecoverFromHang(cluster.Nodes[fault.Target]);
+                break;
+            case VirtualUps.PowerCut:
+                cluster.Ups.EndPowerCut();
                 break;
             case "partition":
                 EndPartition(fault);

@@ -73,6 +73,10 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
         new("token-revoked", "token or *", []),
         new("old-consoles", "node or *", []),
         new("old-container-status", "cluster", []),
+        new("power-cut", "cluster", ["runtime", "charge", "seconds", "recharge"]),
+        new("ups-no-contact", "cluster", ["reason"]),
+        new("ups-replace-battery", "cluster", []),
+        new("ups-status", "cluster", ["text"]),
     ];
 
     public static double GetNumber(Fault fault, string name, double defaultValue) =>
@@ -158,6 +162,9 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
                 FindGuest(cluster, target)?.Apps.Any(app => app.Name == value) is true,
                 $"an app of the guest ({string.Join(", ", FindGuest(cluster, target)?.Apps.Select(app => app.Name) ?? [])})"
             ),
+            "runtime" or "recharge" => (IsInRange(value, 1, 1e6), "a number of seconds from 1 to 1000000"),
+            "charge" => (IsInRange(value, 0, 100), "a number from 0 to 100"),
+            "reason" => (value is "stale" or "driver" or "closed" or "silent", "stale, driver, closed or silent"),
             "code" => (IsInRange(value, 0, 255), "a number from 0 to 255"),
             "persistent" => (value is "true" or "false", "true or false"),
             "gib-per-hour" => (IsInRange(value, 0, 1e6), "a number from 0 to 1000000"),

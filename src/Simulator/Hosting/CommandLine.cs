@@ -11,7 +11,7 @@ internal static class CommandLine
 {
     public const string Usage =
         "--scenario homelab|three-nodes|fleet [--nodes N --guests M] [--listen 127.0.0.1:8006] [--admin-port P] "
-        + "[--pbs-port P] [--pveum FILE] "
+        + "[--pbs-port P] [--nut-port P] [--pveum FILE] "
         + "[--user root@pam --password S] [--token 'root@pam!test=UUID'] [--seed N] [--speed X] [--single-endpoint] "
         + "[--data DIR] [--clock-origin ISO] [--terminal] [--pve-version 7|8|9] "
         + "[--vnc-server 127.0.0.1:5901 --vnc-password S] "
@@ -52,6 +52,7 @@ internal static class CommandLine
                 "--listen" => options with { Listen = ParseAddress("--listen", NextValue()) },
                 "--admin-port" => options with { AdminPort = ParseInt("--admin-port", NextValue(), 0, 65535) },
                 "--pbs-port" => options with { PbsPort = ParseInt("--pbs-port", NextValue(), 0, 65535) },
+                "--nut-port" => options with { NutPort = ParseInt("--nut-port", NextValue(), 0, 65535) },
                 "--user" => options with { User = NextValue() },
                 "--pveum" => options with { PveumCommands = ReadCommands(NextValue()) },
                 "--password" => options with { Password = NextValue() },

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Jarvis.Simulator.Nut;
 
 namespace Jarvis.Simulator.Hosting;
 
@@ -40,6 +41,14 @@ internal static class ReadyLine
             json.WriteString("address"u8, pbs.Address.AbsoluteUri.TrimEnd('/'));
             json.WriteString("fingerprint"u8, pbs.Fingerprint);
             json.WriteString("token"u8, pbs.Token);
+            json.WriteEndObject();
+        }
+
+        if (host.Nut is { } nut)
+        {
+            json.WriteStartObject("nut"u8);
+            json.WriteNumber("port"u8, nut.Port);
+            json.WriteString("upsName"u8, NutHost.UpsName);
             json.WriteEndObject();
         }
 

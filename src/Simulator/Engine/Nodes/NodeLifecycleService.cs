@@ -134,7 +134,7 @@ internal sealed class NodeLifecycleService(VirtualCluster cluster)
 
     public void Boot(VirtualNode node, TimeSpan? duration = null)
     {
-        if (node.Power != NodePower.Off)
+        if (node.Power != NodePower.Off || cluster.Ups.IsOutputOff)
         {
             return;
         }
