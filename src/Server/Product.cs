@@ -45,6 +45,7 @@ using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Realtime;
 using Jarvis.Server.Search;
 using Jarvis.Server.Setup;
+using Jarvis.Server.Ups;
 using Jarvis.Server.Voice;
 using Jarvis.Server.Voice.Hubs;
 using Jarvis.Server.WebAccess;
@@ -126,6 +127,7 @@ internal static class Product
         app.MapMonitoring();
         app.MapAppsApi();
         app.MapSuggestedChecksApi();
+        app.MapUpsApi();
         app.MapInvestigationApi();
         app.MapStorageOutlookApi();
         app.MapHaApi();
@@ -177,6 +179,7 @@ internal static class Product
         builder.AddInvestigation();
         builder.AddMonitoring();
         builder.AddApps();
+        builder.AddUps();
         builder.AddDiagnosis();
         builder.AddCapacity();
         builder.AddBackups();

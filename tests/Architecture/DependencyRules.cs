@@ -15,7 +15,7 @@ internal static class DependencyRules
         ["Home"],
         ["Assistant"],
         ["Monitoring", "Voice"],
-        ["Apps"],
+        ["Apps", "Ups"],
         ["Investigation", "Operations"],
         ["Backups", "Capacity"],
         ["Gate"],

@@ -6,6 +6,7 @@ using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Tests.Apps;
+using Jarvis.Server.Ups.Nut;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
@@ -88,7 +89,9 @@ internal static class TestServices
         );
 
     /// <summary>Lengthens the timeouts of connection tests, which also run in real time.</summary>
-    public static void WaitForConnectionTests(WebApplicationBuilder builder) =>
+    public static void WaitForConnectionTests(WebApplicationBuilder builder)
+    {
+        builder.Services.Replace(ServiceDescriptor.Singleton(new NutClient { Timeout = TestTimeout.Hang }));
         builder.Services.Replace(
             ServiceDescriptor.Singleton(services => new ClusterConnectionTester(
                 services.GetRequiredService<TimeProvider>()
@@ -98,6 +101,7 @@ internal static class TestServices
                 VersionTimeout = TestTimeout.Hang,
             })
         );
+    }
 
     public static void KeepCheckTrialsOnLoopback(WebApplicationBuilder builder) =>
         builder.Services.Replace(ServiceDescriptor.Singleton<ICheckTrial, LoopbackCheckTrial>());

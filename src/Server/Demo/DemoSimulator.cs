@@ -48,6 +48,14 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     /// <summary>The simulated Proxmox Backup Server, or null unless the homelab scenario is running.</summary>
     public DemoBackupServer? BackupServer => Volatile.Read(ref _backupServer);
 
+    /// <summary>Whether the demo has a UPS, which only the homelab scenario does.</summary>
+    public bool HasUps { get; private set; }
+
+    /// <summary>Returns the NUT variables of the simulated UPS, or null if it does not respond.</summary>
+    public IReadOnlyDictionary<string, string>? ReadUps() => (_simulator as SimulatorHost)?.ReadUps();
+
+    public void SetPowerCut(bool isCut) => (_simulator as SimulatorHost)?.SetPowerCut(isCut);
+
     public bool AreServicesUp(int vmid) => _simulator is SimulatorHost host && host.AreServicesUp(vmid);
 
     /// <summary>Runs a command inside a simulated guest. Returns null if the guest does not answer.</summary>
@@ -77,6 +85,7 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
         var (simulator, address) = await StartSimulatorAsync(demo, folder, cancellationToken);
         _simulator = simulator;
         Admin = address.Admin;
+        HasUps = demo.Scenario == "homelab";
         (_homeAssistant, Home) = await StartHomeAssistantAsync(cancellationToken);
         Changed?.Invoke();
         return address;
@@ -86,6 +95,7 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     {
         Admin = null;
         Home = null;
+        HasUps = false;
         if (Interlocked.Exchange(ref _backupServer, null) is { } backupServer)
         {
             await backupServer.DisposeAsync();

@@ -45,6 +45,18 @@ internal sealed class ExternalProgram : IAsyncDisposable
         return path!;
     }
 
+    /// <summary>Starts a program that runs until it is disposed.</summary>
+    public static ExternalProgram Start(string path, params string[] arguments) => new(path, arguments);
+
+    /// <summary>Fails the test with the program's output if the program has ended.</summary>
+    public async Task AssertRunningAsync()
+    {
+        if (_process.HasExited)
+        {
+            Assert.Fail($"The program exited with code {_process.ExitCode}: {await _output}{await _errors}");
+        }
+    }
+
     /// <summary>Starts a server and waits until it listens on the loopback port.</summary>
     public static async Task<ExternalProgram> StartServerAsync(string path, int port, params string[] arguments)
     {

@@ -15,6 +15,12 @@ public sealed record Alert : IProjectedEntry<Alert>, IAcknowledgeable
     /// <summary>The <see cref="Cluster"/> of alerts about backup servers. It is not a valid cluster key.</summary>
     internal const string BackupServerCluster = "_pbs";
 
+    /// <summary>The <see cref="Cluster"/> of alerts about UPSes. It is not a valid cluster key.</summary>
+    internal const string UpsCluster = "_ups";
+
+    /// <summary>The values of <see cref="Cluster"/> for devices that belong to no cluster.</summary>
+    internal static IReadOnlyList<string> DeviceClusters { get; } = [BackupServerCluster, UpsCluster];
+
     /// <summary>A unique ID of 1 to 64 characters that is never reused.</summary>
     public required string Id { get; init; }
 
@@ -71,6 +77,8 @@ public sealed record Alert : IProjectedEntry<Alert>, IAcknowledgeable
     internal string ProblemKey => ProblemId ?? Id;
 
     internal ResourceRef Resource => ResourceRef.Parse(Target);
+
+    internal static bool IsDeviceCluster(string? cluster) => DeviceClusters.Contains(cluster);
 
     /// <summary>Drops evidence first, then the facts.</summary>
     public Alert? Shrink()

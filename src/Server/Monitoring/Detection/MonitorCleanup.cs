@@ -25,7 +25,7 @@ internal sealed class MonitorCleanup(
         // An empty list may mean that the clusters have not been loaded yet.
         if (clusters.All.Count > 0)
         {
-            var clusterAlerts = alerts.Active.Where(a => a.Cluster != Alert.BackupServerCluster);
+            var clusterAlerts = alerts.Active.Where(a => !Alert.IsDeviceCluster(a.Cluster));
             foreach (var alert in clusterAlerts.Where(a => clusters.Find(a.Cluster) is null).ToList())
             {
                 await alerts.ClearAsync(alert.Id, $"{alert.Cluster} is no longer monitored.", cancellationToken);

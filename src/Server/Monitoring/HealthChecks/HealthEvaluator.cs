@@ -21,7 +21,9 @@ internal sealed record HealthInputs(ClusterSnapshot Snapshot)
 
     public IReadOnlyList<Alert> Alerts { get; init; } = [];
     public IReadOnlyList<Incident> Incidents { get; init; } = [];
-    public IReadOnlyList<Problem> BackupServerProblems { get; init; } = [];
+
+    /// <summary>The problems of backup servers and UPSes.</summary>
+    public IReadOnlyList<Problem> DeviceProblems { get; init; } = [];
 
     public IReadOnlyList<UncheckedItem> Unchecked { get; init; } = [];
 
@@ -138,7 +140,7 @@ internal static class HealthEvaluator
             problems.Add(ProblemFactory.CreateForFailingJobs(inputs.FailingJobs));
         }
 
-        return ProblemFactory.Sort(problems.Concat(inputs.BackupServerProblems));
+        return ProblemFactory.Sort(problems.Concat(inputs.DeviceProblems));
     }
 
     private static HealthProblem ToHealthProblem(Problem problem)

@@ -43,7 +43,7 @@ internal sealed class HealthSource(
                 .DistinctBy(problem => problem.Id)
         );
 
-    /// <summary>Whether a backup server's alert is listed with a cluster. The demo and real systems stay apart if both exist.</summary>
+    /// <summary>Whether the alert of a backup server or UPS is listed with a cluster. The demo and real systems stay apart if both exist.</summary>
     public bool IsShownWith(Alert alert, LiveCluster cluster)
     {
         var subject = new NewEvent
@@ -72,10 +72,11 @@ internal sealed class HealthSource(
             IsStoreUnavailable = alerts.Error is not null || incidents.Error is not null,
             Alerts = [.. byOwner[cluster.Key]],
             Incidents = [.. incidents.Open.Where(incident => incident.Cluster == cluster.Key)],
-            BackupServerProblems = GroupOutsideClusters([
-                byOwner[Alert.BackupServerCluster]
-                    .Where(alert => alert.Cluster != Alert.BackupServerCluster || IsShownWith(alert, cluster)),
-            ]),
+            DeviceProblems = GroupOutsideClusters(
+                Alert.DeviceClusters.Select(owner =>
+                    byOwner[owner].Where(alert => alert.Cluster != owner || IsShownWith(alert, cluster))
+                )
+            ),
             FailingJobs = workers.FailingJobs,
             Unchecked = uncheckedItems.List(cluster),
             IsExpected = (kind, target) => expectedStates.Explains(cluster, kind, target),

@@ -287,7 +287,7 @@ internal sealed partial class IncidentReconciler(
     /// <summary>An alert also clears when its target can no longer be seen, which is not a recovery.</summary>
     private string DescribeEnd(Incident incident)
     {
-        if (incident.Cluster == Alert.BackupServerCluster)
+        if (Alert.IsDeviceCluster(incident.Cluster))
         {
             return "Recovered";
         }

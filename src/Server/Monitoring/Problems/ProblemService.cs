@@ -40,14 +40,11 @@ internal sealed class ProblemService(
         var cleared = await alerts.Entries.ListAsync(cluster?.Key, false, null, MaxRecords, cancellationToken);
         if (cluster is not null)
         {
-            var ofServers = await alerts.Entries.ListAsync(
-                Alert.BackupServerCluster,
-                false,
-                null,
-                MaxRecords,
-                cancellationToken
-            );
-            cleared = [.. cleared, .. ofServers.Where(alert => health.IsShownWith(alert, cluster))];
+            foreach (var owner in Alert.DeviceClusters)
+            {
+                var ofDevices = await alerts.Entries.ListAsync(owner, false, null, MaxRecords, cancellationToken);
+                cleared = [.. cleared, .. ofDevices.Where(alert => health.IsShownWith(alert, cluster))];
+            }
         }
 
         var resolved = await incidents.Entries.ListAsync(null, false, null, MaxRecords, cancellationToken);

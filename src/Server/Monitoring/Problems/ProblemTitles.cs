@@ -33,6 +33,11 @@ internal static class ProblemTitles
             return $"Backup server {server}";
         }
 
+        if (target.StartsWith("ups/", StringComparison.Ordinal))
+        {
+            return "The UPS";
+        }
+
         var resource = ResourceRef.Parse(target);
         return resource.Kind is ResourceKind.Cluster or ResourceKind.Other
             ? "The cluster"

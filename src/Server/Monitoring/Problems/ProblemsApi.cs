@@ -83,7 +83,7 @@ internal static class ProblemsApi
         // A VMID can occur in several clusters.
         bool IsTarget(AffectedResource resource) =>
             resource.Target == target
-            && (selected is null || resource.Cluster == selected.Key || resource.Cluster == Alert.BackupServerCluster);
+            && (selected is null || resource.Cluster == selected.Key || Alert.IsDeviceCluster(resource.Cluster));
     }
 
     private static async Task<Results<Ok<ProblemHistory>, ProblemHttpResult>> GetAsync(

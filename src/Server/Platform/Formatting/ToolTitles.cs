@@ -69,7 +69,7 @@ internal static class ToolTitles
     private static string FormatWord(string word) =>
         word switch
         {
-            "vm" or "ssh" or "pbs" or "zfs" or "ha" or "nvr" or "url" or "iso" => word.ToUpperInvariant(),
+            "vm" or "ssh" or "pbs" or "ups" or "zfs" or "ha" or "nvr" or "url" or "iso" => word.ToUpperInvariant(),
             "vms" => "VMs",
             "ceph" => "Ceph",
             _ => word,

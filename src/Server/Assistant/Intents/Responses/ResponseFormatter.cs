@@ -181,6 +181,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
             "get_alerts" or "get_incidents" => ProblemFormatter.DescribeAlertsAndIncidents(answers),
             "get_metrics_history" => new MetricHistoryFormatter(intent).DescribeMetricHistory(result),
             "find_resource" => ResourceListFormatter.DescribeSearchResults(result),
+            "get_ups_status" => UpsFormatter.Describe(result, now),
             "get_spend" => SpendingFormatter.DescribeSpending(result),
             "list_reminders" => new MemoryFormatter(now).DescribeReminders(result),
             "recall" => MemoryFormatter.DescribeMemories(result) + result.DescribeUnavailable(),

@@ -1,0 +1,186 @@
+using System.ComponentModel.DataAnnotations;
+using System.Security.Claims;
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Demo;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Jarvis.Server.Ups;
+
+/// <summary>The <c>/api/ups</c> endpoints.</summary>
+internal static class UpsApi
+{
+    private const int MaxBodyBytes = 32 * 1024;
+    private const int MaxHistoryPoints = 360;
+
+    /// <summary>A connection decides when a power plan runs, and an API key may be in the hands of a model.</summary>
+    private static readonly ApiError SignInRequired = ApiError.Forbidden(
+        "UPS_ADMIN",
+        "Only a signed-in administrator can test or change the connection to a UPS."
+    );
+
+    public static void MapUpsApi(this IEndpointRouteBuilder app)
+    {
+        var api = app.MapGroup("/api/ups")
+            .WithTags("UPS")
+            .AddEndpointFilter(AlertsApi.HandleStoreErrorsAsync)
+            .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes))
+            .ProducesProblem(503);
+        api.MapGet("", ListAsync).RequireAuthorization("viewer").WithSummary("Lists the UPSes with their status.");
+        api.MapGet("/{key}/history", GetHistoryAsync)
+            .RequireAuthorization("viewer")
+            .ProducesProblem(404)
+            .WithSummary("Returns the charge, runtime, load, power and power cuts of a UPS in the last hours.");
+        api.MapGet("/settings", ListConnectionsAsync)
+            .RequireAuthorization("admin")
+            .WithSummary("Lists the connections to NUT servers.");
+        api.MapPost("/test", TestAsync)
+            .RequireAuthorization("admin")
+            .ProducesProblem(422)
+            .WithSummary("Lists the UPSes of a NUT server and reads one, without saving anything.");
+        api.MapPost("", AddAsync)
+            .RequireAuthorization("admin")
+            .ProducesProblem(409)
+            .ProducesProblem(422)
+            .WithSummary("Tests the connection, then adds the UPS and starts monitoring it.");
+        api.MapPut("/{key}", ChangeAsync)
+            .RequireAuthorization("admin")
+            .ProducesProblem(404)
+            .ProducesProblem(409)
+            .ProducesProblem(422)
+            .WithSummary("Replaces the settings of a UPS. A new address is tested first.");
+        api.MapDelete("/{key}", RemoveAsync)
+            .RequireAuthorization("admin")
+            .ProducesProblem(404)
+            .ProducesProblem(409)
+            .WithSummary("Removes a UPS from Jarvis and deletes its history.");
+        api.MapPut("/demo/power", SetDemoPowerAsync)
+            .RequireAuthorization("operator")
+            .ProducesProblem(404)
+            .WithSummary("Cuts or restores the mains power of the demo's simulated UPS.");
+    }
+
+    private static async Task<Ok<UpsList>> ListAsync(IUpsStatusSource source, CancellationToken cancellationToken)
+    {
+        await source.LoadAsync(cancellationToken);
+        return TypedResults.Ok(new UpsList(source.All));
+    }
+
+    private static async Task<Results<Ok<UpsHistory>, ProblemHttpResult>> GetHistoryAsync(
+        string key,
+        [Range(1, UpsHistoryService.MaxHours)] int? hours,
+        IUpsStatusSource source,
+        UpsHistoryService history,
+        CancellationToken cancellationToken
+    )
+    {
+        await source.LoadAsync(cancellationToken);
+        if (source.Find(key) is not { } ups)
+        {
+            return UpsConnectionService.Unknown(key).ToProblem();
+        }
+
+        try
+        {
+            return TypedResults.Ok(await history.ReadAsync(ups, hours ?? 24, MaxHistoryPoints, cancellationToken));
+        }
+        catch (HistoryUnavailableException e)
+        {
+            return ApiError.Unavailable("HISTORY_UNAVAILABLE", $"Cannot read the history: {e.Message}").ToProblem();
+        }
+    }
+
+    private static async Task<Ok<UpsConnectionList>> ListConnectionsAsync(
+        UpsConnectionService service,
+        CancellationToken cancellationToken
+    ) => TypedResults.Ok(new UpsConnectionList(await service.ListAsync(cancellationToken)));
+
+    private static async Task<Results<Ok<UpsTestResult>, ProblemHttpResult>> TestAsync(
+        UpsTestRequest request,
+        UpsConnectionTester tester,
+        ClaimsPrincipal user,
+        ICallerResolver callers,
+        CancellationToken cancellationToken
+    )
+    {
+        if (callers.ResolveOperator(user) is null)
+        {
+            return SignInRequired.ToProblem();
+        }
+
+        var tested = await tester.TestAsync(request, cancellationToken);
+        return tested.Value is { } result ? TypedResults.Ok(result) : tested.Error!.ToProblem();
+    }
+
+    private static async Task<Results<Created<UpsStatus>, ProblemHttpResult>> AddAsync(
+        UpsRequest request,
+        UpsConnectionService service,
+        ClaimsPrincipal user,
+        ICallerResolver callers,
+        CancellationToken cancellationToken
+    )
+    {
+        if (callers.ResolveOperator(user) is not { } caller)
+        {
+            return SignInRequired.ToProblem();
+        }
+
+        var saved = await service.SaveAsync(null, request, caller.User, cancellationToken);
+        return saved.Value is { } status ? TypedResults.Created("/api/ups", status) : saved.Error!.ToProblem();
+    }
+
+    private static async Task<Results<Ok<UpsStatus>, ProblemHttpResult>> ChangeAsync(
+        string key,
+        UpsRequest request,
+        UpsConnectionService service,
+        ClaimsPrincipal user,
+        ICallerResolver callers,
+        CancellationToken cancellationToken
+    )
+    {
+        if (callers.ResolveOperator(user) is not { } caller)
+        {
+            return SignInRequired.ToProblem();
+        }
+
+        var saved = await service.SaveAsync(key, request, caller.User, cancellationToken);
+        return saved.Value is { } status ? TypedResults.Ok(status) : saved.Error!.ToProblem();
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(
+        string key,
+        UpsConnectionService service,
+        ClaimsPrincipal user,
+        ICallerResolver callers,
+        CancellationToken cancellationToken
+    )
+    {
+        if (callers.ResolveOperator(user) is not { } caller)
+        {
+            return SignInRequired.ToProblem();
+        }
+
+        var error = await service.RemoveAsync(key, caller.User, cancellationToken);
+        return error is null ? TypedResults.NoContent() : error.ToProblem();
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> SetDemoPowerAsync(
+        DemoPowerRequest request,
+        DemoSimulator demo,
+        UpsMonitor monitor,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!demo.HasUps)
+        {
+            return ApiError.NotFound("UPS_UNKNOWN", "Only the homelab demo has a simulated UPS.").ToProblem();
+        }
+
+        demo.SetPowerCut(request.Cut);
+        await monitor.PollAsync(cancellationToken);
+        return TypedResults.NoContent();
+    }
+}

@@ -1,0 +1,187 @@
+using System.Security.Cryptography;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Ups.Nut;
+
+namespace Jarvis.Server.Ups;
+
+/// <summary>Validates, tests and records changes to the connections, one at a time.</summary>
+internal sealed class UpsConnectionService(
+    UpsRegistry registry,
+    UpsConnectionTester tester,
+    UpsMonitor monitor,
+    LiveClusters clusters,
+    EventLog events
+) : IDisposable
+{
+    private const int MaxConnections = 8;
+    private const int KeyLength = 10;
+    private readonly SemaphoreSlim _lock = new(1, 1);
+
+    public static ApiError Unknown(string key) => ApiError.NotFound("UPS_UNKNOWN", $"No UPS has the key '{key}'.");
+
+    /// <summary>Returns the connections that an administrator has added.</summary>
+    public async Task<List<UpsConnection>> ListAsync(CancellationToken cancellationToken)
+    {
+        await registry.LoadAsync(cancellationToken);
+        return [.. registry.Entries.Select(entry => entry.Connection).Where(connection => !connection.IsDemo)];
+    }
+
+    /// <summary>Changes the connection with this key, or adds a connection if the key is null.</summary>
+    public async Task<ApiResult<UpsStatus>> SaveAsync(
+        string? key,
+        UpsRequest request,
+        string actor,
+        CancellationToken cancellationToken
+    )
+    {
+        await _lock.WaitAsync(cancellationToken);
+        try
+        {
+            var all = await ListAsync(cancellationToken);
+            var current = all.Find(connection => connection.Key == key);
+            if (key is not null && current is null)
+            {
+                return DescribeMissing(key);
+            }
+
+            all.RemoveAll(other => other.Key == key);
+            if (all.Count >= MaxConnections)
+            {
+                return ApiError.Conflict("UPS_LIMIT", $"Jarvis monitors at most {MaxConnections} UPSes.");
+            }
+
+            var created = await CreateConnectionAsync(request, current, cancellationToken);
+            if (created.Value is not { } saved)
+            {
+                return created.Error!;
+            }
+
+            if (all.Find(other => IsDuplicate(other, saved)) is { } duplicate)
+            {
+                return ApiError.Conflict("UPS_EXISTS", $"The UPS {duplicate.Name} already has this name or address.");
+            }
+
+            await registry.SaveAsync(saved, cancellationToken);
+            var (type, verb) = current is null ? ("ups.added", "added") : ("ups.changed", "changed");
+            var address = new NutAddress(saved.Host, saved.Port);
+            Record(type, $"{actor} {verb} the UPS {saved.Name} ({saved.UpsName}@{address}).", actor);
+            await monitor.PollAsync(cancellationToken);
+            return registry.Find(saved.Key)!;
+        }
+        finally
+        {
+            _lock.Release();
+        }
+    }
+
+    public async Task<ApiError?> RemoveAsync(string key, string actor, CancellationToken cancellationToken)
+    {
+        await _lock.WaitAsync(cancellationToken);
+        try
+        {
+            var removed = (await ListAsync(cancellationToken)).Find(connection => connection.Key == key);
+            if (removed is null)
+            {
+                return DescribeMissing(key);
+            }
+
+            await registry.RemoveAsync(key, cancellationToken);
+            Record("ups.removed", $"{actor} removed the UPS {removed.Name}.", actor);
+            await monitor.PollAsync(cancellationToken);
+            return null;
+        }
+        finally
+        {
+            _lock.Release();
+        }
+    }
+
+    public void Dispose() => _lock.Dispose();
+
+    private static bool IsDuplicate(UpsConnection first, UpsConnection second) =>
+        first.IsSameDevice(second) || first.Name.Equals(second.Name, StringComparison.OrdinalIgnoreCase);
+
+    private ApiError DescribeMissing(string key) =>
+        registry.Find(key) is { Simulated: true }
+            ? ApiError.Conflict("UPS_SIMULATED", "The simulated UPS is part of the demo cluster.")
+            : Unknown(key);
+
+    private async Task<ApiResult<UpsConnection>> CreateConnectionAsync(
+        UpsRequest request,
+        UpsConnection? current,
+        CancellationToken cancellationToken
+    )
+    {
+        var address = UpsConnectionTester.Normalize(new(request.Host, request.Port, request.UpsName));
+        var connection = new UpsConnection(
+            current?.Key ?? RandomNumberGenerator.GetHexString(KeyLength, lowercase: true),
+            request.Name?.Trim() ?? "",
+            address.Host,
+            address.Port,
+            address.UpsName ?? "",
+            string.IsNullOrEmpty(request.Cluster) ? null : request.Cluster,
+            [.. (request.Nodes ?? []).Distinct(StringComparer.Ordinal)]
+        );
+        if (Validate(connection) is { } error)
+        {
+            return ApiError.BadRequest("UPS_SETTINGS", error);
+        }
+
+        // A UPS that is unreachable can still be renamed or assigned to other nodes.
+        if (current is null || !current.IsSameDevice(connection))
+        {
+            var tested = await tester.TestAsync(address, cancellationToken);
+            if (tested.Value is not { } result)
+            {
+                return tested.Error!;
+            }
+
+            if (result.UpsName is null)
+            {
+                var names = UpsConnectionTester.FormatNames(result.UpsNames);
+                return ApiError.BadRequest("UPS_SETTINGS", $"The NUT server has several UPSes: {names}. Enter a name.");
+            }
+
+            connection = connection with { UpsName = result.UpsName };
+        }
+
+        return connection.Name is "" ? connection with { Name = connection.UpsName } : connection;
+    }
+
+    private string? Validate(UpsConnection connection)
+    {
+        if (connection.Name.Length > NutAddress.MaxUpsNameLength || connection.Name.Any(char.IsControl))
+        {
+            return $"The name must be one line of up to {NutAddress.MaxUpsNameLength} characters.";
+        }
+
+        if (connection.Cluster is null)
+        {
+            return connection.Nodes.Count == 0 ? null : "Select the cluster that the nodes belong to.";
+        }
+
+        if (clusters.Find(connection.Cluster) is not { } cluster)
+        {
+            return $"There is no cluster with the key '{connection.Cluster}'.";
+        }
+
+        var unknown = connection.Nodes.Except(cluster.Current.View.Nodes.Select(node => node.Name)).ToList();
+        return unknown.Count == 0
+            ? null
+            : $"{cluster.Entry.Name} has no node {UpsConnectionTester.FormatNames(unknown)}.";
+    }
+
+    private void Record(string type, string summary, string actor) =>
+        events.TryPost(
+            new()
+            {
+                Type = type,
+                Severity = Severity.Info,
+                Source = Source.User,
+                Actor = actor,
+                Summary = summary,
+            }
+        );
+}

@@ -1,0 +1,47 @@
+using System.Globalization;
+
+namespace Jarvis.Server.Ups;
+
+/// <summary>Describes a UPS for users. The texts contain nothing that the UPS chooses, except numbers.</summary>
+internal static class UpsText
+{
+    /// <summary>Rounds down, so that a runtime is never overstated.</summary>
+    public static string FormatDuration(double seconds) =>
+        (long)seconds switch
+        {
+            < 120 and var whole => $"{whole} s",
+            < 7_200 and var whole => $"{whole / 60} min",
+            var whole => $"{whole / 3_600} h {whole % 3_600 / 60} min",
+        };
+
+    public static string FormatPercent(double percent) => string.Create(CultureInfo.InvariantCulture, $"{percent:0}%");
+
+    /// <summary>For example "64% charge, about 12 min left".</summary>
+    public static string DescribeBattery(UpsStatus status)
+    {
+        var charge = status.ChargePercent is { } percent ? $"{FormatPercent(percent)} charge" : "unknown charge";
+        return status.RuntimeSeconds is { } seconds ? $"{charge}, about {FormatDuration(seconds)} left" : charge;
+    }
+
+    public static string Summarize(UpsStatus status)
+    {
+        var state = status.State switch
+        {
+            UpsState.Online => $"{status.Name} is on mains power ({DescribeBattery(status)}).",
+            UpsState.OnBattery => $"{status.Name} is on battery ({DescribeBattery(status)}).",
+            UpsState.Calibrating => $"{status.Name} is testing its battery ({DescribeBattery(status)}).",
+            UpsState.Off => $"{status.Name} has switched its outlets off.",
+            UpsState.NoContact => $"There is no contact with {status.Name}, so its state is unknown.",
+            _ => $"{status.Name} has not been read yet.",
+        };
+        (bool Applies, string Text)[] warnings =
+        [
+            (status.LowBattery, " The battery is low."),
+            (status.ReplaceBattery, " The battery needs to be replaced."),
+            (status.Overloaded, " The UPS is overloaded."),
+            (status.Bypass, " The battery is bypassed."),
+            (status.ForcedShutdown, " NUT has ordered a shutdown."),
+        ];
+        return state + string.Concat(warnings.Where(warning => warning.Applies).Select(warning => warning.Text));
+    }
+}
