@@ -46,6 +46,7 @@ using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Realtime;
 using Jarvis.Server.Search;
 using Jarvis.Server.Setup;
+using Jarvis.Server.Ups;
 using Jarvis.Server.Voice;
 using Jarvis.Server.Voice.Hubs;
 using Jarvis.Server.WebAccess;
@@ -128,6 +129,7 @@ internal static class Product
         app.MapMonitoring();
         app.MapAppsApi();
         app.MapSuggestedChecksApi();
+        app.MapUpsApi();
         app.MapInvestigationApi();
         app.MapStorageOutlookApi();
         app.MapHaApi();
@@ -180,6 +182,7 @@ internal static class Product
         builder.AddInvestigation();
         builder.AddMonitoring();
         builder.AddApps();
+        builder.AddUps();
         builder.AddDiagnosis();
         builder.AddCapacity();
         builder.AddBackups();

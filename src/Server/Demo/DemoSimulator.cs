@@ -48,6 +48,14 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     /// <summary>The simulated Proxmox Backup Server, or null unless the homelab scenario is running.</summary>
     public DemoBackupServer? BackupServer => Volatile.Read(ref _backupServer);
 
+    /// <summary>Whether the demo has a UPS, which only the homelab scenario does.</summary>
+    public bool HasUps { get; private set; }
+
+    /// <summary>Returns the NUT variables of the simulated UPS, or null if it does not respond.</summary>
+    public IReadOnlyDictionary<string, string>? ReadUps() => (_simulator as SimulatorHost)?.ReadUps();
+
+    public void SetPowerCut(bool isCut) => (_simulator as SimulatorHost)?.SetPowerCut(isCut);
+
     /// <summary>The loopback address on which the simulated nodes receive Wake-on-LAN packets.</summary>
     public IPEndPoint? GetWakeEndpoint() => (_simulator as SimulatorHost)?.WakeEndpoint;
 
@@ -80,6 +88,7 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
         var (simulator, address) = await StartSimulatorAsync(demo, folder, cancellationToken);
         _simulator = simulator;
         Admin = address.Admin;
+        HasUps = demo.Scenario == "homelab";
         (_homeAssistant, Home) = await StartHomeAssistantAsync(cancellationToken);
         Changed?.Invoke();
         return address;
@@ -89,6 +98,7 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     {
         Admin = null;
         Home = null;
+        HasUps = false;
         if (Interlocked.Exchange(ref _backupServer, null) is { } backupServer)
         {
             await backupServer.DisposeAsync();
