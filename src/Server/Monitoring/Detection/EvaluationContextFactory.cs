@@ -25,7 +25,8 @@ internal sealed class EvaluationContextFactory(
         var now = time.GetUtcNow();
         return new(time.GetElapsedTime(_startedAt), now, (target, node) =>
             windows.FirstOrDefault(w => w.Covers(key, target, node, now))?.Description
-            ?? FindReboot(rebooting, target, node) ?? (downtime?.Covers(target, node) is true ? "a shutdown by Jarvis" : null)
+            ?? FindReboot(rebooting, target, node)
+            ?? (downtime?.Covers(target, node) is true ? "a shutdown by Jarvis" : null)
         )
         {
             HasServiceCheck = vmid =>

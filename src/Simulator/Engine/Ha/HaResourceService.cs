@@ -14,7 +14,10 @@ internal sealed class HaResourceService(VirtualCluster cluster)
         cluster.Nodes.Values.FirstOrDefault(n => n.IsMember && n.IsResponding)?.Name ?? cluster.Nodes.Keys.First();
 
     public HaResource? FindManagedResource(VirtualGuest guest) =>
-        resources.GetValueOrDefault(guest.Sid) is { RequestedState: not "ignored" } resource && cluster.HaArm.ResourceMode != "ignore" ? resource : null;
+        resources.GetValueOrDefault(guest.Sid) is { RequestedState: not "ignored" } resource
+        && cluster.HaArm.ResourceMode != "ignore"
+            ? resource
+            : null;
 
     public void Add(
         string sid,

@@ -1,0 +1,73 @@
+using System.Text;
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Automation.Power.Plans;
+
+/// <summary>Sends the steps of a power plan through the safety gate.</summary>
+internal sealed class PowerPlanInvoker(SafetyKernel kernel)
+{
+    private const string Channel = "power";
+
+    /// <summary>Returns why the gate would refuse the step now, or null. A dry run keeps the retries out of the audit log.</summary>
+    public async Task<string?> FindRefusalAsync(
+        string cluster,
+        StoredPowerPlan plan,
+        PowerPlanStep step,
+        CancellationToken cancellationToken
+    )
+    {
+        if (plan.DisabledReason is { } reason)
+        {
+            return reason;
+        }
+
+        var (verdict, _, _) = await kernel.Invoker.PreviewAsync(
+            PowerPlanArguments.Tool,
+            GetArguments(plan, step),
+            plan.CreateCaller(cluster),
+            new(Channel, cluster),
+            cancellationToken
+        );
+        if (!verdict.Allows)
+        {
+            return Describe(verdict);
+        }
+
+        // A dry run assumes that the passphrase is set.
+        return kernel.Keyword.IsSet ? null : "The approval passphrase was removed, which turns off the power plan.";
+    }
+
+    /// <summary>Starts the step. Returns the run's audit ID, or the refusal.</summary>
+    public async Task<(string? AuditId, string? Refusal)> StartAsync(
+        string cluster,
+        StoredPowerPlan plan,
+        PowerPlanStep step,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await FindRefusalAsync(cluster, plan, step, cancellationToken) is { } refusal)
+        {
+            return (null, refusal);
+        }
+
+        var outcome = await kernel.Invoker.InvokeAsync(
+            PowerPlanArguments.Tool,
+            GetArguments(plan, step),
+            plan.CreateCaller(cluster),
+            new(Channel, cluster) { AnswerAtOnce = true },
+            cancellationToken
+        );
+        return outcome is ToolOutcome.Refused ? (null, Describe(outcome.Verdict)) : (outcome.AuditId, null);
+    }
+
+    public ToolOutcome? FindOutcome(string auditId) => kernel.Invoker.Find(auditId);
+
+    private static byte[] GetArguments(StoredPowerPlan plan, PowerPlanStep step) =>
+        Encoding.UTF8.GetBytes((plan.GetArguments() with { Step = step }).ToJson());
+
+    // The gate checks a power plan as a schedule, and calls it one.
+    private static string Describe(Verdict verdict) =>
+        verdict
+            .Why.Replace("Create the schedule again", "Set up the power plan again", StringComparison.Ordinal)
+            .Replace(" schedule", " power plan", StringComparison.Ordinal);
+}

@@ -1,0 +1,34 @@
+using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Ups;
+
+namespace Jarvis.Server.Automation.Power.Plans;
+
+/// <summary>Finds what would keep a power plan from shutting its cluster down in time.</summary>
+internal sealed class PowerPlanReadiness(PowerPlanInvoker invoker, ShutdownPlanner planner, IUpsStatusSource upses)
+{
+    public async Task<List<string>> FindProblemsAsync(
+        LiveCluster cluster,
+        StoredPowerPlan plan,
+        ShutdownSurvey survey,
+        CancellationToken cancellationToken
+    )
+    {
+        await upses.LoadAsync(cancellationToken);
+        var settings = plan.GetArguments().Settings;
+        var ups = upses.Find(settings.Ups);
+        var (expectedSeconds, _) = ShutdownOrder.Estimate(
+            survey.Guests,
+            ShutdownPlanner.HasHaGuests(cluster, survey.Nodes.Select(node => node.Name))
+        );
+        string?[] problems =
+        [
+            await invoker.FindRefusalAsync(cluster.Key, plan, PowerPlanStep.ShutDown, cancellationToken),
+            ups is null
+                ? "Its UPS was removed. Set up the power plan again."
+                : PowerPlanText.DescribeShortBattery(settings, ups, expectedSeconds),
+            await planner.FindMissingPrivilegeAsync(cluster, survey, cancellationToken),
+        ];
+        return [.. problems.OfType<string>()];
+    }
+}

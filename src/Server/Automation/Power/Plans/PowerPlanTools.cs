@@ -1,0 +1,248 @@
+using System.ComponentModel;
+using Jarvis.Safety;
+using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Ups;
+
+namespace Jarvis.Server.Automation.Power.Plans;
+
+/// <summary>The tool that sets up a power plan, and the tool that the plan then calls.</summary>
+internal sealed class PowerPlanTools(
+    ShutdownPlanner planner,
+    ShutdownSurveyor surveyor,
+    PowerSequenceRunner runner,
+    PowerSequenceStore sequences,
+    PowerSettingsStore store,
+    PowerReporter reporter,
+    IUpsStatusSource upses,
+    TimeProvider time
+)
+{
+    [
+        Tool(
+            Tier.Orange,
+            Outside = false,
+            MinRole = Role.Admin,
+            UserOnly = true,
+            CanIncludeProtected = true,
+            Plan = nameof(PlanSetAsync)
+        ),
+        ClusterWide
+    ]
+    [Description(
+        "Sets up a cluster's power plan: in a power cut it stops unimportant guests, shuts down the cluster, and starts "
+            + "it again afterwards, under this one approval. A new plan only reports what it would do until it is armed."
+    )]
+    [Examples(
+        "set up a power plan",
+        "shut down automatically in a power cut",
+        "protect the cluster from a blackout",
+        "what should happen when the UPS battery runs low"
+    )]
+    [ReadBack("the stored power plan")]
+    public async Task<string> SetPowerPlanAsync(
+        PowerPlanSettings settings,
+        ToolRun run,
+        [Description(ShutdownPlanner.IncludeDescription)] IReadOnlyList<string>? includeProtected = null,
+        ClusterKey? cluster = null
+    )
+    {
+        var liveCluster = planner.GetCluster(cluster);
+        var approval = run.ScheduleApproval ?? throw new InvalidOperationException("The power plan is not approved.");
+        var saved = await store.UpdateAsync(liveCluster.Key, current =>
+            current with
+            {
+                Plan = new(
+                    approval,
+                    run.Caller.Person!,
+                    run.Caller.AccountId,
+                    time.GetUtcNow(),
+                    current.Plan?.Mode ?? PowerPlanMode.ReportOnly
+                ),
+
+                // After a restart, a shutdown can be due before Jarvis has found its own guest again.
+                Shutdown = current.Shutdown with
+                {
+                    JarvisGuest = surveyor.FindJarvis(liveCluster, current.Shutdown).Guest,
+                },
+            }
+        );
+        reporter.PublishChange(liveCluster.Key, run.Caller.Person, $"Set up the power plan of {liveCluster.Key}.");
+        await run.VerifyAsync(async token =>
+            (await store.GetAsync(liveCluster.Key, token)).Plan?.Approval.Arguments == approval.Arguments
+                ? Verification.Verified("the power plan is stored")
+                : Verification.Contradicted("the power plan is not stored")
+        );
+        return saved.Plan!.Mode is PowerPlanMode.Armed
+            ? "Saved the power plan. It is armed."
+            : "Saved the power plan. It only reports what it would do until you arm it on the Power page.";
+    }
+
+    [
+        Tool(
+            Tier.Orange,
+            Outside = true,
+            MinRole = Role.Admin,
+            CanIncludeProtected = true,
+            TimeoutSeconds = ClusterPowerTools.TimeoutSeconds,
+            Plan = nameof(PlanRunAsync)
+        ),
+        ClusterWide
+    ]
+    [Description("Runs one step of a power plan. Only the approved power plan itself can call it.")]
+    [Examples(
+        "a step of the power plan",
+        "the power plan's automatic shutdown",
+        "the power plan's automatic start",
+        "early stop on battery"
+    )]
+    [ReadBack("the status of the nodes and guests")]
+    public async Task<PowerSequenceReport> RunPowerPlanAsync(
+        PowerPlanStep step,
+        PowerPlanSettings settings,
+        ToolRun run,
+        [Description(ShutdownPlanner.IncludeDescription)] IReadOnlyList<string>? includeProtected = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var liveCluster = planner.GetCluster(cluster);
+        var outage = (await store.GetAsync(liveCluster.Key, cancellationToken)).Outage;
+        return step switch
+        {
+            PowerPlanStep.StopEarly => await runner.StopEarlyAsync(liveCluster, outage, run, cancellationToken),
+            PowerPlanStep.ShutDown => await runner.ShutDownAsync(
+                liveCluster,
+                null,
+                includeProtected ?? [],
+                outage,
+                run,
+                cancellationToken
+            ),
+            _ => await runner.StartAsync(
+                liveCluster,
+                await GetOwnSequenceAsync(liveCluster, cancellationToken),
+                run,
+                cancellationToken
+            ),
+        };
+    }
+
+    private async Task<Plan> PlanSetAsync(
+        PowerPlanSettings settings,
+        IReadOnlyList<string>? includeProtected,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var liveCluster = planner.GetCluster(cluster);
+        await upses.LoadAsync(cancellationToken);
+        var ups = upses.Find(settings.Ups)
+            ?? throw new WrongStateException("There is no such UPS. Add it under Settings → UPS.", "settings");
+        if (ups.Cluster != liveCluster.Key)
+        {
+            throw new WrongStateException(
+                $"{ups.Name} does not power {liveCluster.Key}. Change that under Settings → UPS.",
+                "settings"
+            );
+        }
+
+        if (settings.StartChargePercent <= settings.ShutdownChargePercent)
+        {
+            throw new WrongStateException(
+                "The charge for the start must be higher than the charge for the shutdown.",
+                "settings"
+            );
+        }
+
+        var (shutdown, survey) = await planner.PlanAsync(liveCluster, null, cancellationToken);
+        var early = (settings.EarlyGuests ?? [])
+            .Distinct()
+            .Select(vmid => GetEarlyGuest(liveCluster, survey, vmid))
+            .ToList();
+        var (expectedSeconds, _) = ShutdownOrder.Estimate(
+            survey.Guests,
+            ShutdownPlanner.HasHaGuests(liveCluster, survey.Nodes.Select(node => node.Name))
+        );
+        var isArmed = (await store.GetAsync(liveCluster.Key, cancellationToken)).Plan?.Mode is PowerPlanMode.Armed;
+        return new()
+        {
+            Summary = $"In a power cut at {ups.Name}:",
+            Changes = [.. PowerPlanText.GetChanges(settings, early), .. shutdown.Changes],
+            Warnings =
+            [
+                isArmed
+                    ? "This approval covers every power cut until the plan is deleted. The plan stays armed."
+                    : "This approval covers every power cut until the plan is deleted. The plan only reports what it would do until an administrator arms it.",
+                .. PowerPlanText.GetWarnings(settings, ups, survey, expectedSeconds),
+                .. shutdown.Warnings,
+            ],
+            Undo = "delete the power plan on the Power page",
+            Schedules = new(
+                PowerPlanArguments.Tool,
+                new PowerPlanArguments(PowerPlanStep.ShutDown, settings, includeProtected, liveCluster.Key).ToJson()
+            )
+            {
+                Title = "“Run power plan”",
+            },
+        };
+    }
+
+    /// <summary>Makes no call to Proxmox, whose slowness must not refuse a shutdown on battery.</summary>
+    private async Task<Plan> PlanRunAsync(
+        PowerPlanStep step,
+        PowerPlanSettings settings,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var liveCluster = planner.GetCluster(cluster);
+        if (step is PowerPlanStep.Start)
+        {
+            var sequence = await GetOwnSequenceAsync(liveCluster, cancellationToken);
+            return ShutdownPlanText.CreateStartPlan(sequence, PowerSequenceRunner.GetNodesToWake(sequence));
+        }
+
+        var nodes = ShutdownPlanner.GetRunningNodes(liveCluster);
+        if (step is PowerPlanStep.ShutDown)
+        {
+            return new()
+            {
+                Summary = $"Shut down {liveCluster.Key}, and start it again when the power is back.",
+                Touches = ShutdownPlanner.GetTargets(liveCluster, nodes),
+            };
+        }
+
+        var guests = PowerFactsReader.FindRunningEarlyGuests(liveCluster, settings);
+        return new()
+        {
+            Summary = $"Shut down {Plural.Format(guests.Count, "guest")} to save the battery.",
+            Touches = guests.ConvertAll(guest => new PlannedTarget(
+                new(Kind.Guest, PlanText.FormatNumber(guest.Vmid), liveCluster.Key),
+                Effect.Interrupts
+            )),
+        };
+    }
+
+    private async Task<PowerSequence> GetOwnSequenceAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+        await sequences.FindOpenAsync(cluster.Key, null, cancellationToken) is { IsAutomatic: true } sequence
+            ? sequence
+            : throw new WrongStateException($"The power plan has not shut down {cluster.Key}.");
+
+    private static string GetEarlyGuest(LiveCluster cluster, ShutdownSurvey survey, int vmid)
+    {
+        if (cluster.Current.Guest(vmid) is not { Missing: false, Template: false } guest)
+        {
+            throw new WrongStateException($"{cluster.Key} has no guest {vmid}.", "settings");
+        }
+
+        return survey.Guests.Any(other => other.Vmid == vmid && (other.StopsWithNode || other.ServedStorages.Count > 0))
+            ? throw new WrongStateException(
+                $"{guest.DisplayName} cannot stop early: it runs Jarvis or provides a storage.",
+                "settings"
+            )
+            : guest.DisplayName;
+    }
+}

@@ -1,0 +1,242 @@
+using Jarvis.Safety;
+using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Workers;
+using Jarvis.Server.Ups;
+
+namespace Jarvis.Server.Automation.Power.Plans;
+
+/// <summary>Follows the UPS of each power plan, and starts or pauses the plan's steps.</summary>
+internal sealed class PowerPlanWorker(
+    PowerSettingsStore settingsStore,
+    PowerSequenceStore sequences,
+    PowerSequenceTracker tracker,
+    PowerPlanInvoker invoker,
+    PowerReporter reporter,
+    IUpsStatusSource upses,
+    LiveClusters clusters,
+    TimeProvider time,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "power plans")
+{
+    private static readonly TimeSpan ShutdownRetryDelay = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan StartRetryDelay = TimeSpan.FromMinutes(2);
+
+    /// <summary>The run of each cluster's plan, or its last one if that failed.</summary>
+    private readonly Dictionary<string, PlanRun> _runs = new(StringComparer.Ordinal);
+
+    protected override TimeSpan Period => TimeSpan.FromSeconds(5);
+
+    protected override bool IsIdle => settingsStore.HasNoPlans;
+
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        settingsStore.Changed += Wake;
+        return base.StartAsync(cancellationToken);
+    }
+
+    protected override async Task TickAsync(CancellationToken cancellationToken)
+    {
+        foreach (var settings in await settingsStore.ListAsync(cancellationToken))
+        {
+            if (settings.Plan is { } plan && clusters.Find(settings.Cluster) is { } cluster)
+            {
+                await upses.LoadAsync(cancellationToken);
+                await EvaluateAsync(cluster, plan, settings.Outage, cancellationToken);
+            }
+        }
+    }
+
+    private async Task EvaluateAsync(
+        LiveCluster cluster,
+        StoredPowerPlan plan,
+        PowerOutage? previous,
+        CancellationToken cancellationToken
+    )
+    {
+        var settings = plan.GetArguments().Settings;
+        var ups = upses.Find(settings.Ups);
+        var now = time.GetUtcNow();
+        var outage = PowerPlanPolicy.Update(previous, settings, ups, now);
+        await SaveAsync(cluster, outage);
+        if (IsBusy(cluster, ups, outage, now))
+        {
+            return;
+        }
+
+        var sequence = await sequences.FindOpenAsync(cluster.Key, null, cancellationToken);
+        if (
+            outage is not null
+            && sequence is { IsEarlyStop: true, State: PowerSequenceState.Paused, Step: PowerSequenceStep.StopGuests }
+        )
+        {
+            outage = outage with { IsEarlyStopDone = true };
+        }
+
+        var step = PowerPlanPolicy.Decide(
+            settings,
+            ups,
+            outage,
+            PowerFactsReader.Read(cluster, sequence, settings, now),
+            now
+        );
+        outage =
+            plan.Mode is PowerPlanMode.Armed
+                ? await RunAsync(cluster, plan, step, outage, cancellationToken)
+                : Report(cluster, settings, step, outage);
+
+        var hasWork =
+            plan.Mode is PowerPlanMode.Armed
+            && sequence is { IsAutomatic: true, State: not PowerSequenceState.Incomplete };
+        if (outage is not null && PowerPlanPolicy.HasMains(ups) && !hasWork)
+        {
+            reporter.PublishOutageEnd(cluster.Key, outage, now);
+            outage = null;
+        }
+
+        await SaveAsync(cluster, outage);
+    }
+
+    /// <summary>Whether a run is still going. Asks it to pause if the power has changed.</summary>
+    private bool IsBusy(LiveCluster cluster, UpsStatus? ups, PowerOutage? outage, DateTimeOffset now)
+    {
+        if (_runs.GetValueOrDefault(cluster.Key) is { FailedAt: null } run)
+        {
+            var outcome = invoker.FindOutcome(run.AuditId);
+            if (outcome is ToolOutcome.Running)
+            {
+                if (PowerPlanPolicy.FindPauseReason(run.Step, ups, outage) is { } reason)
+                {
+                    tracker.RequestPause(cluster.Key, reason);
+                }
+
+                return true;
+            }
+
+            if (outcome is ToolOutcome.Completed)
+            {
+                _runs.Remove(cluster.Key);
+            }
+            else
+            {
+                _runs[cluster.Key] = run with { FailedAt = now };
+            }
+        }
+
+        return false;
+    }
+
+    private async Task<PowerOutage?> RunAsync(
+        LiveCluster cluster,
+        StoredPowerPlan plan,
+        PowerPlanStep? step,
+        PowerOutage? outage,
+        CancellationToken cancellationToken
+    )
+    {
+        var now = time.GetUtcNow();
+        if (tracker.IsActive(cluster.Key))
+        {
+            if (step is PowerPlanStep.ShutDown)
+            {
+                // The plan takes over from a user's run, which may be a start or concern only one node.
+                tracker.RequestPause(cluster.Key, "the power plan must shut down the cluster");
+            }
+
+            return outage;
+        }
+
+        var isFirstPollPending = cluster.Current.View.Header is { ObservedAt: null, UnreachableSince: null };
+        if (isFirstPollPending && !cluster.Entry.Paused)
+        {
+            return outage;
+        }
+
+        if (step is not { } due)
+        {
+            // A refusal is reported when the cut begins, while there is still time to act.
+            var isAhead =
+                outage is { ReportedRefusal: null, ShutdownReason: null }
+                && now - outage.OnBatterySince >= PowerPlanPolicy.MinCutDuration;
+            return isAhead && TargetResolver.GetReadProblem(cluster) is null
+                ? ReportRefusal(
+                    cluster,
+                    PowerPlanStep.ShutDown,
+                    await invoker.FindRefusalAsync(cluster.Key, plan, PowerPlanStep.ShutDown, cancellationToken),
+                    outage
+                )
+                : outage;
+        }
+
+        var retryDelay = due is PowerPlanStep.Start ? StartRetryDelay : ShutdownRetryDelay;
+        if (_runs.GetValueOrDefault(cluster.Key) is { } last && last.Step == due && now - last.FailedAt < retryDelay)
+        {
+            return outage;
+        }
+
+        var (auditId, refusal) = await invoker.StartAsync(cluster.Key, plan, due, cancellationToken);
+        if (auditId is not null)
+        {
+            _runs[cluster.Key] = new(auditId, due);
+        }
+
+        return ReportRefusal(cluster, due, refusal, outage);
+    }
+
+    /// <summary>Without an outage, the alert about the unfinished shutdown reports it instead.</summary>
+    private PowerOutage? ReportRefusal(LiveCluster cluster, PowerPlanStep step, string? refusal, PowerOutage? outage)
+    {
+        if (refusal is null || outage is null)
+        {
+            return outage;
+        }
+
+        var action = step is PowerPlanStep.Start ? "start" : "shut down";
+        var message = $"The power plan cannot {action} {cluster.Key}. {refusal}";
+        if (message != outage.ReportedRefusal)
+        {
+            reporter.PublishRefusal(cluster.Key, message);
+        }
+
+        return outage with
+        {
+            ReportedRefusal = message,
+        };
+    }
+
+    private PowerOutage? Report(
+        LiveCluster cluster,
+        PowerPlanSettings settings,
+        PowerPlanStep? step,
+        PowerOutage? outage
+    )
+    {
+        if (step is PowerPlanStep.StopEarly && outage is not null)
+        {
+            var names = PowerFactsReader
+                .FindRunningEarlyGuests(cluster, settings)
+                .ConvertAll(guest => guest.DisplayName);
+            reporter.PublishWouldStop(cluster.Key, names);
+            return outage with { IsEarlyStopDone = true };
+        }
+
+        if (step is PowerPlanStep.ShutDown && outage is { IsShutdownReported: false, ShutdownReason: { } reason })
+        {
+            reporter.PublishWouldShutDown(cluster.Key, reason);
+            return outage with { IsShutdownReported = true };
+        }
+
+        return outage;
+    }
+
+    private Task SaveAsync(LiveCluster cluster, PowerOutage? outage) =>
+        settingsStore.UpdateAsync(cluster.Key, settings =>
+            settings with
+            {
+                Outage = settings.Plan is null ? null : outage,
+            }
+        );
+
+    private sealed record PlanRun(string AuditId, PowerPlanStep Step, DateTimeOffset? FailedAt = null);
+}

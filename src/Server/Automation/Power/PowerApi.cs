@@ -1,0 +1,129 @@
+using System.Security.Claims;
+using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Jarvis.Server.Automation.Power;
+
+/// <summary>
+/// The <c>/api/power</c> endpoints. They work while the kill switch is on. Tools shut down and start a cluster and set
+/// up its power plan, because that needs an approval.
+/// </summary>
+internal static class PowerApi
+{
+    public static void MapPower(this IEndpointRouteBuilder app)
+    {
+        var power = app.MapGroup("/api/power")
+            .WithTags("Power")
+            .ProducesProblem(400)
+            .ProducesProblem(404)
+            .ProducesProblem(503);
+        power
+            .MapGet("", GetOverviewAsync)
+            .RequireAuthorization("viewer")
+            .WithSummary("Returns a cluster's power plan and its latest shutdowns.");
+        power
+            .MapGet("/readiness", GetReadinessAsync)
+            .RequireAuthorization("operator")
+            .WithSummary("Returns the shutdown order, its duration, and who wakes the first node.");
+        power
+            .MapPut("/order", SaveOrderAsync)
+            .RequireAuthorization("admin")
+            .WithMetadata(new RequestSizeLimitAttribute(128 * 1024))
+            .WithSummary("Saves the shutdown order.");
+        power
+            .MapPatch("/plan", SetModeAsync)
+            .RequireAuthorization("admin")
+            .WithMetadata(new RequestSizeLimitAttribute(1024))
+            .WithSummary("Arms the power plan, or sets it to report only.");
+        power
+            .MapDelete("/plan", DeletePlanAsync)
+            .RequireAuthorization("admin")
+            .WithSummary("Deletes the power plan and revokes its approval.");
+        power
+            .MapDelete("/sequences/{id:guid}", DiscardAsync)
+            .RequireAuthorization("admin")
+            .ProducesProblem(409)
+            .WithSummary("Closes an unfinished shutdown without restoring anything.");
+    }
+
+    private static async Task<Results<Ok<PowerOverview>, ProblemHttpResult>> GetOverviewAsync(
+        string? cluster,
+        LiveClusters clusters,
+        PowerService power,
+        CancellationToken cancellationToken
+    ) =>
+        ClusterApi.Find(clusters, cluster, out var problem) is { } match
+            ? TypedResults.Ok(await power.GetOverviewAsync(match, cancellationToken))
+            : problem!;
+
+    private static async Task<Results<Ok<PowerReadiness>, ProblemHttpResult>> GetReadinessAsync(
+        string? cluster,
+        LiveClusters clusters,
+        PowerService power,
+        CancellationToken cancellationToken
+    )
+    {
+        if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
+        {
+            return problem!;
+        }
+
+        var (readiness, error) = await power.GetReadinessAsync(match, cancellationToken);
+        return readiness is null ? error!.ToProblem() : TypedResults.Ok(readiness);
+    }
+
+    private static Task<Results<NoContent, ProblemHttpResult>> SaveOrderAsync(
+        string? cluster,
+        ShutdownSettings settings,
+        LiveClusters clusters,
+        PowerService power,
+        ClaimsPrincipal user
+    ) => ChangeAsync(clusters, cluster, match => power.SaveShutdownSettingsAsync(match, settings, user.Identity?.Name));
+
+    private static Task<Results<NoContent, ProblemHttpResult>> SetModeAsync(
+        string? cluster,
+        PowerPlanModeRequest request,
+        LiveClusters clusters,
+        PowerService power,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    ) =>
+        ChangeAsync(clusters, cluster, match =>
+            power.SetModeAsync(match, request.Mode, user.Identity?.Name, cancellationToken)
+        );
+
+    private static Task<Results<NoContent, ProblemHttpResult>> DeletePlanAsync(
+        string? cluster,
+        LiveClusters clusters,
+        PowerService power,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    ) => ChangeAsync(clusters, cluster, match => power.DeletePlanAsync(match, user.Identity?.Name, cancellationToken));
+
+    private static Task<Results<NoContent, ProblemHttpResult>> DiscardAsync(
+        Guid id,
+        string? cluster,
+        LiveClusters clusters,
+        PowerService power,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    ) => ChangeAsync(clusters, cluster, match => power.DiscardAsync(match, id, user.Identity?.Name, cancellationToken));
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> ChangeAsync(
+        LiveClusters clusters,
+        string? cluster,
+        Func<LiveCluster, Task<ApiError?>> change
+    )
+    {
+        if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
+        {
+            return problem!;
+        }
+
+        return await change(match) is { } error ? error.ToProblem() : TypedResults.NoContent();
+    }
+}

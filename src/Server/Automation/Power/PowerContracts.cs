@@ -1,0 +1,54 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Jarvis.Server.Automation.Power.Plans;
+using Jarvis.Server.Automation.Power.Sequences;
+
+namespace Jarvis.Server.Automation.Power;
+
+/// <summary>A cluster's power plan, and its open and latest shutdowns, newest first.</summary>
+public sealed record PowerOverview(PowerPlanView? Plan, IReadOnlyList<PowerSequence> Sequences);
+
+/// <summary>A power plan under its standing approval.</summary>
+public sealed record PowerPlanView
+{
+    public required PowerPlanMode Mode { get; init; }
+    public required PowerPlanSettings Settings { get; init; }
+    public required IReadOnlyList<string> IncludeProtected { get; init; }
+
+    /// <summary>The state of the power, and what the plan is waiting for.</summary>
+    public required string Status { get; init; }
+
+    /// <summary>Why the safety gate would refuse the shutdown now, such as the kill switch. Otherwise null.</summary>
+    public required string? Refusal { get; init; }
+    public required string CreatedBy { get; init; }
+    public required string ApprovedBy { get; init; }
+    public required DateTimeOffset CreatedAt { get; init; }
+}
+
+/// <summary>What a shutdown of the cluster would do now, and what it depends on.</summary>
+public sealed record PowerReadiness
+{
+    public required ShutdownSettings Settings { get; init; }
+
+    /// <summary>The online nodes, in the order in which they are powered off.</summary>
+    public required IReadOnlyList<SequenceNode> Nodes { get; init; }
+
+    /// <summary>Their guests, also the stopped ones, by stage.</summary>
+    public required IReadOnlyList<SequenceGuest> Guests { get; init; }
+    public required IReadOnlyList<ProtectedResource> Protected { get; init; }
+    public required int ExpectedSeconds { get; init; }
+
+    /// <summary>The duration if every guest has to be forced off.</summary>
+    public required int MaxSeconds { get; init; }
+    public required WakeAdvice Wake { get; init; }
+    public required IReadOnlyList<string> Warnings { get; init; }
+}
+
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+public sealed record PowerPlanModeRequest([property: JsonRequired] PowerPlanMode Mode);
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSerializable(typeof(PowerOverview))]
+[JsonSerializable(typeof(PowerPlanModeRequest))]
+[JsonSerializable(typeof(PowerReadiness))]
+internal sealed partial class PowerJson : JsonSerializerContext;

@@ -1,0 +1,89 @@
+using System.Data.Common;
+using Jarvis.Server.Automation.Power.Plans;
+using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Detection;
+
+namespace Jarvis.Server.Automation.Power;
+
+/// <summary>
+/// Tells the monitor what the sequences have shut down, so that an outage raises no alert per guest or node. A sequence
+/// that nobody finishes must not silence a running cluster, so the cover shrinks once the cluster is back.
+/// </summary>
+internal sealed class PowerDowntimeSource(
+    PowerSequenceStore sequences,
+    PowerSettingsStore settings,
+    PowerSequenceTracker tracker,
+    TimeProvider time
+) : IPlannedDowntimeSource
+{
+    /// <summary>The time for Proxmox's statistics and the poller to catch up with a run.</summary>
+    private static readonly TimeSpan SettleTime = TimeSpan.FromMinutes(2);
+
+    /// <summary>The power plan waits this long for the battery at most.</summary>
+    private static readonly TimeSpan MaxPlanWait = TimeSpan.FromHours(7);
+
+    public async Task<PlannedDowntime?> FindAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    {
+        List<PowerSequence> relevant;
+        try
+        {
+            relevant = (await sequences.ListAsync(cluster.Key, cancellationToken)).FindAll(s =>
+                s.IsOpen() || IsSettling(s)
+            );
+        }
+        catch (DbException)
+        {
+            // The database reports its own errors. Detection must continue without it.
+            return null;
+        }
+
+        if (relevant.Count == 0)
+        {
+            return null;
+        }
+
+        var snapshot = cluster.Current;
+        var isClusterUp = snapshot.View.Header is { UnreachableSince: null, Error: null, Quorate: true };
+        var isWholeCluster = false;
+        HashSet<string> nodes = new(StringComparer.Ordinal);
+        HashSet<int> guests = [];
+        foreach (var sequence in relevant)
+        {
+            var isAttended = await IsAttendedAsync(sequence, cancellationToken);
+            var isUnfinished = sequence.State is not (PowerSequenceState.Incomplete or PowerSequenceState.Completed);
+            var mayBeOff = isUnfinished && sequence.Nodes.Any(node => node.PowerOffRequestedAt is not null);
+            var affectsAll = !sequence.IsEarlyStop && (sequence.Node is null || snapshot.View.Nodes.Count <= 1);
+            isWholeCluster |= affectsAll && (isAttended || (mayBeOff && !isClusterUp));
+            nodes.UnionWith(
+                sequence
+                    .Nodes.Where(node =>
+                        isAttended || (mayBeOff && snapshot.Node(node.Name)?.Status is not NodeStatus.Online)
+                    )
+                    .Select(node => node.Name)
+            );
+            guests.UnionWith(
+                sequence.Guests.Where(g => g.IsStopRequested && (isAttended || !g.IsRestored)).Select(g => g.Vmid)
+            );
+        }
+
+        return new(isWholeCluster, nodes, guests);
+    }
+
+    /// <summary>Whether a run works on the sequence or just did, or the armed power plan is going to.</summary>
+    public async Task<bool> IsAttendedAsync(PowerSequence sequence, CancellationToken cancellationToken)
+    {
+        if (tracker.IsRunning(sequence) || IsSettling(sequence))
+        {
+            return true;
+        }
+
+        return sequence
+                is { IsAutomatic: true, State: not (PowerSequenceState.Incomplete or PowerSequenceState.Completed) }
+            && time.GetUtcNow() - sequence.UpdatedAt < MaxPlanWait
+            && (await settings.GetAsync(sequence.Cluster, cancellationToken)).Plan
+                is { Mode: PowerPlanMode.Armed, DisabledReason: null };
+    }
+
+    private bool IsSettling(PowerSequence sequence) => time.GetUtcNow() - sequence.UpdatedAt < SettleTime;
+}

@@ -1,0 +1,33 @@
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Http;
+
+namespace Jarvis.Server.Automation.Power;
+
+/// <summary>Turns the events of <see cref="PowerReporter"/> into messages that are not held back for grouping.</summary>
+internal sealed class PowerNotifier() : EventNotifier("power")
+{
+    public override Notification? Create(EventRow row)
+    {
+        var isProblem = row.Event.Severity >= Severity.Warning;
+        if (!isProblem && row.Event.Type is not PowerReporter.SummaryEvent)
+        {
+            return null;
+        }
+
+        var summary = row.Event.Summary;
+        var titleLength = summary.IndexOf(". ", StringComparison.Ordinal) is >= 0 and var end
+            ? end + 1
+            : summary.Length;
+        var kind = isProblem ? NotificationKind.Problem : NotificationKind.Message;
+        return CreateBasic(row, GetThread(row.Id), kind, DashboardLinks.Power(row.Event.Cluster)) with
+        {
+            Title = summary[..titleLength],
+            Text = summary[titleLength..],
+            Urgent = isProblem,
+        };
+    }
+
+    public static string GetThread(long eventId) => $"power {eventId}";
+}

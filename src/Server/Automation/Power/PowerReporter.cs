@@ -1,0 +1,192 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using Jarvis.Server.Automation.Power.Plans;
+using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Ups;
+
+namespace Jarvis.Server.Automation.Power;
+
+/// <summary>
+/// Logs the story of an outage. The UPS's own alert opens it; this class adds the message before the shutdown and the
+/// summary.
+/// </summary>
+internal sealed class PowerReporter(
+    EventLog events,
+    NotificationEventConsumer consumer,
+    NotificationOutbox outbox,
+    TimeProvider time
+)
+{
+    public const string SummaryEvent = "power.summary";
+    private const int MaxSummaryLength = 1400;
+    private const int MaxDeliveries = 50;
+
+    /// <summary>A slow channel must not use up the battery.</summary>
+    private static readonly TimeSpan DeliveryTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan DeliveryPollInterval = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>The last failure of each cluster's power plan, which retries by itself.</summary>
+    private readonly ConcurrentDictionary<string, (Guid Sequence, string Message)> _lastFailures = new(
+        StringComparer.Ordinal
+    );
+
+    /// <summary>Sends the message before the shutdown, once per sequence, and waits briefly for its delivery.</summary>
+    public async Task AnnounceAsync(PowerSession session, string? reason, CancellationToken cancellationToken)
+    {
+        var sequence = session.Sequence;
+        if (sequence.IsAnnounced)
+        {
+            return;
+        }
+
+        await session.RequireMayContinueAsync(cancellationToken);
+        await session.SaveAsync(s => s with { IsAnnounced = true });
+        var own = sequence.Nodes.FirstOrDefault(node => node.RunsJarvis);
+        var cause = sequence.IsAutomatic ? $", because {reason ?? "the power is out"}" : $" for {sequence.RequestedBy}";
+        var outlook = (own, sequence.IsAutomatic) switch
+        {
+            (null, true) => "Jarvis will start it again when the power is back.",
+            (null, false) => "To start it again, open the Power page.",
+            (_, true) => $"Jarvis goes down with {own.Name}, and continues when that node has booted.",
+            _ => $"Jarvis goes down with {own.Name}. After you have powered it on, open the Power page.",
+        };
+        var severity = sequence switch
+        {
+            { IsAutomatic: true } => Severity.Critical,
+            { Node: not null } when own is null => Severity.Info,
+            _ => Severity.Warning,
+        };
+        try
+        {
+            var message = CreateEvent(
+                "power.shutting-down",
+                severity,
+                sequence.Cluster,
+                $"Shutting down {sequence.GetSubject()}{cause}. {outlook}"
+            );
+            await WaitForDeliveryAsync(await events.AppendAsync(message, cancellationToken), cancellationToken);
+        }
+        catch (Exception e) when (e is EventLogUnavailableException or DbException)
+        {
+            // The shutdown matters more than its message.
+        }
+    }
+
+    public static string Summarize(PowerSequence sequence, DateTimeOffset now)
+    {
+        var duration = UpsText.FormatDuration((now - (sequence.OutageStartedAt ?? sequence.StartedAt)).TotalSeconds);
+        var origin = sequence.IsAutomatic ? "the power failed" : "the shutdown began";
+        if (sequence.StartProblems.Count > 0)
+        {
+            return $"Not everything in {sequence.GetSubject()} is back, {duration} after {origin}.";
+        }
+
+        var guests = Plural.Format(sequence.Guests.Count(guest => guest.WasRunning), "guest");
+        return sequence.IsEarlyStop
+            ? $"Restarted {guests} of {sequence.Cluster}, {duration} after {origin}. The cluster stayed on."
+            : $"{sequence.GetSubject()} is running again with {guests}, {duration} after {origin}.";
+    }
+
+    public void PublishSummary(PowerSequence sequence)
+    {
+        var severity = sequence.StartProblems.Count == 0 ? Severity.Info : Severity.Warning;
+        string?[] sentences = [sequence.Message, .. sequence.StartProblems, .. sequence.ShutdownProblems];
+        events.TryPost(CreateEvent(SummaryEvent, severity, sequence.Cluster, string.Join(' ', sentences)));
+    }
+
+    public void PublishFailure(PowerSequence sequence, string message, bool isRetried)
+    {
+        var failure = (sequence.Id, message);
+        if (isRetried && _lastFailures.GetValueOrDefault(sequence.Cluster) == failure)
+        {
+            return;
+        }
+
+        _lastFailures[sequence.Cluster] = failure;
+        var summary = string.Join(' ', sequence.StartProblems.Prepend(message));
+        events.TryPost(
+            CreateEvent("power.failed", isRetried ? Severity.Critical : Severity.Warning, sequence.Cluster, summary)
+        );
+    }
+
+    public void PublishRefusal(string cluster, string message) =>
+        events.TryPost(CreateEvent("power.refused", Severity.Critical, cluster, message));
+
+    public void PublishWouldStop(string cluster, IReadOnlyList<string> guests) =>
+        events.TryPost(
+            CreateEvent(
+                "power.would-stop",
+                Severity.Info,
+                cluster,
+                $"The power plan would shut down {NameList.Format(guests, 10)} now, but only reports."
+            )
+        );
+
+    public void PublishWouldShutDown(string cluster, string reason) =>
+        events.TryPost(
+            CreateEvent(
+                "power.would-shut-down",
+                Severity.Critical,
+                cluster,
+                $"The power plan would shut down {cluster} now, because {reason}. It only reports, so nothing is shut down. "
+                    + "Arm it on the Power page, or shut down the cluster yourself."
+            )
+        );
+
+    /// <summary>Closes an outage in which the plan only reported. Any other ends with the summary of its start.</summary>
+    public void PublishOutageEnd(string cluster, PowerOutage outage, DateTimeOffset now)
+    {
+        if (outage.IsShutdownReported)
+        {
+            var duration = UpsText.FormatDuration((now - outage.StartedAt).TotalSeconds);
+            var summary =
+                $"The power is back after {duration}. The power plan would start {cluster} again once the battery has recovered.";
+            events.TryPost(CreateEvent(SummaryEvent, Severity.Info, cluster, summary));
+        }
+    }
+
+    public void PublishChange(string cluster, string? user, string summary) =>
+        events.TryPost(
+            CreateEvent("power.changed", Severity.Info, cluster, summary) with
+            {
+                Source = Source.User,
+                Actor = user,
+            }
+        );
+
+    private static NewEvent CreateEvent(string type, Severity severity, string cluster, string summary) =>
+        new()
+        {
+            Type = type,
+            Severity = severity,
+            Source = Source.System,
+            Summary = summary.Length <= MaxSummaryLength ? summary : $"{summary[..MaxSummaryLength]}…",
+            Cluster = cluster,
+        };
+
+    private async Task WaitForDeliveryAsync(long eventId, CancellationToken cancellationToken)
+    {
+        var deadline = time.GetUtcNow() + DeliveryTimeout;
+        while (time.GetUtcNow() < deadline)
+        {
+            if (consumer.LastProcessedId >= eventId)
+            {
+                var deliveries = await outbox.ListAsync(
+                    null,
+                    MaxDeliveries,
+                    PowerNotifier.GetThread(eventId),
+                    cancellationToken
+                );
+                if (!deliveries.Any(delivery => delivery.State is DeliveryState.Sending || delivery.DueAt < deadline))
+                {
+                    return;
+                }
+            }
+
+            await Task.Delay(DeliveryPollInterval, time, cancellationToken);
+        }
+    }
+}

@@ -1,0 +1,252 @@
+using Jarvis.Server.Automation.Power.Plans;
+using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Ups;
+
+namespace Jarvis.Server.Automation.Power;
+
+/// <summary>Reads and changes a cluster's power settings for the Power page. Tools do everything that changes a cluster.</summary>
+internal sealed class PowerService(
+    PowerSettingsStore store,
+    PowerSequenceStore sequences,
+    PowerSequenceTracker tracker,
+    ShutdownSurveyor surveyor,
+    ShutdownPlanner planner,
+    ShutdownProtection protection,
+    PowerPlanInvoker invoker,
+    PowerReporter reporter,
+    IUpsStatusSource upses,
+    TimeProvider time
+)
+{
+    private const int MinTimeoutSeconds = 10;
+    private const int MaxTimeoutSeconds = 1800;
+
+    private static ApiError NoPlan { get; } = ApiError.NotFound("POWER_PLAN_UNKNOWN", "The cluster has no power plan.");
+
+    public async Task<PowerOverview> GetOverviewAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    {
+        var settings = await store.GetAsync(cluster.Key, cancellationToken);
+        var list = (await sequences.ListAsync(cluster.Key, cancellationToken)).ConvertAll(s =>
+            s with
+            {
+                IsRunning = tracker.IsRunning(s),
+            }
+        );
+        if (settings.Plan is not { } plan)
+        {
+            return new(null, list);
+        }
+
+        await upses.LoadAsync(cancellationToken);
+        var arguments = plan.GetArguments();
+        var open = list.Find(sequence => sequence.IsOpen() && sequence.Node is null);
+        var step = open is { IsAutomatic: true } ? PowerPlanStep.Start : PowerPlanStep.ShutDown;
+        var canCheck = step is PowerPlanStep.Start || TargetResolver.GetReadProblem(cluster) is null;
+        var view = new PowerPlanView
+        {
+            Mode = plan.Mode,
+            Settings = arguments.Settings,
+            IncludeProtected = arguments.IncludeProtected ?? [],
+            Status = PowerPlanText.DescribeStatus(
+                plan,
+                upses.Find(arguments.Settings.Ups),
+                settings.Outage,
+                open,
+                time.GetUtcNow()
+            ),
+            Refusal = canCheck
+                ? await invoker.FindRefusalAsync(cluster.Key, plan, step, cancellationToken)
+                : plan.DisabledReason,
+            CreatedBy = plan.Owner,
+            ApprovedBy = plan.Approval.ApprovedBy,
+            CreatedAt = plan.CreatedAt,
+        };
+        return new(view, list);
+    }
+
+    public async Task<ApiResult<PowerReadiness>> GetReadinessAsync(
+        LiveCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        if (cluster.Entry.Paused || TargetResolver.GetReadProblem(cluster) is not null)
+        {
+            return ApiError.Unavailable(
+                "POWER_CLUSTER_UNREACHABLE",
+                "The shutdown order cannot be read while the cluster is off or unreachable."
+            );
+        }
+
+        await upses.LoadAsync(cancellationToken);
+        var settings = await store.GetAsync(cluster.Key, cancellationToken);
+        var nodes = ShutdownPlanner.GetRunningNodes(cluster);
+        var survey = await surveyor.ReadAsync(cluster, nodes, OptionalPlanRead.Timeout, cancellationToken);
+        var (expected, max) = ShutdownOrder.Estimate(survey.Guests, ShutdownPlanner.HasHaGuests(cluster, nodes));
+        var warnings = ShutdownPlanText.GetSetupWarnings(cluster, survey).ToList();
+        if (settings.Plan?.GetArguments().Settings is { } plan && upses.Find(plan.Ups) is { } ups)
+        {
+            warnings.InsertRange(0, PowerPlanText.GetWarnings(plan, ups, survey, expected));
+        }
+
+        if (await planner.FindMissingPrivilegeAsync(cluster, survey, cancellationToken) is { } denial)
+        {
+            warnings.Insert(0, denial);
+        }
+
+        return new PowerReadiness
+        {
+            Settings = settings.Shutdown,
+            Nodes = survey.Nodes,
+            Guests = survey.Guests,
+            Protected = await protection.ListAsync(cluster, nodes, cancellationToken),
+            ExpectedSeconds = expected,
+            MaxSeconds = max,
+            Wake = WakeAdvice.Create(survey),
+            Warnings = warnings,
+        };
+    }
+
+    /// <summary>Returns the error, or null.</summary>
+    public async Task<ApiError?> SaveShutdownSettingsAsync(LiveCluster cluster, ShutdownSettings settings, string? user)
+    {
+        if (Validate(cluster, settings) is { } problem)
+        {
+            return ApiError.BadRequest("POWER_ORDER_INVALID", problem);
+        }
+
+        await store.UpdateAsync(cluster.Key, current => current with { Shutdown = settings });
+        reporter.PublishChange(cluster.Key, user, $"Changed the shutdown order of {cluster.Key}.");
+        return null;
+    }
+
+    /// <summary>Returns the error, or null.</summary>
+    public async Task<ApiError?> SetModeAsync(
+        LiveCluster cluster,
+        PowerPlanMode mode,
+        string? user,
+        CancellationToken cancellationToken
+    )
+    {
+        var saved = await store.UpdateAsync(cluster.Key, current =>
+            current with
+            {
+                Plan = current.Plan is { } plan ? plan with { Mode = mode } : null,
+            }
+        );
+        if (saved.Plan is null)
+        {
+            return NoPlan;
+        }
+
+        if (mode is PowerPlanMode.ReportOnly)
+        {
+            await PausePlanAsync(cluster, "the power plan was set to report only", cancellationToken);
+        }
+
+        var summary =
+            mode is PowerPlanMode.Armed
+                ? $"Armed the power plan of {cluster.Key}."
+                : $"Set the power plan of {cluster.Key} to report only.";
+        reporter.PublishChange(cluster.Key, user, summary);
+        return null;
+    }
+
+    /// <summary>Deletes the plan and with it its approval. Returns the error, or null.</summary>
+    public async Task<ApiError?> DeletePlanAsync(LiveCluster cluster, string? user, CancellationToken cancellationToken)
+    {
+        if ((await store.GetAsync(cluster.Key, cancellationToken)).Plan is null)
+        {
+            return NoPlan;
+        }
+
+        await store.UpdateAsync(cluster.Key, current => current with { Plan = null, Outage = null });
+        await PausePlanAsync(cluster, "the power plan was deleted", cancellationToken);
+        reporter.PublishChange(cluster.Key, user, $"Deleted the power plan of {cluster.Key}.");
+        return null;
+    }
+
+    /// <summary>Closes a sequence without restoring anything. Returns the error, or null.</summary>
+    public async Task<ApiError?> DiscardAsync(
+        LiveCluster cluster,
+        Guid id,
+        string? user,
+        CancellationToken cancellationToken
+    )
+    {
+        // Holding the cluster keeps a run from starting in between.
+        if (!tracker.TryBegin(cluster.Key, id))
+        {
+            return ApiError.Conflict(
+                "POWER_SEQUENCE_RUNNING",
+                "A shutdown or start is running. Wait for it, or cancel it."
+            );
+        }
+
+        try
+        {
+            if (
+                (await sequences.ListAsync(cluster.Key, cancellationToken)).Find(s => s.Id == id && s.IsOpen())
+                is not { } sequence
+            )
+            {
+                return ApiError.NotFound(
+                    "POWER_SEQUENCE_UNKNOWN",
+                    "The shutdown was not found, or is already finished."
+                );
+            }
+
+            var summary =
+                $"Discarded the record of the shutdown of {sequence.GetSubject()} without restoring anything.";
+            await sequences.SaveAsync(sequence with { State = PowerSequenceState.Completed, Message = summary });
+            reporter.PublishChange(cluster.Key, user, summary);
+            return null;
+        }
+        finally
+        {
+            tracker.End(cluster.Key);
+        }
+    }
+
+    private static string? Validate(LiveCluster cluster, ShutdownSettings settings)
+    {
+        if (settings.TimeoutSeconds is < MinTimeoutSeconds or > MaxTimeoutSeconds)
+        {
+            return $"The timeout must be {MinTimeoutSeconds} to {MaxTimeoutSeconds} seconds.";
+        }
+
+        if (settings.Stages?.Any(stage => stage is null or { Count: 0 }) is true)
+        {
+            return "Each stage needs at least one guest.";
+        }
+
+        var vmids = settings.Stages?.SelectMany(stage => stage).ToList() ?? [];
+        if (vmids.Distinct().Count() < vmids.Count)
+        {
+            return "A guest can be in only one stage.";
+        }
+
+        if (settings.JarvisGuest is { } own)
+        {
+            vmids.Add(own);
+        }
+
+        return vmids
+            .Where(vmid => cluster.Current.Guest(vmid) is null)
+            .Select(vmid => $"{cluster.Key} has no guest {vmid}.")
+            .FirstOrDefault();
+    }
+
+    private async Task PausePlanAsync(LiveCluster cluster, string reason, CancellationToken cancellationToken)
+    {
+        if (
+            await sequences.FindOpenAsync(cluster.Key, null, cancellationToken) is { IsAutomatic: true } sequence
+            && tracker.IsRunning(sequence)
+        )
+        {
+            tracker.RequestPause(cluster.Key, reason);
+        }
+    }
+}

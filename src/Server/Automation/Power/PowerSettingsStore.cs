@@ -1,0 +1,120 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Jarvis.Server.Automation.Power.Plans;
+using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.EntityFrameworkCore;
+
+namespace Jarvis.Server.Automation.Power;
+
+/// <summary>A cluster's shutdown order, its power plan, and the power cut that the plan is following.</summary>
+internal sealed record PowerSettings(
+    string Cluster,
+    ShutdownSettings Shutdown,
+    StoredPowerPlan? Plan = null,
+    PowerOutage? Outage = null
+);
+
+/// <summary>
+/// Stores and caches the <see cref="PowerSettings"/> of each cluster. A method that needs the database throws
+/// <see cref="DbException"/> while it is unavailable.
+/// </summary>
+internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IAccountData
+{
+    private ConcurrentDictionary<string, PowerSettings>? _cache;
+
+    public event Action? Changed;
+
+    public string Description => "The power plan and the shutdown order";
+
+    /// <summary>A standing approval must not pass to another cluster with the same key.</summary>
+    public bool IsDeletedOnAdd => true;
+
+    /// <summary>False until the settings have been read.</summary>
+    public bool HasNoPlans => Volatile.Read(ref _cache)?.Values.All(settings => settings.Plan is null) is true;
+
+    public async Task<List<PowerSettings>> ListAsync(CancellationToken cancellationToken) =>
+        [.. (await LoadAsync(cancellationToken)).Values];
+
+    public async Task<PowerSettings> GetAsync(string cluster, CancellationToken cancellationToken) =>
+        Get(await LoadAsync(cancellationToken), cluster);
+
+    /// <summary>Applies a change, which can be evaluated twice. Writes nothing if the settings stay the same.</summary>
+    public async Task<PowerSettings> UpdateAsync(string cluster, Func<PowerSettings, PowerSettings> change)
+    {
+        var cache = await LoadAsync(CancellationToken.None);
+        var current = Get(cache, cluster);
+        if (change(current) == current)
+        {
+            return current;
+        }
+
+        var saved = await db.WriteAsync(
+            context =>
+            {
+                var changed = change(Get(cache, cluster));
+                var document = JsonSerializer.Serialize(changed, PowerSettingsJson.Default.PowerSettings);
+                context.Upsert(new PowerSettingsEntity { Cluster = cluster, Document = document });
+                return cache[cluster] = changed;
+            },
+            CancellationToken.None
+        );
+        Changed?.Invoke();
+        return saved;
+    }
+
+    void IClusterData.DeleteRows(AppDbContext context, string key) =>
+        context.Set<PowerSettingsEntity>().Where(e => e.Cluster == key).ExecuteDelete();
+
+    async Task IClusterData.OnDeletedAsync(string key) =>
+        (await LoadAsync(CancellationToken.None)).TryRemove(key, out _);
+
+    /// <summary>A later account with the same name must not revive the approval.</summary>
+    async Task IAccountData.OnDeletedAsync(string userName)
+    {
+        foreach (var cluster in (await LoadAsync(CancellationToken.None)).Keys)
+        {
+            await UpdateAsync(cluster, settings =>
+                settings.Plan is { DisabledReason: null } plan
+                && (plan.Owner == userName || plan.Approval.ApprovedBy == userName)
+                    ? settings with
+                    {
+                        Plan = plan with
+                        {
+                            DisabledReason = $"The account of {userName} was deleted. Set up the power plan again.",
+                        },
+                    }
+                    : settings
+            );
+        }
+    }
+
+    private static PowerSettings Get(ConcurrentDictionary<string, PowerSettings> cache, string cluster) =>
+        cache.GetValueOrDefault(cluster) ?? new(cluster, new());
+
+    private async Task<ConcurrentDictionary<string, PowerSettings>> LoadAsync(CancellationToken cancellationToken)
+    {
+        if (Volatile.Read(ref _cache) is { } cache)
+        {
+            return cache;
+        }
+
+        var documents = await db.ReadAsync(
+            context => context.Set<PowerSettingsEntity>().Select(e => e.Document).ToList(),
+            cancellationToken
+        );
+        var loaded = new ConcurrentDictionary<string, PowerSettings>(
+            documents
+                .Select(document => JsonSerializer.Deserialize(document, PowerSettingsJson.Default.PowerSettings)!)
+                .ToDictionary(settings => settings.Cluster),
+            StringComparer.Ordinal
+        );
+        return Interlocked.CompareExchange(ref _cache, loaded, null) ?? loaded;
+    }
+}
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
+[JsonSerializable(typeof(PowerSettings))]
+internal sealed partial class PowerSettingsJson : JsonSerializerContext;

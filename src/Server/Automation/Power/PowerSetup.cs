@@ -1,0 +1,43 @@
+using Jarvis.Server.Automation.Power.Plans;
+using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
+
+namespace Jarvis.Server.Automation.Power;
+
+internal static class PowerSetup
+{
+    public static IHostApplicationBuilder AddPower(this IHostApplicationBuilder builder)
+    {
+        builder
+            .Services.AddClusterData<PowerSequenceStore>()
+            .AddClusterData<PowerSettingsStore>()
+            .AddAccountData<PowerSettingsStore>()
+            .AddSingleton<PowerSequenceTracker>()
+            .AddSingleton<PowerSessionServices>()
+            .AddSingleton<PowerReporter>()
+            .AddSingleton<GuestRoleReader>()
+            .AddSingleton<CephPowerSteps>()
+            .AddSingleton<GuestStartSteps>()
+            .AddSingleton<NodePowerSteps>()
+            .AddSingleton<ShutdownSurveyor>()
+            .AddSingleton<ShutdownProtection>()
+            .AddSingleton<ShutdownPlanner>()
+            .AddSingleton<ShutdownRunner>()
+            .AddSingleton<StartRunner>()
+            .AddSingleton<PowerSequenceRunner>()
+            .AddSingleton<IRunReconciler, PowerSequenceReconciler>()
+            .AddSingleton<PowerDowntimeSource>()
+            .AddSingleton<IPlannedDowntimeSource>(services => services.GetRequiredService<PowerDowntimeSource>())
+            .AddSingleton<PowerPlanInvoker>()
+            .AddSingleton<PowerPlanReadiness>()
+            .AddSingleton<PowerService>()
+            .AddWorker<PowerPlanWorker>();
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, PowerJson.Default)
+        );
+        return builder;
+    }
+}

@@ -1,0 +1,173 @@
+using System.ComponentModel;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Automation.Power.Sequences;
+
+/// <summary>Tools that shut down nodes with their guests, and start them again.</summary>
+internal sealed class ClusterPowerTools(
+    ShutdownPlanner planner,
+    PowerSequenceRunner runner,
+    PowerSequenceStore store,
+    TimeProvider time
+)
+{
+    public const int TimeoutSeconds = 4 * 3600;
+
+    [Tool(
+        Tier.Orange,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        CanIncludeProtected = true,
+        TimeoutSeconds = TimeoutSeconds,
+        Plan = nameof(PlanShutdownNodeAsync)
+    )]
+    [Description(
+        "Shuts down a node's guests in order and powers it off. HA does not move them. Undo with start_cluster."
+    )]
+    [Examples(
+        "power off the host {node}",
+        "shut down the node {node}",
+        "switch off the server {node} to replace a disk",
+        "halt the hypervisor {node}"
+    )]
+    [ReadBack("whether the node still answers")]
+    public Task<PowerSequenceReport> ShutdownNodeAsync(
+        [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
+        ToolRun run,
+        [Description(ShutdownPlanner.IncludeDescription)] IReadOnlyList<string>? includeProtected = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        runner.ShutDownAsync(
+            planner.GetCluster(cluster),
+            node.Value,
+            includeProtected ?? [],
+            null,
+            run,
+            cancellationToken
+        );
+
+    [
+        Tool(
+            Tier.Orange,
+            Outside = true,
+            Scope = ScopeAccess.WholeClusters,
+            CanIncludeProtected = true,
+            TimeoutSeconds = TimeoutSeconds,
+            Plan = nameof(PlanShutdownClusterAsync)
+        ),
+        ClusterWide
+    ]
+    [Description(
+        "Shuts down all guests in order and powers off all nodes. Handles HA and Ceph, and records what was running."
+    )]
+    [Examples(
+        "shut down the whole cluster",
+        "power off all nodes",
+        "switch off every host before the electrician comes",
+        "take the entire rack down safely",
+        "graceful cluster shutdown"
+    )]
+    [ReadBack("whether the nodes still answer")]
+    public Task<PowerSequenceReport> ShutdownClusterAsync(
+        ToolRun run,
+        [Description(ShutdownPlanner.IncludeDescription)] IReadOnlyList<string>? includeProtected = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => runner.ShutDownAsync(planner.GetCluster(cluster), null, includeProtected ?? [], null, run, cancellationToken);
+
+    [
+        Tool(
+            Tier.Orange,
+            Outside = true,
+            Scope = ScopeAccess.WholeClusters,
+            TimeoutSeconds = TimeoutSeconds,
+            Plan = nameof(PlanStartAsync)
+        ),
+        ClusterWide
+    ]
+    [Description("Undoes a shutdown: wakes the nodes, starts the guests that were running, and restores HA and Ceph.")]
+    [Examples(
+        "start the whole cluster again",
+        "power on all nodes",
+        "bring the cluster back after the shutdown",
+        "cold start of the cluster",
+        "wake every host and restore what was running"
+    )]
+    [ReadBack("the status of the nodes and guests, HA's state and the service checks")]
+    public async Task<PowerSequenceReport> StartClusterAsync(
+        ToolRun run,
+        [Description("undo the shutdown of only this node")] NodeName? node = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var liveCluster = planner.GetCluster(cluster);
+        return await runner.StartAsync(
+            liveCluster,
+            await FindSequenceAsync(liveCluster, node, cancellationToken),
+            run,
+            cancellationToken
+        );
+    }
+
+    private async Task<Plan> PlanShutdownNodeAsync(
+        NodeName node,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    ) => (await planner.PlanAsync(planner.GetCluster(cluster), node.Value, cancellationToken)).Plan;
+
+    private async Task<Plan> PlanShutdownClusterAsync(ClusterKey? cluster, CancellationToken cancellationToken) =>
+        (await planner.PlanAsync(planner.GetCluster(cluster), null, cancellationToken)).Plan;
+
+    private async Task<Plan> PlanStartAsync(NodeName? node, ClusterKey? cluster, CancellationToken cancellationToken)
+    {
+        var liveCluster = planner.GetCluster(cluster);
+        planner.RequireIdle(liveCluster);
+        var sequence = await FindSequenceAsync(liveCluster, node, cancellationToken);
+        return ShutdownPlanText.CreateStartPlan(sequence, PowerSequenceRunner.GetNodesToWake(sequence));
+    }
+
+    private async Task<PowerSequence> FindSequenceAsync(
+        LiveCluster cluster,
+        NodeName? node,
+        CancellationToken cancellationToken
+    )
+    {
+        var open = (await store.ListAsync(cluster.Key, cancellationToken)).FindAll(sequence => sequence.IsOpen());
+        if (node is { } name)
+        {
+            return open.Find(sequence => sequence.Node == name.Value)
+                ?? throw new WrongStateException(
+                    $"Jarvis has not shut down {name} on its own. Use Wake node to power it on.",
+                    "node"
+                );
+        }
+
+        if ((open.Find(sequence => sequence.Node is null) ?? open.FirstOrDefault()) is { } latest)
+        {
+            return latest;
+        }
+
+        // After a shutdown in Proxmox there is nothing to restore, and the nodes start their own guests.
+        var isUnreachable = TargetResolver.GetReadProblem(cluster) is not null;
+        var offline = cluster
+            .Current.View.Nodes.Where(n => !n.Missing && (isUnreachable || n.Status is NodeStatus.Offline))
+            .ToList();
+        if (offline.Count == 0)
+        {
+            throw new WrongStateException(
+                isUnreachable
+                    ? $"Cannot start {cluster.Key}: Jarvis did not shut it down and does not know its nodes. Power them on."
+                    : $"{cluster.Key} is already running."
+            );
+        }
+
+        return PowerSequenceRunner.CreateEmpty(cluster.Key, null, time.GetUtcNow()) with
+        {
+            Nodes = offline.ConvertAll(view => new SequenceNode(view.Name)),
+        };
+    }
+}

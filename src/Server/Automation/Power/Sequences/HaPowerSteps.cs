@@ -1,0 +1,168 @@
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Operations;
+
+namespace Jarvis.Server.Automation.Power.Sequences;
+
+/// <summary>
+/// Keeps HA from restarting, moving or fencing during a shutdown. Stopping a guest through HA is not enough: HA also
+/// fences a node that only has stopped guests, and moves them, if the node returns a minute later than the quorum.
+/// </summary>
+internal static class HaPowerSteps
+{
+    private const string Ignored = "ignored";
+
+    /// <summary>The manager and each node apply a request in cycles of ten seconds.</summary>
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
+
+    /// <summary>Disarms HA where Proxmox can do that, and otherwise sets the resources to ignored.</summary>
+    public static async Task SuspendAsync(PowerSession session, CancellationToken cancellationToken)
+    {
+        var rows = await session.Client.GetHaStatusNowAsync(cancellationToken);
+        var node = session.Sequence.Node;
+        var resources = rows.Where(row => IsManaged(row) && (node is null || row.Node == node)).ToList();
+
+        // If an administrator has disarmed HA, it is not for Jarvis to arm it.
+        var canDisarm = node is null && resources.Count > 0 && GetArmedState(rows) is "armed" or "standby";
+        if (session.Sequence.IsHaDisarmed || canDisarm)
+        {
+            await DisarmAsync(session, cancellationToken);
+        }
+        else if (resources.Count > 0)
+        {
+            await IgnoreAsync(session, resources, cancellationToken);
+        }
+    }
+
+    /// <summary>Records the state of guests that are about to be stopped through HA, which sets it to stopped.</summary>
+    public static async Task RecordAsync(PowerSession session, CancellationToken cancellationToken)
+    {
+        var vmids = session.Sequence.Guests.Select(guest => PlanText.FormatNumber(guest.Vmid)).ToList();
+        var rows = await session.Client.GetHaStatusNowAsync(cancellationToken);
+        await SaveStatesAsync(
+            session,
+            [.. rows.Where(row => IsManaged(row) && vmids.Contains(row.Sid!.Split(':')[^1]))]
+        );
+    }
+
+    /// <summary>Restores the requested states first, so that HA does not stop a guest when it is armed.</summary>
+    public static async Task RestoreAsync(PowerSession session, CancellationToken cancellationToken)
+    {
+        foreach (var saved in session.Sequence.HaStates)
+        {
+            await session.TryAsync($"set the HA resource {saved.Sid} back to {saved.State}", () =>
+                RestoreStateAsync(session, saved, cancellationToken)
+            );
+        }
+
+        if (session.Sequence.IsHaDisarmed)
+        {
+            await session.TryAsync("arm HA", () => ArmAsync(session, cancellationToken));
+        }
+    }
+
+    /// <summary>HA does not act on a disabled resource, and accepts no new state for one in error.</summary>
+    private static bool IsManaged(HaStatusRow row) =>
+        row
+            is {
+                Type: "service",
+                Sid: not null,
+                RequestState: "started" or "enabled" or "stopped",
+                State: not "error"
+            };
+
+    private static string? GetArmedState(IReadOnlyList<HaStatusRow> rows) =>
+        rows.FirstOrDefault(row => row.Type == "fencing")?.ArmedState;
+
+    private static async Task DisarmAsync(PowerSession session, CancellationToken cancellationToken)
+    {
+        var wasDisarmed = session.Sequence.IsHaDisarmed;
+        await session.SaveAsync(s => s with { IsHaDisarmed = true });
+        try
+        {
+            // Also if it is disarmed already, because an interrupted start can have queued the opposite request.
+            await session.Client.DisarmHaAsync(cancellationToken);
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.Forbidden or ProxmoxFailure.NotSupported)
+        {
+            await session.SaveAsync(s => s with { IsHaDisarmed = wasDisarmed });
+            throw;
+        }
+
+        await WaitAsync(session, rows => GetArmedState(rows) is "disarmed", cancellationToken);
+    }
+
+    private static async Task IgnoreAsync(
+        PowerSession session,
+        List<HaStatusRow> resources,
+        CancellationToken cancellationToken
+    )
+    {
+        await SaveStatesAsync(session, resources);
+        var sids = resources.ConvertAll(resource => resource.Sid!);
+        foreach (var sid in sids)
+        {
+            await session.Client.SetHaResourceStateAsync(sid, Ignored, cancellationToken);
+        }
+
+        // Until the manager has dropped a resource, its node would restart the guest. A disarmed manager drops none.
+        await WaitAsync(
+            session,
+            rows =>
+                GetArmedState(rows) is "disarmed"
+                || !rows.Any(row => row.CrmState is not null && sids.Contains(row.Sid!)),
+            cancellationToken
+        );
+    }
+
+    private static Task SaveStatesAsync(PowerSession session, List<HaStatusRow> resources)
+    {
+        var current = resources.Select(row => new SavedHaState(row.Sid!, row.RequestState!));
+        return session.SaveAsync(s => s with { HaStates = [.. s.HaStates.UnionBy(current, saved => saved.Sid)] });
+    }
+
+    private static async Task RestoreStateAsync(
+        PowerSession session,
+        SavedHaState saved,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = await session.Client.GetHaStatusNowAsync(cancellationToken);
+        var current = rows.FirstOrDefault(row => row.Sid == saved.Sid)?.RequestState;
+
+        // Jarvis causes only these two states. Any other is a user's later choice.
+        if (current is Ignored or "stopped" && current != saved.State)
+        {
+            await session.Client.SetHaResourceStateAsync(saved.Sid, saved.State, cancellationToken);
+        }
+
+        await session.SaveAsync(s => s with { HaStates = [.. s.HaStates.Where(other => other != saved)] });
+    }
+
+    private static async Task ArmAsync(PowerSession session, CancellationToken cancellationToken)
+    {
+        await session.Client.ArmHaAsync(cancellationToken);
+        await WaitAsync(session, rows => GetArmedState(rows) is "armed" or "standby", cancellationToken);
+        await session.SaveAsync(s => s with { IsHaDisarmed = false });
+    }
+
+    private static async Task WaitAsync(
+        PowerSession session,
+        Func<IReadOnlyList<HaStatusRow>, bool> isApplied,
+        CancellationToken cancellationToken
+    )
+    {
+        var isDone = await session.WaitUntilAsync(
+            async () => isApplied(await session.Client.GetHaStatusNowAsync(cancellationToken)),
+            Timeout,
+            cancellationToken
+        );
+        if (!isDone)
+        {
+            throw new TaskFailedException(
+                $"the HA manager did not apply the request within {Timeout.TotalSeconds:0} s"
+            );
+        }
+    }
+}

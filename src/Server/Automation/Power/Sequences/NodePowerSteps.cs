@@ -1,0 +1,199 @@
+using System.Collections.Concurrent;
+using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Operations.Nodes;
+
+namespace Jarvis.Server.Automation.Power.Sequences;
+
+/// <summary>Powers the nodes of a sequence off and on.</summary>
+internal sealed class NodePowerSteps(NodeWaker waker)
+{
+    /// <summary>A node that is still up this long after the request to power off has not received or obeyed it.</summary>
+    public static readonly TimeSpan PowerOffTimeout = TimeSpan.FromMinutes(5);
+
+    private static readonly TimeSpan BootTimeout = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan QuorumTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan WakeInterval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(5);
+
+    /// <summary>
+    /// Sends all requests without waiting in between. A node whose HA watchdog is still active resets itself a minute
+    /// after quorum is lost, so the last nodes must already be shutting down by then.
+    /// </summary>
+    public static async Task PowerOffAsync(
+        PowerSession session,
+        IReadOnlyList<SequenceNode> nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        // The node that answers Jarvis forwards the requests to the others.
+        var (rows, _) = await OptionalPlanRead.TryAsync(
+            token => session.Client.GetClusterStatusAsync(TimeSpan.Zero, token),
+            ReadTimeout,
+            cancellationToken
+        );
+        var connected = rows?.FirstOrDefault(row => row is { Type: "node", Local: true })?.Name;
+        var ordered = nodes.OrderBy(node => node.RunsJarvis).ThenBy(node => node.Name == connected).ToList();
+        foreach (var node in ordered)
+        {
+            await session.SaveNodeAsync(node with { PowerOffRequestedAt = session.Now });
+            if (node == ordered[^1])
+            {
+                // Jarvis may not get to save anything after the last request.
+                await session.SaveAsync(s => s with { State = PowerSequenceState.Off });
+            }
+
+            await session.TryAsync($"power off {node.Name}", () =>
+                RequestPowerOffAsync(session, node, cancellationToken)
+            );
+        }
+    }
+
+    /// <summary>Returns the nodes that still answer after the timeout.</summary>
+    public static async Task<List<string>> WaitUntilOffAsync(
+        PowerSession session,
+        IReadOnlyList<SequenceNode> nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        List<string> answering = [];
+        await session.WaitUntilAsync(
+            async () =>
+            {
+                var bootTimes = await Task.WhenAll(
+                    nodes.Select(node => ReadBootTimeAsync(session, node, cancellationToken))
+                );
+                answering = [.. nodes.Where((_, index) => bootTimes[index] is not null).Select(node => node.Name)];
+                return answering.Count == 0;
+            },
+            PowerOffTimeout,
+            cancellationToken
+        );
+        return answering;
+    }
+
+    /// <summary>Whether a node that booted at this time is up for good, rather than still on its way down.</summary>
+    public static bool IsBack(SequenceNode node, DateTimeOffset? bootedAt, DateTimeOffset now) =>
+        node.PowerOffRequestedAt is not { } requestedAt
+        || bootedAt > requestedAt
+        || now - requestedAt > PowerOffTimeout;
+
+    /// <summary>Wakes the nodes, and marks those that do not come back as missing.</summary>
+    public async Task WakeAsync(
+        PowerSession session,
+        IReadOnlyList<SequenceNode> nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        var pending = new ConcurrentDictionary<SequenceNode, WakeAttempt?>(
+            nodes.ToDictionary(node => node, WakeAttempt? (_) => null)
+        );
+        await session.WaitUntilAsync(
+            async () =>
+            {
+                await Task.WhenAll(pending.Keys.Select(AdvanceAsync));
+                return pending.IsEmpty;
+            },
+            BootTimeout,
+            cancellationToken
+        );
+        foreach (var (node, attempt) in pending)
+        {
+            await session.SaveNodeAsync(node with { IsMissing = true });
+            await session.AddProblemAsync(
+                $"{node.Name} did not come back within {BootTimeout.TotalMinutes:0} minutes. "
+                    + (attempt?.Error ?? "Power it on, and check that Wake-on-LAN is enabled in its firmware.")
+            );
+        }
+
+        async Task AdvanceAsync(SequenceNode node)
+        {
+            if (await ReadBootTimeAsync(session, node, cancellationToken) is { } bootedAt)
+            {
+                if (IsBack(node, bootedAt, session.Now))
+                {
+                    await session.SaveNodeAsync(node with { PowerOffRequestedAt = null, IsMissing = false });
+                    pending.TryRemove(node, out _);
+                }
+            }
+            else if (pending[node] is not { } last || session.Now - last.At >= WakeInterval)
+            {
+                pending[node] = new(session.Now, await TryWakeAsync(session, node, cancellationToken));
+            }
+        }
+    }
+
+    /// <exception cref="TaskFailedException">The cluster does not answer, or has no quorum.</exception>
+    public static async Task WaitForQuorumAsync(PowerSession session, CancellationToken cancellationToken)
+    {
+        var hasQuorum = await session.WaitUntilAsync(
+            async () =>
+            {
+                var rows = await session.Client.GetClusterStatusAsync(TimeSpan.Zero, cancellationToken);
+                return rows.All(row => row.Type != "cluster" || row.Quorate is true);
+            },
+            QuorumTimeout,
+            cancellationToken
+        );
+        if (!hasQuorum)
+        {
+            throw new TaskFailedException("The cluster is unreachable or has no quorum, so no guest was started.");
+        }
+    }
+
+    private static async Task RequestPowerOffAsync(
+        PowerSession session,
+        SequenceNode node,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await session.Client.ShutDownNodeAsync(node.Name, cancellationToken);
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.OutcomeUnknown)
+        {
+            // The node can be gone before its response arrives.
+        }
+    }
+
+    /// <summary>Returns null if the node does not answer. The poller's state lags too much for this.</summary>
+    private static async Task<DateTimeOffset?> ReadBootTimeAsync(
+        PowerSession session,
+        SequenceNode node,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            // Taken before the read, so that a slow response cannot make the boot look later.
+            var now = session.Now;
+            var status = await session.Client.GetNodeStatusAsync(node.Name, TimeSpan.Zero, cancellationToken);
+            return now - TimeSpan.FromSeconds(status.Uptime ?? 0);
+        }
+        catch (ProxmoxException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Returns the error, or null if a packet was sent.</summary>
+    private async Task<string?> TryWakeAsync(
+        PowerSession session,
+        SequenceNode node,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await waker.SendAsync(session.Cluster, node.Name, node.Mac, cancellationToken);
+            return null;
+        }
+        catch (InvalidOperationException e)
+        {
+            return e.Message;
+        }
+    }
+
+    private sealed record WakeAttempt(DateTimeOffset At, string? Error);
+}

@@ -1,0 +1,161 @@
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Automation.RollingUpdates;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Automation.Power.Sequences;
+
+/// <summary>Ends a run that was asked to pause. The message is the reason.</summary>
+public sealed class SequencePausedException(string message) : Exception(message);
+
+/// <summary>One authorized run of a shutdown or start, and its progress. Parallel steps may use it.</summary>
+internal sealed class PowerSession(
+    LiveCluster cluster,
+    ToolRun run,
+    PowerSequence sequence,
+    PowerSessionServices services
+)
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
+
+    private readonly Lock _lock = new();
+
+    public LiveCluster Cluster => cluster;
+
+    public ToolRun Run => run;
+
+    public PowerSequence Sequence { get; private set; } = sequence;
+
+    public ProxmoxClient Client => services.Resolver.GetClient(cluster);
+
+    public DateTimeOffset Now => services.Time.GetUtcNow();
+
+    public Task SaveAsync(Func<PowerSequence, PowerSequence> change)
+    {
+        lock (_lock)
+        {
+            Sequence = change(Sequence) with { UpdatedAt = Now };
+        }
+
+        return services.Store.SaveAsync(() => Sequence);
+    }
+
+    public Task SaveGuestsAsync(IEnumerable<SequenceGuest> guests, Func<SequenceGuest, SequenceGuest> change)
+    {
+        var vmids = guests.Select(guest => guest.Vmid).ToHashSet();
+        return SaveAsync(s => s with { Guests = [.. s.Guests.Select(g => vmids.Contains(g.Vmid) ? change(g) : g)] });
+    }
+
+    public Task SaveNodeAsync(SequenceNode node) =>
+        SaveAsync(s => s with { Nodes = [.. s.Nodes.Select(other => other.Name == node.Name ? node : other)] });
+
+    /// <summary>Records something that went wrong but does not stop the run.</summary>
+    public Task AddProblemAsync(string problem)
+    {
+        string[] redacted = [services.Guard.Redact(problem)];
+        return SaveAsync(s =>
+            s.State is PowerSequenceState.Starting
+                ? s with
+                {
+                    StartProblems = [.. s.StartProblems.Union(redacted, StringComparer.Ordinal)],
+                }
+                : s with
+                {
+                    ShutdownProblems = [.. s.ShutdownProblems.Union(redacted, StringComparer.Ordinal)],
+                }
+        );
+    }
+
+    /// <summary>Runs a part whose failure must not stop the run. Returns false if it failed.</summary>
+    /// <param name="action">Completes "Could not …".</param>
+    /// <param name="part">The calls to Proxmox.</param>
+    public async Task<bool> TryAsync(string action, Func<Task> part)
+    {
+        try
+        {
+            await part();
+            return true;
+        }
+        catch (Exception e) when (e is ProxmoxException or TaskFailedException)
+        {
+            await AddProblemAsync($"Could not {action}: {e.Message.TrimEnd('.')}.");
+            return false;
+        }
+    }
+
+    public async Task BeginStepAsync(PowerSequenceStep step, string label, CancellationToken cancellationToken)
+    {
+        await RequireMayContinueAsync(cancellationToken);
+        await SaveAsync(s => s with { Step = step });
+        run.Progress(label);
+    }
+
+    /// <exception cref="WrongStateException">The gate's rules no longer allow the run.</exception>
+    /// <exception cref="SequencePausedException">The run was asked to pause.</exception>
+    public async Task RequireMayContinueAsync(CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        if (await run.FindRefusalAsync(cancellationToken) is { } refusal)
+        {
+            throw new WrongStateException(refusal);
+        }
+
+        ThrowIfPaused();
+    }
+
+    /// <summary>Polls a condition, and returns false after the timeout. A failed read counts as not yet.</summary>
+    /// <exception cref="SequencePausedException">The run was asked to pause.</exception>
+    public async Task<bool> WaitUntilAsync(
+        Func<Task<bool>> condition,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
+    {
+        var startedAt = services.Time.GetTimestamp();
+        while (true)
+        {
+            try
+            {
+                if (await condition())
+                {
+                    return true;
+                }
+            }
+            catch (ProxmoxException)
+            {
+                // Nodes, storages and Ceph come and go during a sequence.
+            }
+
+            if (services.Time.GetElapsedTime(startedAt) >= timeout)
+            {
+                return false;
+            }
+
+            await Task.Delay(PollInterval, services.Time, cancellationToken);
+            ThrowIfPaused();
+        }
+    }
+
+    public Task DelayAsync(TimeSpan delay, CancellationToken cancellationToken) =>
+        WaitUntilAsync(() => Task.FromResult(false), delay, cancellationToken);
+
+    private void ThrowIfPaused()
+    {
+        // A node that has been told to power off cannot be held back, so the others follow.
+        var canPause = Sequence.Step is not PowerSequenceStep.PowerOff;
+        if (canPause && services.Tracker.FindPauseReason(cluster.Key) is { } reason)
+        {
+            throw new SequencePausedException(reason);
+        }
+    }
+}
+
+/// <summary>What every <see cref="PowerSession"/> needs.</summary>
+internal sealed record PowerSessionServices(
+    PowerSequenceStore Store,
+    PowerSequenceTracker Tracker,
+    TargetResolver Resolver,
+    RollingUpdateGuard Guard,
+    TimeProvider Time
+);

@@ -1,0 +1,139 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Automation.Power.Sequences;
+
+/// <summary>Describes a shutdown or start for the user who approves it.</summary>
+internal static class ShutdownPlanText
+{
+    private const int MaxNames = 12;
+
+    public static string DescribeDuration(ShutdownSurvey survey, bool hasHa)
+    {
+        var (expected, max) = ShutdownOrder.Estimate(survey.Guests, hasHa);
+        return $"about {FormatMinutes(expected)}, or up to {FormatMinutes(max)} if guests do not shut down";
+    }
+
+    /// <summary>Rounds up, so that the time for a shutdown is never understated.</summary>
+    public static string FormatMinutes(double seconds) => Plural.Format(Math.Ceiling(seconds / 60), "minute");
+
+    public static IEnumerable<Change> GetShutdownChanges(ShutdownSurvey survey, bool hasHa)
+    {
+        if (hasHa)
+        {
+            yield return new("HA", "active", "suspended until the start");
+        }
+
+        foreach (var (index, stage) in ShutdownOrder.GetStopStages(survey.Guests).Index())
+        {
+            yield return new($"Stage {index + 1}", null, $"shut down {FormatGuests(stage)}");
+        }
+
+        if (survey.Ceph is { IsNooutSet: false })
+        {
+            yield return new("Ceph's noout flag", "not set", "set until the start");
+        }
+
+        foreach (var node in survey.Nodes)
+        {
+            var guests = survey
+                .Guests.Where(g => g is { WasRunning: true, StopsWithNode: true } && g.Node == node.Name)
+                .ToList();
+            yield return new(node.Name, "on", guests.Count == 0 ? "off" : $"off, which stops {FormatGuests(guests)}");
+        }
+    }
+
+    public static IEnumerable<string> GetShutdownWarnings(
+        LiveCluster cluster,
+        ShutdownSurvey survey,
+        bool isWholeCluster
+    )
+    {
+        if (survey.Guests.Any(guest => guest.WasRunning))
+        {
+            yield return "A guest that does not shut down within its timeout will be forced off, and can lose unsaved data.";
+        }
+
+        var held = survey.Guests.Count(g =>
+            !g.StopsWithNode && StartAtBootSteps.NeedsChange(g, survey.Guests, isWholeCluster)
+        );
+        if (held > 0)
+        {
+            yield return $"\"Start at boot\" will be off for {Plural.Format(held, "guest")} until Jarvis has started the cluster again.";
+        }
+
+        foreach (var warning in GetSetupWarnings(cluster, survey))
+        {
+            yield return warning;
+        }
+    }
+
+    /// <summary>What a user should correct before a shutdown is needed.</summary>
+    public static IEnumerable<string> GetSetupWarnings(LiveCluster cluster, ShutdownSurvey survey)
+    {
+        foreach (var text in survey.Gaps.Concat(ShutdownOrder.FindConflicts(survey.Guests)))
+        {
+            yield return text;
+        }
+
+        if (
+            survey.Nodes.Where(node => node.Mac is null && !node.RunsJarvis).Select(node => node.Name).ToList()
+            is [_, ..] unwakeable
+        )
+        {
+            yield return $"Jarvis cannot wake {NameList.Format(unwakeable, MaxNames)}. "
+                + "Set the MAC address in Proxmox (Node → System → Options).";
+        }
+
+        var own = survey.Guests.FirstOrDefault(guest => guest.RunsJarvis);
+        if (own?.Storages.FirstOrDefault(name => cluster.Current.Storage(name) is { Shared: true }) is { } shared)
+        {
+            yield return $"Jarvis has a disk on the shared storage {shared}, which can disappear before "
+                + $"{own.GetDisplayName()} has stopped. Move the disk to a local storage.";
+        }
+    }
+
+    public static Plan CreateStartPlan(PowerSequence sequence, IReadOnlyList<SequenceNode> nodes)
+    {
+        var guests = sequence.Guests.Where(guest => guest is { WasRunning: true, IsRestored: false }).ToList();
+        var stages = ShutdownOrder.GetStages(guests);
+        stages.Reverse();
+        var hasHa = sequence.IsHaDisarmed || sequence.HaStates.Count > 0;
+        var bootOptions = sequence.Guests.Count(guest => guest.IsStartAtBootChanged);
+        Change?[] restored =
+        [
+            bootOptions == 0 ? null : new("Start at boot", null, $"restored for {Plural.Format(bootOptions, "guest")}"),
+            hasHa ? new("HA", "suspended", "as before") : null,
+            sequence.Ceph is { IsNooutChanged: true } ? new("Ceph's noout flag", "set", "not set") : null,
+        ];
+        var seconds =
+            (nodes.Count == 0 ? 30 : 180) + stages.Sum(stage => 10 + stage.Max(guest => guest.StartDelaySeconds));
+        return new()
+        {
+            Summary =
+                $"Start {sequence.GetSubject()}: {Plural.Format(nodes.Count, "node")} and {Plural.Format(guests.Count, "guest")}.",
+            Changes =
+            [
+                .. nodes.Select(node => new Change(node.Name, null, "wake if it is off")),
+                .. stages.Select(
+                    (stage, index) => new Change($"Stage {index + 1}", null, $"start {FormatGuests(stage)}")
+                ),
+                .. restored.OfType<Change>(),
+            ],
+            Warnings =
+                hasHa && nodes.Count > 0
+                    ?
+                    [
+                        "If a node is not back after 10 minutes, HA will recover its guests on other nodes, as after any failure.",
+                    ]
+                    : [],
+            Duration = $"about {FormatMinutes(seconds)}, depending on how long the nodes take to boot",
+            Binds = [.. nodes.Select(node => node.Name), .. guests.Select(guest => PlanText.FormatNumber(guest.Vmid))],
+        };
+    }
+
+    private static string FormatGuests(List<SequenceGuest> guests) =>
+        NameList.Format(guests.ConvertAll(guest => guest.GetDisplayName()), MaxNames);
+}

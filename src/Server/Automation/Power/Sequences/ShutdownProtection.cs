@@ -1,0 +1,52 @@
+using Jarvis.Safety;
+using Jarvis.Server.Automation.RollingUpdates;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Gate.Targets;
+
+namespace Jarvis.Server.Automation.Power.Sequences;
+
+/// <summary>A protected node or guest that a shutdown affects.</summary>
+/// <param name="Id">The entry for <c>include_protected</c>, such as <c>guest/100</c>.</param>
+/// <param name="Reason">A sentence that names the target.</param>
+/// <param name="IsRunning">False for a stopped guest, which does not have to be included now.</param>
+public sealed record ProtectedResource(string Id, string Reason, bool IsRunning);
+
+/// <summary>Lists the protected targets of a shutdown. The gate decides whether they may be included.</summary>
+internal sealed class ShutdownProtection(RollingUpdateGuard guard, TargetStateProvider targets)
+{
+    public async Task<List<ProtectedResource>> ListAsync(
+        LiveCluster cluster,
+        IReadOnlyList<string> nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        List<ProtectedResource> found = [];
+        foreach (var node in nodes)
+        {
+            var states = await targets.FindAsync(new(Kind.Node, node, cluster.Key), cancellationToken);
+            if (states is [var state] && guard.FindProtection(state) is { } reason)
+            {
+                found.Add(new(ResourceRef.Node(node), reason, IsRunning: true));
+            }
+        }
+
+        foreach (
+            var guest in cluster.Current.View.Guests.Where(g => !g.Missing && !g.Template && nodes.Contains(g.Node))
+        )
+        {
+            if (guard.FindGuestProtection(cluster.Key, [guest.Vmid]) is { } reason)
+            {
+                found.Add(new(guest.Ref, reason, guest.MayBeRunning()));
+            }
+        }
+
+        return found;
+    }
+
+    public async Task<List<ProtectedResource>> ListNotIncludedAsync(
+        LiveCluster cluster,
+        IReadOnlyList<string> nodes,
+        IReadOnlyList<string> included,
+        CancellationToken cancellationToken
+    ) => (await ListAsync(cluster, nodes, cancellationToken)).FindAll(target => !included.Contains(target.Id));
+}

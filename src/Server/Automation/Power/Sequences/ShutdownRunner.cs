@@ -1,0 +1,174 @@
+using Jarvis.Safety;
+using Jarvis.Server.Automation.RollingUpdates;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Automation.Power.Sequences;
+
+/// <summary>Runs the steps of a shutdown. Every step can run again, so an interrupted shutdown starts from the top.</summary>
+internal sealed class ShutdownRunner(
+    ShutdownSurveyor surveyor,
+    ShutdownProtection protection,
+    TargetRefresher refresher,
+    PowerReporter reporter
+)
+{
+    private static readonly TimeSpan SurveyTimeout = TimeSpan.FromSeconds(15);
+
+    /// <param name="session">The run, whose targets are the nodes.</param>
+    /// <param name="included">The protected targets that the gate has accepted.</param>
+    /// <param name="reason">Why the power plan shuts down, or null for a user's request.</param>
+    /// <param name="cancellationToken">Stops the run.</param>
+    public async Task ShutDownAsync(
+        PowerSession session,
+        IReadOnlyList<string> included,
+        string? reason,
+        CancellationToken cancellationToken
+    )
+    {
+        var cluster = session.Cluster;
+        var nodes = GetTargetIds(session, Kind.Node);
+        await session.BeginStepAsync(PowerSequenceStep.Prepare, "Recording what is running.", cancellationToken);
+        var survey = await surveyor.ReadAsync(cluster, nodes, SurveyTimeout, cancellationToken);
+        await session.SaveAsync(s => SequenceMerger.Merge(s, survey) with { IsEarlyStop = false });
+        foreach (var gap in survey.Gaps)
+        {
+            await session.AddProblemAsync(gap);
+        }
+
+        var untouchable = await RequireIncludedAsync(session, nodes, included, cancellationToken);
+        var all = session.Sequence.Guests;
+        var guests = all.Where(guest =>
+                nodes.Contains(guest.Node) && !untouchable.Contains(ResourceRef.Guest(guest.Vmid))
+            )
+            .ToList();
+        await GuestStopSteps.AbortBackupsAsync(session, cancellationToken);
+
+        await session.BeginStepAsync(PowerSequenceStep.SuspendHa, "Suspending HA.", cancellationToken);
+        await session.TryAsync("suspend HA", () => HaPowerSteps.SuspendAsync(session, cancellationToken));
+
+        await session.BeginStepAsync(PowerSequenceStep.StopGuests, "Shutting down the guests.", cancellationToken);
+        var changed = guests.FindAll(guest => StartAtBootSteps.NeedsChange(guest, all, session.Sequence.Node is null));
+        await StartAtBootSteps.ChangeAsync(session, changed, cancellationToken);
+        var running = survey.Guests.Where(guest => guest.WasRunning).Select(guest => guest.Vmid).ToHashSet();
+        foreach (var stage in ShutdownOrder.GetStopStages(guests.Where(guest => running.Contains(guest.Vmid))))
+        {
+            // The message can need the router or the DNS server.
+            if (stage.Exists(guest => ShutdownOrder.IsEssential(guest, all)))
+            {
+                await reporter.AnnounceAsync(session, reason, cancellationToken);
+            }
+
+            await RequireIncludedAsync(session, nodes, included, cancellationToken);
+            await GuestStopSteps.StopStageAsync(session, stage, cancellationToken);
+        }
+
+        await reporter.AnnounceAsync(session, reason, cancellationToken);
+        if (survey.Ceph is { } ceph)
+        {
+            await session.BeginStepAsync(
+                PowerSequenceStep.SetCephFlag,
+                "Setting Ceph's noout flag.",
+                cancellationToken
+            );
+            await session.TryAsync("set Ceph's noout flag", () =>
+                CephPowerSteps.SetFlagAsync(session, ceph, cancellationToken)
+            );
+        }
+
+        await RequireIncludedAsync(session, nodes, included, cancellationToken);
+        await PowerOffAsync(
+            session,
+            [.. session.Sequence.Nodes.Where(node => nodes.Contains(node.Name))],
+            cancellationToken
+        );
+    }
+
+    /// <summary>Stops the run's guests, and leaves everything else as it is.</summary>
+    public async Task StopEarlyAsync(PowerSession session, CancellationToken cancellationToken)
+    {
+        var cluster = session.Cluster;
+        var vmids = GetTargetIds(session, Kind.Guest);
+        await session.BeginStepAsync(PowerSequenceStep.Prepare, "Recording what is running.", cancellationToken);
+        var survey = await surveyor.ReadAsync(
+            cluster,
+            RollingUpdateChecks.GetOnlineNodes(cluster),
+            SurveyTimeout,
+            cancellationToken
+        );
+        var guests = survey
+            .Guests.Where(g =>
+                g is { WasRunning: true, StopsWithNode: false } && vmids.Contains(PlanText.FormatNumber(g.Vmid))
+            )
+            .ToList();
+        await session.SaveAsync(s => SequenceMerger.Merge(s, survey with { Nodes = [], Guests = guests }));
+        await session.TryAsync("read the state of HA", () => HaPowerSteps.RecordAsync(session, cancellationToken));
+
+        await session.BeginStepAsync(PowerSequenceStep.StopGuests, "Shutting down the guests.", cancellationToken);
+        foreach (var stage in ShutdownOrder.GetStopStages(guests))
+        {
+            await session.RequireMayContinueAsync(cancellationToken);
+            await GuestStopSteps.StopStageAsync(session, stage, cancellationToken);
+        }
+
+        var message = $"Stopped {Plural.Format(guests.Count, "guest")} to save the battery.";
+        await session.SaveAsync(s => s with { State = PowerSequenceState.Paused, Message = message });
+        session.Run.Report(
+            session.Sequence.ShutdownProblems.Count == 0
+                ? Verification.Verified("the guests are stopped")
+                : Verification.NotConfirmed("not every guest shut down cleanly")
+        );
+        await refresher.PublishAsync(cluster, session.Client);
+    }
+
+    private static List<string> GetTargetIds(PowerSession session, Kind kind) =>
+        [.. session.Run.Targets.Select(touched => touched.State.Target).Where(t => t.Kind == kind).Select(t => t.Id)];
+
+    private static async Task PowerOffAsync(
+        PowerSession session,
+        List<SequenceNode> nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        await session.BeginStepAsync(PowerSequenceStep.PowerOff, "Powering off the nodes.", cancellationToken);
+        var names = NameList.Format([.. nodes.Select(node => node.Name)], 8);
+        await session.SaveAsync(s => s with { Message = $"Requested the power-off of {names}." });
+        await NodePowerSteps.PowerOffAsync(session, nodes, cancellationToken);
+        if (nodes.Exists(node => node.RunsJarvis))
+        {
+            session.Run.Report(Verification.Unverifiable("Jarvis stops with its node"));
+            return;
+        }
+
+        if (await NodePowerSteps.WaitUntilOffAsync(session, nodes, cancellationToken) is [_, ..] answering)
+        {
+            var detail =
+                $"still on after {NodePowerSteps.PowerOffTimeout.TotalMinutes:0} minutes: {string.Join(", ", answering)}";
+            session.Run.Report(Verification.Contradicted(detail));
+            throw new TaskFailedException($"Not every node has powered off. These are {detail}.");
+        }
+
+        session.Run.Report(Verification.Verified($"no response from {names}"));
+        await session.SaveAsync(s => s with { Message = $"Powered off {names}." });
+    }
+
+    /// <summary>
+    /// A protected guest can start, or a guest can be given protection, after the approval. Returns the stopped
+    /// protected guests that are not included, whose settings must not change either.
+    /// </summary>
+    private async Task<List<string>> RequireIncludedAsync(
+        PowerSession session,
+        List<string> nodes,
+        IReadOnlyList<string> included,
+        CancellationToken cancellationToken
+    )
+    {
+        await session.RequireMayContinueAsync(cancellationToken);
+        var excluded = await protection.ListNotIncludedAsync(session.Cluster, nodes, included, cancellationToken);
+        return excluded.Find(target => target.IsRunning) is { } running
+            ? throw new WrongStateException(running.Reason)
+            : excluded.ConvertAll(target => target.Id);
+    }
+}

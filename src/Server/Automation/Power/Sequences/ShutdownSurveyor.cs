@@ -1,0 +1,220 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Nodes;
+using Jarvis.Server.Platform.Formatting;
+using GuestConfig = Jarvis.Proxmox.GuestConfig;
+
+namespace Jarvis.Server.Automation.Power.Sequences;
+
+/// <summary>What a shutdown would stop now.</summary>
+/// <param name="Nodes">The online nodes, in the order in which they are powered off.</param>
+/// <param name="Guests">Their guests, also the stopped ones, by stage.</param>
+/// <param name="Ceph">Null without Ceph.</param>
+/// <param name="Gaps">A sentence for everything that could not be read.</param>
+internal sealed record ShutdownSurvey(
+    IReadOnlyList<SequenceNode> Nodes,
+    IReadOnlyList<SequenceGuest> Guests,
+    CephNodeState? Ceph,
+    IReadOnlyList<string> Gaps
+);
+
+/// <summary>Reads the state that a shutdown must record. A failed read leaves a gap, because a battery does not wait.</summary>
+internal sealed class ShutdownSurveyor(
+    TargetResolver resolver,
+    GuestRoleReader roleReader,
+    CephPowerSteps ceph,
+    NodeWaker waker,
+    PowerSettingsStore settingsStore,
+    Func<SafetyKernel> getKernel
+)
+{
+    /// <param name="cluster">The cluster.</param>
+    /// <param name="nodes">The nodes to shut down.</param>
+    /// <param name="timeout">The time for all reads, which run in parallel.</param>
+    /// <param name="cancellationToken">Cancels the reads.</param>
+    public async Task<ShutdownSurvey> ReadAsync(
+        LiveCluster cluster,
+        IReadOnlyList<string> nodes,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
+    {
+        var client = resolver.GetClient(cluster);
+        var settings = (await settingsStore.GetAsync(cluster.Key, cancellationToken)).Shutdown;
+        var views = cluster
+            .Current.View.Guests.Where(g => !g.Missing && !g.Template && nodes.Contains(g.Node))
+            .ToList();
+        ConcurrentDictionary<int, GuestReading> readings = [];
+
+        var rolesRead = roleReader.ReadAsync(cluster, client, timeout, cancellationToken);
+        var cephRead = OptionalPlanRead.TryAsync(token => ceph.ReadAsync(cluster, token), timeout, cancellationToken);
+        var macsRead = Task.WhenAll(
+            nodes.Select(node => ReadMacAsync(cluster, client, node, timeout, cancellationToken))
+        );
+        await OptionalPlanRead.TryAsync(
+            token => ReadGuestsAsync(client, views, readings, token),
+            timeout,
+            cancellationToken
+        );
+        var roles = await rolesRead;
+        var (cephState, cephError) = await cephRead;
+
+        var (ownNode, ownGuest) = FindJarvis(cluster, settings);
+        var guests = views.ConvertAll(view =>
+        {
+            var reading = readings.GetValueOrDefault(view.Vmid);
+            var (served, servesDns) = roleReader.Find(cluster.Key, view, reading?.Config, roles);
+            return CreateGuest(view, reading, settings, served) with
+            {
+                ServesDns = servesDns,
+                RunsJarvis = view.Vmid == ownGuest,
+            };
+        });
+        var ownStorages = guests.Find(guest => guest.RunsJarvis)?.Storages ?? [];
+        guests = guests.ConvertAll(g =>
+            g with
+            {
+                StopsWithNode = g.RunsJarvis || g.ServedStorages.Any(ownStorages.Contains),
+            }
+        );
+
+        var startOrders = readings
+            .Select(reading => (Vmid: reading.Key, Order: GetStartupOption(reading.Value.Config, "order")))
+            .Where(entry => entry.Order is not null)
+            .ToDictionary(entry => entry.Vmid, entry => entry.Order!.Value);
+        var orderedNodes = nodes
+            .Zip(await macsRead, (name, mac) => new SequenceNode(name) { Mac = mac, RunsJarvis = name == ownNode })
+            .OrderBy(node => node.RunsJarvis)
+            .ThenBy(node => cephState?.Status.QuorumNames?.Contains(node.Name) is true);
+
+        var unread = views.Where(view => !readings.ContainsKey(view.Vmid)).Select(view => view.DisplayName).ToList();
+        string?[] gaps =
+        [
+            unread.Count == 0
+                ? null
+                : $"Could not read {NameList.Format(unread, 5)}, so the start order in Proxmox is not considered.",
+            roles is null ? "Could not read the storages, so guests that provide one are not recognized." : null,
+            cephError is null ? null : $"Could not read Ceph ({cephError}), so its noout flag is not set.",
+        ];
+        return new(
+            [.. orderedNodes],
+            ShutdownOrder.Assign(guests, startOrders, settings.Stages),
+            cephState,
+            [.. gaps.OfType<string>()]
+        );
+    }
+
+    /// <summary>Returns the node that Jarvis runs on, and its guest if it runs in one. Both are null outside the cluster.</summary>
+    public (string? Node, int? Guest) FindJarvis(LiveCluster cluster, ShutdownSettings settings)
+    {
+        var detected = getKernel().Own.FirstOrDefault(rule => rule.Cluster == cluster.Key);
+        if (detected is { Kind: Kind.Node })
+        {
+            return (detected.Id, null);
+        }
+
+        var vmid = detected?.Id is { } id ? int.Parse(id, CultureInfo.InvariantCulture) : settings.JarvisGuest;
+        return vmid is { } number && cluster.Current.Guest(number) is { Missing: false } guest
+            ? (guest.Node, vmid)
+            : (null, null);
+    }
+
+    private static SequenceGuest CreateGuest(
+        GuestView view,
+        GuestReading? reading,
+        ShutdownSettings settings,
+        List<string> servedStorages
+    )
+    {
+        var config = reading?.Config;
+        var volumes = config is null ? [] : GuestVolume.From(config);
+        return new()
+        {
+            Vmid = view.Vmid,
+            Name = view.Name,
+            Node = view.Node,
+            Type = view.Type,
+            Stage = 0,
+            WasRunning = reading?.IsRunning ?? !view.WasLastSeenOff(),
+            ServedStorages = servedStorages,
+            Storages = [.. volumes.Where(v => !v.IsUnused).Select(v => v.Storage).OfType<string>().Distinct()],
+            TimeoutSeconds = GetStartupOption(config, "down") ?? settings.TimeoutSeconds,
+            StartDelaySeconds = GetStartupOption(config, "up") ?? 0,
+            StartAtBoot = config?.OnBoot,
+            Identity = config is null ? null : GuestIdentity.FromSettings(config.Settings),
+        };
+    }
+
+    private static int? GetStartupOption(GuestConfig? config, string name) =>
+        int.TryParse(
+            PropertyString.Parse(config?["startup"] ?? "", "order")[name],
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out var value
+        )
+            ? value
+            : null;
+
+    private static async Task<bool> ReadGuestsAsync(
+        ProxmoxClient client,
+        List<GuestView> guests,
+        ConcurrentDictionary<int, GuestReading> readings,
+        CancellationToken cancellationToken
+    )
+    {
+        await Parallel.ForEachAsync(
+            guests,
+            new ParallelOptions
+            {
+                MaxDegreeOfParallelism = ShutdownOrder.MaxParallelPerNode,
+                CancellationToken = cancellationToken,
+            },
+            async (guest, token) =>
+            {
+                try
+                {
+                    // The cluster's list of guests can be ten seconds old.
+                    var type = LookupService.GetApiGuestType(guest);
+                    var config = await client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, token);
+                    var status = await client.GetGuestStatusNowAsync(guest.Node, type, guest.Vmid, token);
+                    readings[guest.Vmid] = new(config, status.Status == "running");
+                }
+                catch (ProxmoxException)
+                {
+                    // The survey reports the guest as unread.
+                }
+            }
+        );
+        return true;
+    }
+
+    private async Task<string?> ReadMacAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        string node,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
+    {
+        if (waker.FindConfiguredMac(cluster.Key, node) is { } configured)
+        {
+            return configured;
+        }
+
+        var (config, _) = await OptionalPlanRead.TryAsync(
+            token => client.GetNodeConfigAsync(node, token),
+            timeout,
+            cancellationToken
+        );
+        return PropertyString.Parse(config?.WakeOnLan ?? "", "mac")["mac"];
+    }
+
+    private sealed record GuestReading(GuestConfig Config, bool IsRunning);
+}

@@ -1,0 +1,61 @@
+using Jarvis.Server.Clusters.Actions;
+
+namespace Jarvis.Server.Automation.Power.Sequences;
+
+/// <summary>
+/// A booting node starts its "Start at boot" guests at once: out of the cluster-wide order, on an empty battery, and
+/// including those that were stopped. The option is therefore off from the shutdown until the start has finished.
+/// </summary>
+internal static class StartAtBootSteps
+{
+    /// <summary>Whether the shutdown inverts the guest's option. The guest that runs Jarvis needs it turned on.</summary>
+    public static bool NeedsChange(SequenceGuest guest, IReadOnlyList<SequenceGuest> all, bool isWholeCluster) =>
+        guest.StopsWithNode
+            ? guest is { WasRunning: true, StartAtBoot: false }
+            : isWholeCluster && guest.StartAtBoot is true && !ShutdownOrder.IsEssential(guest, all);
+
+    public static async Task ChangeAsync(
+        PowerSession session,
+        IReadOnlyList<SequenceGuest> guests,
+        CancellationToken cancellationToken
+    )
+    {
+        await session.SaveGuestsAsync(guests, guest => guest with { IsStartAtBootChanged = true });
+        await SequenceGuests.ForEachAsync(
+            session,
+            guests,
+            (guest, handle) =>
+                session.TryAsync(
+                    $"turn {(guest.StopsWithNode ? "on" : "off")} \"Start at boot\" for {guest.GetDisplayName()}",
+                    () => SetAsync(handle, guest.StopsWithNode, cancellationToken)
+                ),
+            cancellationToken
+        );
+    }
+
+    public static Task RestoreAsync(PowerSession session, CancellationToken cancellationToken) =>
+        SequenceGuests.ForEachAsync(
+            session,
+            session.Sequence.Guests.Where(guest => guest.IsStartAtBootChanged),
+            (guest, handle) => session.TryAsync($"restore \"Start at boot\" for {guest.GetDisplayName()}", async () =>
+                {
+                    if (!await SequenceGuests.IsReplacedAsync(guest, handle, cancellationToken))
+                    {
+                        await SetAsync(handle, guest.StartAtBoot is true, cancellationToken);
+                    }
+
+                    await session.SaveGuestsAsync([guest], restored => restored with { IsStartAtBootChanged = false });
+                }),
+            cancellationToken
+        );
+
+    // Reading first avoids a write that a lock would refuse, where the earlier change never happened.
+    private static async Task SetAsync(GuestHandle handle, bool value, CancellationToken cancellationToken)
+    {
+        var (client, node) = (handle.Client, handle.Guest.Node);
+        if ((await client.GetGuestConfigNowAsync(node, handle.Type, handle.Vmid, cancellationToken)).OnBoot != value)
+        {
+            await client.ChangeGuestAsync(node, handle.Type, handle.Vmid, new() { OnBoot = value }, cancellationToken);
+        }
+    }
+}
