@@ -23,6 +23,7 @@ const expectedPages: Readonly<Record<string, readonly [pageId: string, part?: st
   NotificationSettings: ['settings', 'Notifications'],
   OAuthConsent: ['consent'],
   Overview: ['/'],
+  Power: ['power'],
   RestoreDrills: ['backups', 'Restore tests'],
   RollingUpdates: ['updates', 'History'],
   ScheduleRuns: ['automation', 'Runs'],

@@ -46,6 +46,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
             .. await ScheduleSteps.CheckAsync(world, _texts),
             .. await ActivityChecks.CheckAsync(world, _texts),
             .. await HaSteps.CheckAsync(world),
+            .. await PowerSteps.CheckAsync(world),
             .. await AppSteps.CheckAsync(world, _texts),
             .. await CheckTextsAsync(problems, messages),
         ];

@@ -48,6 +48,7 @@ internal static class ConsistencySteps
         PatrolSteps.HangNetworkAdapterAsync,
         HaSteps.ToggleHaAsync,
         HaSteps.RunReplicationAsync,
+        PowerSteps.ShutDownAndStartNodeAsync,
         AppSteps.BreakAsync,
         AppSteps.BreakAsync,
         AppSteps.RestartAsync,

@@ -82,6 +82,15 @@ public sealed class ConsistencyTests
         await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);
     }
 
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_node_that_is_shut_down_and_started_raises_no_alert()
+    {
+        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
+
+        await PlayAsync(world, seed: 1, stepCount: 1, _ => PowerSteps.ShutDownAndStartNodeAsync);
+    }
+
     private static async Task PlayAsync(
         ConsistencyWorld world,
         int seed,

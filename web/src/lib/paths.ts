@@ -27,6 +27,7 @@ export type ScopedPage =
   | 'storage'
   | 'capacity'
   | 'ha'
+  | 'power'
   | 'backups'
   | 'updates'
   | 'problems'

@@ -68,6 +68,13 @@ export const destinations = {
     requires: 'ha',
     examples: ['open the HA page', 'go to the replication page'],
   },
+  power: {
+    title: 'Power',
+    target: 'power',
+    keywords: 'ups outage blackout battery shutdown order plan wake',
+    scope: 'none',
+    examples: ['open the power page', 'go to the power plan', 'change the order in which guests shut down'],
+  },
   backups: {
     title: 'Backups',
     target: 'backups',

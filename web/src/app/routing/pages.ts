@@ -69,6 +69,7 @@ export const pages: readonly PageDefinition[] = [
   ),
   clusterPage('apps', ['/c/$cluster/apps', '/apps'], () => import('../../features/apps/AppsPage.tsx')),
   clusterPage('ha', ['/c/$cluster/ha', '/ha'], () => import('../../features/ha/HaPage.tsx')),
+  clusterPage('power', ['/c/$cluster/power', '/power'], () => import('../../features/power/PowerPage.tsx')),
   clusterPage(
     'problems',
     ['/c/$cluster/problems/{-$id}', '/problems/{-$id}'],

@@ -16,6 +16,7 @@ const SCOPED_PAGES = new Map<string, ScopedPage>([
   ['storage', 'storage'],
   ['capacity', 'capacity'],
   ['ha', 'ha'],
+  ['power', 'power'],
   ['backups', 'backups'],
   ['updates', 'updates'],
   ['problems', 'problems'],

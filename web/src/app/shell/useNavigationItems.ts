@@ -9,6 +9,7 @@ import {
   LayoutDashboard,
   type LucideIcon,
   PackageCheck,
+  Plug,
   Server,
   Settings,
   ShieldCheck,
@@ -17,7 +18,7 @@ import {
 } from 'lucide-react'
 import { useShallow } from 'zustand/react/shallow'
 import { useDiscoveredClusters } from '../../features/apps/useDiscoveredClusters.ts'
-import { useHasWholeClusters } from '../../features/auth/store.ts'
+import { useHasWholeClusters, useIsScopedUser } from '../../features/auth/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { useClusterStore } from '../../features/clusters/store.ts'
 import { useSupportsHa } from '../../features/clusters/supportsHa.ts'
@@ -54,6 +55,7 @@ const SECTIONS: readonly (readonly [SectionId, LucideIcon])[] = [
   ['storage', HardDrive],
   ['backups', Archive],
   ['ha', ShieldCheck],
+  ['power', Plug],
   ['updates', PackageCheck],
   ['problems', TriangleAlert],
   ['activity', Activity],
@@ -120,6 +122,7 @@ export function useNavigationItems(): readonly NavigationItem[] {
     ...useIntegrations(),
     apps: useDiscoveredClusters(scope).length > 0,
     ha: supportsHa && hasWholeClusters,
+    power: !useIsScopedUser(),
   }
   const badges = useBadges(scope)
   return SECTIONS.filter(([id]) => configured[id] !== false || id === section).map(([id, icon]) => ({

@@ -118,6 +118,13 @@ export const getNodeActions = (cluster: string, node: string): readonly Resource
     args: { node, cluster },
     danger: true,
   },
+  {
+    label: 'Shut down node',
+    title: `Shut down ${node}`,
+    tool: 'shutdown_node',
+    args: { node, cluster },
+    danger: true,
+  },
 ]
 
 export const getOfflineNodeActions = (cluster: string, node: string): readonly ResourceAction[] => [

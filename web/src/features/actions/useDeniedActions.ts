@@ -17,6 +17,7 @@ const nodeTools = new Set([
   'reboot_node',
   'refresh_updates',
   'restore_backup',
+  'shutdown_node',
   'upload_iso',
   'wake_node',
 ])

@@ -1,0 +1,137 @@
+using System.Net;
+using Jarvis.Server.Automation.Power;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Tests.Compatibility.Api;
+using Jarvis.Server.Tests.Operations;
+using Jarvis.Simulator.Engine;
+using Jarvis.Testing;
+
+namespace Jarvis.Server.Tests.Automation.Power;
+
+public sealed class ClusterPowerToolsTests
+{
+    [Fact]
+    [CoversTools("shutdown_cluster", "start_cluster")]
+    public Task A_cluster_shuts_down_in_order_and_comes_back_as_it_was() => AssertRoundTripAsync(null, "HA disarmed");
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public Task Without_disarming_the_HA_resources_are_ignored() => AssertRoundTripAsync("8", "vm:100 ignored");
+
+    [Fact]
+    [CoversTools("shutdown_node")]
+    public async Task One_node_shuts_down_and_HA_does_not_move_its_guest()
+    {
+        await using var rig = await PowerRig.StartAsync();
+
+        await rig.CompleteAsync("shutdown_node", new { node = "pve1" });
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(3));
+
+        Assert.Equal(["100", "101", "pve1"], SimulatedState.List(rig.Simulator, PowerChange.GuestStopped, PowerChange.NodeShutDown));
+        Assert.Contains("HA armed", SimulatedState.Describe(rig.Simulator));
+        await rig.Tools.AssertRefusedAsync("shutdown_node", new { node = "pve1" }, "pve1 is not online");
+
+        await rig.CompleteAsync("start_cluster", new { node = "pve1" });
+        await rig.AssertAllComesBackAsync();
+        await rig.Tools.AssertRefusedAsync("start_cluster", new { }, "lab1 is already running");
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_shutdown_that_costs_the_other_nodes_their_quorum_is_refused()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        await rig.CompleteAsync("shutdown_node", new { node = "pve3" });
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(30));
+
+        await rig.Tools.AssertRefusedAsync("shutdown_node", new { node = "pve2" }, "HA would reset the other nodes");
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_protected_guest_is_listed_and_shut_down_only_when_it_is_included()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        SimulatedState.Configure(rig.Simulator, 102, "tags", "jarvis-protected");
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(30));
+        var included = new { include_protected = (string[])["guest/102"] };
+
+        await rig.Tools.AssertDeniedAsync(HttpStatusCode.Forbidden, "DENY_PROTECTED", """{"tool":"shutdown_cluster","args":{}}""");
+        Assert.Contains("db (102) is protected", await rig.Tools.PlanTextAsync("shutdown_cluster", included), StringComparison.Ordinal);
+        await rig.CompleteAsync("shutdown_cluster", included);
+
+        SimulatedState.AssertShutDownInOrder(rig.Simulator);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_saved_order_is_used_and_a_bad_one_is_refused()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        int[][][] invalid = [[[100], [100]], [[100], []], [[999]]];
+        foreach (var stages in invalid)
+        {
+            await rig.SendAsync(HttpMethod.Put, "/api/power/order", new { stages }, HttpStatusCode.BadRequest);
+        }
+
+        await rig.SendAsync(HttpMethod.Put, "/api/power/order", new { timeoutSeconds = 0 }, HttpStatusCode.BadRequest);
+        await rig.SendAsync(HttpMethod.Put, "/api/power/order", new { stages = (int[][])[[104], [101], [100], [103], [102]] }, HttpStatusCode.NoContent);
+        await rig.CompleteAsync("shutdown_cluster");
+
+        Assert.Equal(["104", "101", "100", "103", "102"], SimulatedState.List(rig.Simulator, PowerChange.GuestStopped));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_noout_flag_that_an_administrator_set_stays_set()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        await rig.Tools.PutToProxmoxAsync("/cluster/ceph/flags/noout", ("value", "1"));
+
+        await rig.CompleteAsync("shutdown_cluster");
+        await rig.CompleteAsync("start_cluster");
+
+        Assert.Contains("Ceph flags: noout", SimulatedState.Describe(rig.Simulator));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_cluster_that_a_user_powers_on_again_raises_an_alert_until_it_is_started()
+    {
+        await using var rig = await PowerRig.StartAsync(withMonitor: true);
+        await rig.CompleteAsync("shutdown_cluster");
+        await rig.Tools.Cluster.RestartAsync();
+        var alerts = rig.Tools.Cluster.Server.Services.GetRequiredService<AlertStore>();
+
+        SimulatedState.Boot(rig.Simulator, "pve1", "pve2", "pve3");
+        await rig.AdvanceUntilAsync(() => Task.FromResult(alerts.Active.Any(a => a.Kind == UnfinishedShutdownCheck.Kind)));
+        await rig.CompleteAsync("start_cluster");
+
+        await rig.AssertAllComesBackAsync();
+        Assert.DoesNotContain(alerts.Active, alert => alert.Kind == UnfinishedShutdownCheck.Kind);
+    }
+
+    private static async Task AssertRoundTripAsync(string? version, string suspendedHa)
+    {
+        await using var rig = await PowerRig.StartAsync(version: version);
+        var (_, preview) = await rig.Tools.CallAsync("shutdown_cluster", new { }, dryRun: true);
+        var plan = preview.GetProperty("plan");
+        Assert.StartsWith("about 3 minutes", plan.GetProperty("duration").GetString(), StringComparison.Ordinal);
+        Assert.Contains(plan.GetProperty("changes").EnumerateArray(), change => change.GetProperty("after").GetString() == "shut down dns (101)");
+
+        await rig.CompleteAsync("shutdown_cluster");
+
+        SimulatedState.AssertShutDownInOrder(rig.Simulator);
+        Assert.Contains(suspendedHa, SimulatedState.Describe(rig.Simulator));
+
+        // A node that returns long after the quorum is what HA would fence.
+        SimulatedState.Boot(rig.Simulator, "pve2", "pve3");
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(4));
+        await rig.CompleteAsync("start_cluster");
+
+        await rig.AssertAllComesBackAsync();
+        var started = SimulatedState.List(rig.Simulator, PowerChange.GuestStarted);
+        Assert.Equal("101", started[0]);
+        Assert.Equal(["100", "102", "103", "104"], started.Skip(1).Order(StringComparer.Ordinal));
+    }
+}

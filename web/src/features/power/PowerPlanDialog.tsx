@@ -1,0 +1,82 @@
+import { TitledDialog } from '../../components/TitledDialog.tsx'
+import type { PowerPlanView, PowerReadiness, UpsStatus } from '../../contract/rest.gen.ts'
+import { ActionForm } from '../actions/form/ActionForm.tsx'
+import { type FormValues, useFormModel } from '../actions/form/FormModel.ts'
+import { CheckboxInput, NumberInput, SelectInput } from '../actions/form/inputs.tsx'
+import { formatGuest } from '../actions/resourceActions.ts'
+import { getIncluded, getIncludedValues, ProtectedInputs } from './ProtectedInputs.tsx'
+
+const MAX_MINUTES = 1440
+
+interface Props {
+  readonly cluster: string
+  readonly name: string
+  readonly plan: PowerPlanView | null
+  readonly upses: readonly UpsStatus[]
+  readonly readiness: PowerReadiness
+  readonly onClose: () => void
+}
+
+const earlyField = (vmid: number) => `early ${vmid}`
+
+function getInitialValues(plan: PowerPlanView | null): FormValues {
+  const settings = plan?.settings
+  return {
+    ups: settings?.ups ?? '',
+    early_after_minutes: String(settings?.earlyAfterMinutes ?? 3),
+    shutdown_charge_percent: String(settings?.shutdownChargePercent ?? 40),
+    shutdown_runtime_minutes: String(settings?.shutdownRuntimeMinutes ?? 10),
+    shutdown_after_minutes: String(settings?.shutdownAfterMinutes ?? ''),
+    start_after_minutes: String(settings?.startAfterMinutes ?? 5),
+    start_charge_percent: String(settings?.startChargePercent ?? 60),
+    ...Object.fromEntries((settings?.earlyGuests ?? []).map((vmid) => [earlyField(vmid), true])),
+    ...getIncludedValues(plan?.includeProtected ?? []),
+  }
+}
+
+export function PowerPlanDialog({ cluster, name, plan, upses, readiness, onClose }: Props) {
+  const form = useFormModel(getInitialValues(plan))
+  const candidates = readiness.guests.filter(({ stopsWithNode, servedStorages }) => !stopsWithNode && servedStorages.length === 0)
+  const earlyGuests = candidates.map(({ vmid }) => vmid).filter((vmid) => form.flag(earlyField(vmid)))
+  const settings = {
+    ups: form.choice('ups', upses.map(({ key }) => key)),
+    early_guests: earlyGuests,
+    early_after_minutes: form.integer('early_after_minutes', 1, MAX_MINUTES),
+    shutdown_charge_percent: form.integer('shutdown_charge_percent', 5, 95),
+    shutdown_runtime_minutes: form.integer('shutdown_runtime_minutes', 1, MAX_MINUTES),
+    shutdown_after_minutes: form.integer('shutdown_after_minutes', 1, MAX_MINUTES),
+    start_after_minutes: form.integer('start_after_minutes', 1, 360),
+    start_charge_percent: form.integer('start_charge_percent', 0, 100),
+  }
+  const request = {
+    title: `${plan ? 'Change' : 'Create'} the power plan of ${name}`,
+    tool: 'set_power_plan',
+    args: { settings, include_protected: getIncluded(form, readiness.protected), cluster },
+  }
+
+  return (
+    <TitledDialog title={`Power plan of ${name}`} wide onClose={onClose}>
+      <ActionForm form={form} request={request} submitLabel="Save plan" onClose={onClose}>
+        <SelectInput name="ups" label="UPS" options={upses.map((ups) => ({ value: ups.key, label: ups.name }))} />
+        <NumberInput name="shutdown_charge_percent" label="Shut down at this charge (%)" />
+        <NumberInput name="shutdown_runtime_minutes" label="Or with this runtime left (minutes)" />
+        <NumberInput
+          name="shutdown_after_minutes"
+          label="Or after this time on battery (minutes)"
+          hint="Optional. Useful if the UPS overestimates its runtime."
+        />
+        <NumberInput name="start_after_minutes" label="Start after stable power for (minutes)" />
+        <NumberInput name="start_charge_percent" label="And at this charge (%)" />
+        <ProtectedInputs targets={readiness.protected} />
+        <NumberInput name="early_after_minutes" label="Stop unimportant guests after (minutes)" />
+        <fieldset className="action-checkboxes">
+          <legend>Unimportant guests</legend>
+          {candidates.map((guest) => (
+            <CheckboxInput key={guest.vmid} name={earlyField(guest.vmid)} label={formatGuest(guest)} />
+          ))}
+        </fieldset>
+        <p>{readiness.wake.summary}</p>
+      </ActionForm>
+    </TitledDialog>
+  )
+}

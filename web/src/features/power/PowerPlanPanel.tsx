@@ -1,0 +1,132 @@
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import { Badge } from '../../components/Badge.tsx'
+import { DescriptionList } from '../../components/DescriptionList.tsx'
+import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { Notice } from '../../components/Notice.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { RemoveDialog } from '../../components/RemoveDialog.tsx'
+import type { PowerPlanMode, PowerPlanSettings, PowerPlanView, PowerReadiness } from '../../contract/rest.gen.ts'
+import { formatCount, formatTimestamp } from '../../lib/format.ts'
+import { formatGuest } from '../actions/resourceActions.ts'
+import { useHasRole } from '../auth/store.ts'
+import type { Cluster } from '../clusters/clusterState.ts'
+import { useUpsList } from '../ups/api.ts'
+import { deletePlan, setPlanMode } from './api.ts'
+import { PowerPlanDialog } from './PowerPlanDialog.tsx'
+
+interface Props {
+  readonly cluster: Cluster
+  readonly plan: PowerPlanView | null
+  readonly readiness: PowerReadiness | undefined
+}
+
+const formatMinutes = (minutes: number | null | undefined) => formatCount(minutes ?? 0, 'minute')
+
+function describeEarlyStop({ earlyGuests, earlyAfterMinutes }: PowerPlanSettings, { guests }: Cluster): string {
+  const names = (earlyGuests ?? []).map((vmid) => formatGuest(guests.get(vmid) ?? { name: 'deleted guest', vmid }))
+  return names.length === 0 ? 'None' : `${names.join(', ')}, after ${formatMinutes(earlyAfterMinutes)} on battery`
+}
+
+function describeShutdown(settings: PowerPlanSettings): string {
+  const timer = settings.shutdownAfterMinutes ? `after ${formatMinutes(settings.shutdownAfterMinutes)} on battery, ` : ''
+  return `At ${settings.shutdownChargePercent}% charge, with ${formatMinutes(settings.shutdownRuntimeMinutes)} of runtime left, ${timer}or on low battery`
+}
+
+export function PowerPlanPanel({ cluster, plan, readiness }: Props) {
+  const isAdmin = useHasRole('admin')
+  const upses = useUpsList().data?.items.filter((ups) => ups.cluster === cluster.key) ?? []
+  const [isEditing, setEditing] = useState(false)
+  const canEdit = isAdmin && readiness !== undefined && upses.length > 0
+
+  return (
+    <Panel
+      title="Power plan"
+      actions={
+        canEdit && (
+          <button type="button" className="btn" onClick={() => setEditing(true)}>
+            {plan ? 'Edit plan…' : 'Set up plan…'}
+          </button>
+        )
+      }
+    >
+      {plan ? (
+        <CurrentPlan cluster={cluster} plan={plan} upsName={upses.find(({ key }) => key === plan.settings.ups)?.name} />
+      ) : (
+        <p className="dim">
+          No power plan. A plan shuts down the cluster in a power cut, and starts it again afterwards.
+          {upses.length === 0 && ' It needs a UPS that powers this cluster.'}
+        </p>
+      )}
+      {isEditing && readiness && (
+        <PowerPlanDialog cluster={cluster.key} name={cluster.header.name} plan={plan} upses={upses} readiness={readiness} onClose={() => setEditing(false)} />
+      )}
+    </Panel>
+  )
+}
+
+interface CurrentPlanProps {
+  readonly cluster: Cluster
+  readonly plan: PowerPlanView
+  readonly upsName: string | undefined
+}
+
+function CurrentPlan({ cluster, plan, upsName }: CurrentPlanProps) {
+  const { settings } = plan
+  const isAdmin = useHasRole('admin')
+  const queryClient = useQueryClient()
+  const [isDeleting, setDeleting] = useState(false)
+  const refresh = () => queryClient.invalidateQueries({ queryKey: ['power', cluster.key], exact: true })
+  const changeMode = useMutation({ mutationFn: (mode: PowerPlanMode) => setPlanMode(cluster.key, mode), onSuccess: refresh })
+  const isArmed = plan.mode === 'armed'
+
+  return (
+    <div className="stack">
+      {plan.refusal && (
+        <Notice banner tone="bad" title="The power plan cannot run">
+          <p>{plan.refusal}</p>
+        </Notice>
+      )}
+      <p role="status">
+        <Badge tone={isArmed && !plan.refusal ? 'ok' : 'warn'}>{isArmed ? 'Armed' : 'Report only'}</Badge> {plan.status}
+        {!isArmed && ' The plan shuts nothing down until it is armed.'}
+      </p>
+      <DescriptionList
+        rows={[
+          ['UPS', upsName ?? null],
+          ['Early stop', describeEarlyStop(settings, cluster)],
+          ['Shutdown', describeShutdown(settings)],
+          ['Start', `After ${formatMinutes(settings.startAfterMinutes)} of stable power, at ${settings.startChargePercent}% charge`],
+          ['Approved', `By ${plan.approvedBy}, ${formatTimestamp(plan.createdAt)}`],
+        ]}
+      />
+      <ErrorMessage error={changeMode.error} />
+      {isAdmin && (
+        <div className="inline">
+          <button
+            type="button"
+            className={isArmed ? 'btn' : 'btn btn-strong'}
+            disabled={changeMode.isPending}
+            onClick={() => changeMode.mutate(isArmed ? 'reportOnly' : 'armed')}
+          >
+            {isArmed ? 'Switch to report only' : 'Arm plan'}
+          </button>
+          <button type="button" className="btn" onClick={() => setDeleting(true)}>
+            Delete plan…
+          </button>
+        </div>
+      )}
+      {isDeleting && (
+        <RemoveDialog
+          title={`Delete the power plan of ${cluster.header.name}?`}
+          confirmLabel="Delete plan"
+          remove={() => deletePlan(cluster.key)}
+          onDone={() => void refresh()}
+          onClose={() => setDeleting(false)}
+        >
+          <p>Jarvis will no longer shut down or start the cluster by itself.</p>
+        </RemoveDialog>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,42 @@
+import { TitledDialog } from '../../components/TitledDialog.tsx'
+import type { PowerReadiness } from '../../contract/rest.gen.ts'
+import { ActionForm } from '../actions/form/ActionForm.tsx'
+import { useFormModel } from '../actions/form/FormModel.ts'
+import { SelectInput } from '../actions/form/inputs.tsx'
+import { getIncluded, ProtectedInputs } from './ProtectedInputs.tsx'
+
+interface Props {
+  readonly cluster: string
+  readonly name: string
+  readonly readiness: PowerReadiness
+  readonly onClose: () => void
+}
+
+export function ShutdownDialog({ cluster, name, readiness, onClose }: Props) {
+  const form = useFormModel({ node: '' })
+  const node = form.text('node')
+  const idsOnNode = new Set([
+    `node/${node}`,
+    ...readiness.guests.filter((guest) => guest.node === node).map(({ vmid }) => `guest/${vmid}`),
+  ])
+  const targets = readiness.protected.filter(({ id, isRunning }) => isRunning && (!node || idsOnNode.has(id)))
+  const request = {
+    title: `Shut down ${node ?? name}`,
+    tool: node ? 'shutdown_node' : 'shutdown_cluster',
+    args: { node, include_protected: getIncluded(form, targets), cluster },
+  }
+
+  return (
+    <TitledDialog title={request.title} wide onClose={onClose}>
+      <ActionForm form={form} request={request} submitLabel={node ? 'Shut down node' : 'Shut down cluster'} danger onClose={onClose}>
+        <SelectInput
+          name="node"
+          label="Nodes"
+          options={[{ value: '', label: 'All nodes' }, ...readiness.nodes.map((other) => ({ value: other.name, label: other.name }))]}
+        />
+        <ProtectedInputs targets={targets} />
+        <p>{readiness.wake.location === 'outside' ? 'Jarvis can start the nodes again with Wake-on-LAN.' : 'Jarvis cannot wake the node that it runs on.'}</p>
+      </ActionForm>
+    </TitledDialog>
+  )
+}

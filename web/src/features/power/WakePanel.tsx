@@ -1,0 +1,17 @@
+import { Panel } from '../../components/Panel.tsx'
+import type { WakeAdvice } from '../../contract/rest.gen.ts'
+
+export function WakePanel({ advice }: { readonly advice: WakeAdvice }) {
+  return (
+    <Panel title="Who wakes the first node" link={{ label: 'Manual', to: '/manual/power' }}>
+      <div className="stack">
+        <p>{advice.summary}</p>
+        <ol aria-label="Required settings">
+          {advice.requirements.map((requirement) => (
+            <li key={requirement}>{requirement}</li>
+          ))}
+        </ol>
+      </div>
+    </Panel>
+  )
+}

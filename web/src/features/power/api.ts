@@ -1,0 +1,34 @@
+import { useQuery } from '@tanstack/react-query'
+import type { PowerPlanMode, ShutdownSettings } from '../../contract/rest.gen.ts'
+import { api } from '../../lib/request.ts'
+
+const REFRESH_INTERVAL_MS = 3000
+
+/** The server reads every guest's configuration for this request. */
+const READINESS_TIMEOUT_MS = 30_000
+
+export const usePowerOverview = (cluster: string) =>
+  useQuery({
+    queryKey: ['power', cluster],
+    queryFn: () => api.get('/api/power', { query: { cluster } }),
+    refetchInterval: REFRESH_INTERVAL_MS,
+  })
+
+/** `planCreatedAt` is part of the key, because the warnings depend on the power plan. */
+export const usePowerReadiness = (cluster: string, planCreatedAt: string | undefined, enabled: boolean) =>
+  useQuery({
+    queryKey: ['power', cluster, 'readiness', planCreatedAt],
+    queryFn: () => api.get('/api/power/readiness', { query: { cluster }, timeoutMs: READINESS_TIMEOUT_MS }),
+    enabled,
+  })
+
+export const saveShutdownSettings = (cluster: string, body: ShutdownSettings) =>
+  api.put('/api/power/order', { query: { cluster }, body })
+
+export const setPlanMode = (cluster: string, mode: PowerPlanMode) =>
+  api.patch('/api/power/plan', { query: { cluster }, body: { mode } })
+
+export const deletePlan = (cluster: string) => api.delete('/api/power/plan', { query: { cluster } })
+
+export const discardSequence = (cluster: string, id: string) =>
+  api.delete('/api/power/sequences/{id}', { path: { id }, query: { cluster } })
