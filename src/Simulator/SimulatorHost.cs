@@ -2,6 +2,7 @@ using System.Net;
 using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Hosting;
 using Jarvis.Simulator.Nut;
 using Jarvis.Simulator.Pbs;
@@ -113,6 +114,16 @@ public sealed class SimulatorHost : IAsyncDisposable
     /// <summary>Returns the NUT variables of the cluster's UPS, or null if a fault hides them.</summary>
     public IReadOnlyDictionary<string, string>? ReadUps() =>
         Cluster.Read(cluster => cluster.Ups.Failure is null ? cluster.Ups.GetVariables() : null);
+
+    /// <summary>Returns what Jarvis's sensor script would print on a node. Empty if the node does not answer.</summary>
+    /// <param name="node">The node's name.</param>
+    /// <param name="parts">The disks to query, such as <c>sda</c>, and <c>ipmi</c>.</param>
+    public string ReadSensors(string node, IReadOnlyList<string> parts) =>
+        Cluster.Read(cluster =>
+            cluster.Nodes.GetValueOrDefault(node) is { IsResponding: true } found
+                ? new SensorReportWriter(cluster, found).Write(parts)
+                : ""
+        );
 
     /// <summary>Starts a power cut unless one is active, or ends all power cuts.</summary>
     public void SetPowerCut(bool isCut)

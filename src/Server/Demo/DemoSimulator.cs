@@ -56,6 +56,13 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
 
     public void SetPowerCut(bool isCut) => (_simulator as SimulatorHost)?.SetPowerCut(isCut);
 
+    /// <summary>Whether the demo's nodes have sensors. They do in the scenario that has a UPS.</summary>
+    public bool HasSensors => HasUps;
+
+    /// <summary>Returns what the sensor script would print on a simulated node. Empty if the node does not answer.</summary>
+    public string ReadSensors(string node, IReadOnlyList<string> parts) =>
+        (_simulator as SimulatorHost)?.ReadSensors(node, parts) ?? "";
+
     public bool AreServicesUp(int vmid) => _simulator is SimulatorHost host && host.AreServicesUp(vmid);
 
     /// <summary>Runs a command inside a simulated guest. Returns null if the guest does not answer.</summary>

@@ -4,6 +4,7 @@ using Jarvis.Server.Hosts.Files;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Hosts.Temperatures;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Telemetry;
 using Jarvis.Server.Platform.Workers;
 using Jarvis.Server.Search;
 using Microsoft.Extensions.Options;
@@ -46,6 +47,8 @@ internal static class SshSetup
             .AddSingleton<FileTransferService>()
             .AddSingleton<UploadBroker>()
             .AddSingleton<SshHostService>()
+            .AddSingleton<SensorService>()
+            .AddSingleton<IGaugeSource, SensorGaugeSource>()
             .AddWorker<TemperaturePoller>();
         builder.Services.AddWorker<SshConnectionPool>();
         builder.Services.ConfigureHttpJsonOptions(o =>
@@ -58,5 +61,6 @@ internal static class SshSetup
     {
         app.MapSshApi();
         app.MapUploadsApi();
+        app.MapSensorsApi();
     }
 }

@@ -1,3 +1,4 @@
+using Jarvis.Server.Hosts.Temperatures;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Telemetry;
 using Jarvis.Server.Platform.Workers;
@@ -20,5 +21,6 @@ internal static class UpsSetup
             .AddSingleton<UpsConnectionService>()
             .AddSingleton<UpsHistoryService>()
             .AddSingleton<IGaugeSource, UpsGaugeSource>()
+            .AddSingleton<ISharedPowerSource, UpsPowerSource>()
             .AddWorker<UpsMonitor>();
 }

@@ -77,6 +77,8 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
         new("ups-no-contact", "cluster", ["reason"]),
         new("ups-replace-battery", "cluster", []),
         new("ups-status", "cluster", ["text"]),
+        new("overheat", "node", ["celsius", "disk"]),
+        new("fan-fail", "node", []),
     ];
 
     public static double GetNumber(Fault fault, string name, double defaultValue) =>
@@ -163,6 +165,7 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
                 $"an app of the guest ({string.Join(", ", FindGuest(cluster, target)?.Apps.Select(app => app.Name) ?? [])})"
             ),
             "runtime" or "recharge" => (IsInRange(value, 1, 1e6), "a number of seconds from 1 to 1000000"),
+            "celsius" => (IsInRange(value, 1, 140), "a number from 1 to 140"),
             "charge" => (IsInRange(value, 0, 100), "a number from 0 to 100"),
             "reason" => (value is "stale" or "driver" or "closed" or "silent", "stale, driver, closed or silent"),
             "code" => (IsInRange(value, 0, 255), "a number from 0 to 255"),

@@ -12,7 +12,7 @@ internal sealed class HistorySampleBuilder
     public static string GetArcSeries(string nodeTarget) => $"{nodeTarget}/arc";
 
     /// <summary>The result is valid until the next call.</summary>
-    public HistorySample Build(ClusterView view, IEnumerable<HistoryPoint> fileSystems)
+    public HistorySample Build(ClusterView view, IEnumerable<HistoryPoint> otherPoints)
     {
         _points.Clear();
         foreach (var node in view.Nodes)
@@ -63,7 +63,7 @@ internal sealed class HistorySampleBuilder
             }
         }
 
-        _points.AddRange(fileSystems);
+        _points.AddRange(otherPoints);
         return new(view.Key, view.Header.ObservedAt ?? default, _points);
     }
 }

@@ -42,7 +42,9 @@ internal sealed class ChangeRecorder(
 
         lock (_lock)
         {
-            history.Record(_samples.Build(change.After.View, fileSystems.GetHistoryPoints(change.Cluster)));
+            var view = change.After.View;
+            var sensors = change.Cluster.Temperatures.GetHistoryPoints(view, clock.GetUtcNow());
+            history.Record(_samples.Build(view, fileSystems.GetHistoryPoints(change.Cluster).Concat(sensors)));
         }
     }
 

@@ -1,15 +1,30 @@
 using System.Collections.Concurrent;
+using Jarvis.Server.Clusters.History;
 
 namespace Jarvis.Server.Clusters.State;
 
-/// <summary>The last CPU temperature of each node. The Proxmox API does not report it, so it is read over SSH.</summary>
+/// <summary>The last sensor readings of each node. The Proxmox API does not report them, so they are read over SSH.</summary>
 internal sealed class NodeTemperatures
 {
     public static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(2);
 
     private readonly ConcurrentDictionary<string, Reading> _readings = new(StringComparer.Ordinal);
 
+    public static string GetHistoryTarget(string node, string sensor) => $"{ResourceRef.Node(node)}/sensor/{sensor}";
+
     public Reading? Find(string node) => _readings.GetValueOrDefault(node);
+
+    /// <summary>Returns null if the node is not online or its reading is old.</summary>
+    public Reading? FindCurrent(NodeView node, DateTimeOffset now) =>
+        node.Status is NodeStatus.Online && Find(node.Name) is { } reading && now - reading.At < MaxAge
+            ? reading
+            : null;
+
+    public IEnumerable<HistoryPoint> GetHistoryPoints(ClusterView view, DateTimeOffset now) =>
+        from node in view.Nodes
+        from sensor in FindCurrent(node, now)?.MainSensors ?? []
+        where sensor.Value is not null
+        select GaugeHistory.CreatePoint(GetHistoryTarget(node.Name, sensor.Id), sensor.Value);
 
     public void Record(string node, Reading reading) => _readings[node] = reading;
 
@@ -23,12 +38,17 @@ internal sealed class NodeTemperatures
                 Nodes = [.. view.Nodes.Select(n => n with { Temperature = GetTemperature(n) })],
             };
 
-        double? GetTemperature(NodeView node) =>
-            node.Status is NodeStatus.Online && Find(node.Name) is { } reading && now - reading.At < MaxAge
-                ? reading.Celsius
-                : null;
+        double? GetTemperature(NodeView node) => FindCurrent(node, now)?.Celsius;
     }
 
-    /// <summary><c>Celsius</c> is null if the node has no sensor or could not be read.</summary>
-    internal sealed record Reading(double? Celsius, DateTimeOffset At);
+    /// <summary><c>Celsius</c> is the CPU temperature; null if the node has no such sensor or could not be read.</summary>
+    internal sealed record Reading(double? Celsius, DateTimeOffset At)
+    {
+        public IReadOnlyList<SensorReading> Sensors { get; init; } = [];
+
+        /// <summary>Why some sensors cannot be read, and what to do about it.</summary>
+        public IReadOnlyList<string> Hints { get; init; } = [];
+
+        public IEnumerable<SensorReading> MainSensors => Sensors.Where(sensor => !sensor.IsDetail);
+    }
 }

@@ -1,4 +1,5 @@
 using Jarvis.Server.Hosts.ConfigFiles;
+using Jarvis.Server.Hosts.Temperatures;
 
 namespace Jarvis.Server.Hosts.Ssh;
 
@@ -49,6 +50,7 @@ internal static class NodeSetupCommand
         "/usr/bin/pvecm nodes",
         "/usr/sbin/pvesm status",
         "/usr/sbin/smartctl *",
+        .. SensorQuery.SudoRules,
         "/usr/bin/dmesg *",
         "/usr/bin/dmesg",
         HostConfigCommand.SudoRule,

@@ -6,18 +6,19 @@ using Jarvis.Server.Platform.Workers;
 namespace Jarvis.Server.Hosts.Temperatures;
 
 /// <summary>
-/// Reads the CPU temperature of nodes over SSH, because the Proxmox API does not report it. Nodes without SSH are
-/// skipped.
+/// Reads the temperatures, fans and power of nodes over SSH, because the Proxmox API does not report them. Nodes
+/// without SSH are skipped.
 /// </summary>
 internal sealed partial class TemperaturePoller(
     LiveClusters clusters,
     SshHostResolver hosts,
     SshAccessStore accessStore,
     SshCommandRunner commands,
+    SensorService sensors,
     TimeProvider time,
     ILogger<TemperaturePoller> log,
     WorkerSupervisor supervisor
-) : PeriodicWorker(supervisor, "CPU temperatures")
+) : PeriodicWorker(supervisor, "sensors")
 {
     private const int MaxConcurrentReads = 4;
 
@@ -44,50 +45,54 @@ internal sealed partial class TemperaturePoller(
     {
         var due =
             from cluster in clusters.All
-            where !cluster.Entry.Paused && !hosts.IsSimulated(cluster.Key)
+            let isSimulated = hosts.IsSimulated(cluster.Key)
+            where !cluster.Entry.Paused && (!isSimulated || sensors.IsSimulated(cluster))
             from node in cluster.Current.View.Nodes
             where node is { Missing: false, Status: NodeStatus.Online } && IsDue(cluster.Temperatures.Find(node.Name))
-            let host = hosts.Find(cluster.Key, node.Name)
-            where host is not null
-            select (Host: host, cluster.Temperatures);
+            let host = isSimulated ? null : hosts.Find(cluster.Key, node.Name)
+            where isSimulated || host is not null
+            select (Cluster: cluster, node.Name, Host: host);
         await Parallel.ForEachAsync(
             due.ToList(),
             new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentReads, CancellationToken = cancellationToken },
-            (node, token) => ReadAsync(node.Host, node.Temperatures, token)
+            (node, token) => ReadAsync(node.Cluster, node.Name, node.Host, token)
         );
     }
 
     private bool IsDue(NodeTemperatures.Reading? last) =>
-        last is null || last.Celsius is not null || time.GetUtcNow() - last.At >= RetryInterval;
+        last is null || last.Sensors.Count + last.Hints.Count > 0 || time.GetUtcNow() - last.At >= RetryInterval;
 
-    private async ValueTask ReadAsync(SshHost host, NodeTemperatures temperatures, CancellationToken cancellationToken)
+    /// <summary>A simulated node has no host, and runs no command.</summary>
+    private async ValueTask ReadAsync(
+        LiveCluster cluster,
+        string node,
+        SshHost? host,
+        CancellationToken cancellationToken
+    )
     {
-        double? celsius = null;
         try
         {
-            var result = await commands.RunAsync(host, TemperatureSensors.ReadCpuCommand, cancellationToken);
-            celsius = TemperatureSensors.GetCpuTemperature(TemperatureSensors.Parse(result.Output));
+            if (await sensors.ReadAsync(cluster, node, RunAsync, cancellationToken) is not null)
+            {
+                return;
+            }
         }
         catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {
             // A node that cannot be read is no failure of this worker.
-            LogReadFailed(host.Node, e.Message);
+            LogReadFailed(node, e.Message);
         }
 
         // An overheating node may respond late, so keep retrying while its last reading is valid.
-        if (
-            celsius is null
-            && temperatures.Find(host.Node) is { } last
-            && time.GetUtcNow() - last.At < NodeTemperatures.MaxAge
-        )
+        var now = time.GetUtcNow();
+        if (cluster.Temperatures.Find(node) is not { } last || now - last.At >= NodeTemperatures.MaxAge)
         {
-            return;
+            cluster.Temperatures.Record(node, new(null, now));
         }
 
-        // Rounded, so that fractions of a degree do not cause dashboard updates.
-        temperatures.Record(host.Node, new(celsius is { } value ? Math.Round(value) : null, time.GetUtcNow()));
+        Task<CommandResult> RunAsync(RemoteCommand command) => commands.RunAsync(host!, command, cancellationToken);
     }
 
-    [LoggerMessage(Level = LogLevel.Debug, Message = "Could not read the CPU temperature of {Node}: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Debug, Message = "Could not read the sensors of {Node}: {Reason}")]
     private partial void LogReadFailed(string node, string reason);
 }

@@ -1,23 +1,34 @@
 using System.ComponentModel;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 
 namespace Jarvis.Server.Hosts.Temperatures;
 
-/// <summary>The tool that reads the temperature sensors of a node.</summary>
+/// <summary>The tool that reads the sensors of a node.</summary>
 [RequiresIntegration(Integration.Ssh)]
-internal sealed class TemperatureTools(NodeShellService shellService)
+internal sealed class TemperatureTools(
+    TargetResolver resolver,
+    NodeShellService shellService,
+    SensorService sensors,
+    ISharedPowerSource sharedPower
+)
 {
-    [Tool(Tier.Green, Outside = false), Description("A node's sensor temperatures, hottest first.")]
+    [Tool(Tier.Green, Outside = false)]
+    [Description("A node's sensor temperatures (CPU, NVMe, disks) with their limits, hottest first; fans and watts.")]
     [Examples(
         "how hot is {node}",
         "CPU temperature of {node}",
         "is {node} overheating",
         "show the temps",
         "thermal sensor readings on {node}",
-        "are my servers running warm"
+        "are my servers running warm",
+        "disk temperatures of {node}",
+        "fan speeds on {node}",
+        "how many watts does {node} draw"
     )]
     public async Task<NodeTemperature> GetNodeTemperatureAsync(
         NodeName node,
@@ -25,16 +36,78 @@ internal sealed class TemperatureTools(NodeShellService shellService)
         CancellationToken cancellationToken = default
     )
     {
-        var shell = shellService.GetShell(node, cluster);
-        // Ignore the exit code: one unreadable sensor must not hide the others.
-        var result = await shellService.RunAsync(shell, TemperatureSensors.ReadAllCommand, cancellationToken);
-        var sensors = TemperatureSensors.Parse(result.Output);
-        return sensors.Count > 0
-            ? new(shell.Cluster.Key, shell.Node, sensors)
-            : throw new ReadFailedException(
-                $"{shell.Node} reports no temperatures: its kernel detects no sensors, as is usual in a virtual machine. {result.Errors.Trim()}".Trim()
-            );
+        var (live, view) = resolver.GetNode(node, cluster);
+        var errors = "";
+        var reading = await sensors.ReadAsync(
+            live,
+            view.Name,
+            async command =>
+            {
+                var result = await shellService.RunAsync(
+                    shellService.GetShell(live, view.Name),
+                    command,
+                    cancellationToken
+                );
+                errors = NodeShellService.Tail(result.Errors.Trim());
+                return result;
+            },
+            cancellationToken
+        );
+        if (reading is null || reading.Sensors.All(sensor => sensor.Value is null))
+        {
+            var details = string.Join(' ', [.. reading?.Hints ?? [], errors]);
+            var reason = sensors.IsSimulated(live)
+                ? "it is not running."
+                : $"its kernel detects no sensors, as is usual in a virtual machine. {details}";
+            throw new ReadFailedException($"{view.Name} reports no temperatures: {reason}".Trim());
+        }
+
+        var temperatures = reading.Sensors.Where(sensor => sensor.IsTemperature).ToList();
+        return new(live.Key, view.Name, [.. ListKnown(temperatures).OrderByDescending(known => known.Celsius)])
+        {
+            UnreadDisks = [.. temperatures.Where(s => s.Value is null).Select(s => new UnreadDisk(s.Name, s.State))],
+            Fans =
+            [
+                .. from sensor in reading.Sensors
+                where sensor.Kind is SensorKind.Fan && sensor.State is not SensorState.Unused
+                select new FanSpeed(sensor.Name, sensor.Value, sensor.State),
+            ],
+            Watts = reading.Sensors.FirstOrDefault(sensor => sensor.Kind is SensorKind.Power)?.Value,
+            Ups = sharedPower.List(live.Key, view.Name),
+            Hints = reading.Hints,
+        };
     }
+
+    private static IEnumerable<Temperature> ListKnown(List<SensorReading> temperatures) =>
+        from sensor in temperatures
+        where sensor.Value is not null
+        select new Temperature(sensor.ChipLabel ?? sensor.Name, sensor.Value.GetValueOrDefault())
+        {
+            Device = sensor.Kind is SensorKind.Nvme or SensorKind.Disk ? sensor.Name : null,
+            State = sensor.State,
+            Limits = sensor.Limits,
+        };
 }
 
-public sealed record NodeTemperature(string Cluster, string Node, IReadOnlyList<Temperature> Sensors);
+public sealed record NodeTemperature(string Cluster, string Node, IReadOnlyList<Temperature> Sensors)
+{
+    public IReadOnlyList<UnreadDisk> UnreadDisks { get; init; } = [];
+    public IReadOnlyList<FanSpeed> Fans { get; init; } = [];
+
+    /// <summary>The node's own power, from IPMI.</summary>
+    public double? Watts { get; init; }
+    public IReadOnlyList<SharedPower> Ups { get; init; } = [];
+    public IReadOnlyList<string> Hints { get; init; } = [];
+}
+
+public sealed record Temperature(string Sensor, double Celsius)
+{
+    public string? Device { get; init; }
+    public SensorState State { get; init; }
+    public TemperatureLimits? Limits { get; init; }
+}
+
+/// <summary>A disk without a current temperature: it is idle, or its state is unknown.</summary>
+public sealed record UnreadDisk(string Device, SensorState State);
+
+public sealed record FanSpeed(string Name, double? Rpm, SensorState State);

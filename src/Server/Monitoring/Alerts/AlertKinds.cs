@@ -39,6 +39,11 @@ public static class AlertKinds
     public const string StorageForecast = "storage-fills";
     public const string StorageOffline = "storage-offline";
     public const string Temperature = "temperature";
+
+    /// <summary>A CPU is near the limit that it reports itself, whatever the configured threshold is.</summary>
+    public const string CpuTemperatureLimit = "cpu-temperature-limit";
+    public const string DiskTemperature = "disk-temperature";
+    public const string FanStopped = "fan-stopped";
     public const string StaleLock = "stale-lock";
     public const string StuckTask = "stuck-task";
     public const string HighAvailability = "ha";

@@ -100,8 +100,9 @@ public sealed class DemoShellTests
         var updates = await CallAsync(server, inUser, "get_container_updates", new { node, cluster = "demo" });
         Assert.Contains("DENY_STATE", updates, StringComparison.Ordinal);
         Assert.Contains("is simulated, so apt cannot run on it", updates, StringComparison.Ordinal);
+        // The simulator answers for the sensors, which the sandbox lacks.
         Assert.Contains(
-            "reports no temperatures",
+            "coretemp Package id 0",
             await CallAsync(server, inUser, "get_node_temperature", new { node, cluster = "demo" }),
             StringComparison.Ordinal
         );

@@ -20,7 +20,7 @@ internal static class NodeDetailFormatter
             "get_disks" => DescribePhysicalDisks(result) + result.DescribeTruncation(),
             "get_zfs_pools" => DescribeZfsPools(result),
             "get_ceph_status" => DescribeEachCluster(result, DescribeCeph),
-            "get_node_temperature" => DescribeTemperatures(result),
+            "get_node_temperature" => SensorFormatter.Describe(result),
             _ => null,
         };
 
@@ -37,16 +37,6 @@ internal static class NodeDetailFormatter
             : $"{result.ReadString("node")} has {DisplayFormat.Pluralize((int)(result.ReadNumber("total") ?? 0), "update")}, "
                 + $"{result.ReadNumber("likelySecurity")} of them likely security-related: "
                 + $"{DisplayFormat.List(result.ReadRows("packages").Select(p => p.ReadString("package") ?? ""), 8, result.CountOmittedRows())}.";
-
-    private static string DescribeTemperatures(JsonElement result)
-    {
-        var sensors = result
-            .ReadRows("sensors")
-            .Select(s =>
-                string.Create(CultureInfo.InvariantCulture, $"{s.ReadString("sensor")} {s.ReadNumber("celsius"):0} °C")
-            );
-        return $"Temperatures on {result.ReadString("node")}, highest first: {DisplayFormat.List(sensors, 4)}.";
-    }
 
     private static string DescribeCertificates(JsonElement result)
     {

@@ -1,0 +1,54 @@
+using System.Globalization;
+using System.Text.Json;
+
+namespace Jarvis.Server.Assistant.Intents.Responses;
+
+/// <summary>Describes the temperatures, fans and power of a node.</summary>
+internal static class SensorFormatter
+{
+    private const int MaxListed = 4;
+
+    public static string Describe(JsonElement result)
+    {
+        var node = result.ReadString("node");
+        var sensors = result.ReadRows("sensors");
+        var disks = sensors.Where(sensor => sensor.ReadString("device") is not null).ToList();
+        var others = sensors.Where(sensor => sensor.ReadString("device") is null);
+        var idleDisks = result.ReadRows("unreadDisks").Where(disk => disk.ReadString("state") is "idle");
+        string?[] sentences =
+        [
+            List($"Temperatures on {node}, highest first", others.Select(DescribeTemperature)),
+            List("Disks", disks.DistinctBy(disk => disk.ReadString("device")).Select(DescribeTemperature)),
+            List("Idle disks that were not read", idleDisks.Select(disk => disk.ReadString("device") ?? "")),
+            List("Fans", result.ReadRows("fans").OrderBy(fan => fan.ReadNumber("rpm")).Select(DescribeFan)),
+            result.ReadNumber("watts") is { } watts ? $"{node} draws {Format(watts)} W." : null,
+            .. result.ReadRows("ups").Select(DescribeUps),
+            .. result.ReadRows("hints").Select(hint => hint.ToString()),
+        ];
+        return string.Join(' ', sentences.OfType<string>());
+    }
+
+    private static string? List(string label, IEnumerable<string> items) =>
+        items.ToList() is { Count: > 0 } all ? $"{label}: {DisplayFormat.List(all, MaxListed)}." : null;
+
+    private static string DescribeTemperature(JsonElement sensor)
+    {
+        var name = sensor.ReadString("device") ?? sensor.ReadString("sensor");
+        var state = sensor.ReadString("state") is "warning" or "critical" ? " (too hot)" : "";
+        return $"{name} {Format(sensor.ReadNumber("celsius"))} °C{state}";
+    }
+
+    private static string DescribeFan(JsonElement fan) =>
+        fan.ReadString("state") switch
+        {
+            "ok" => $"{fan.ReadString("name")} {Format(fan.ReadNumber("rpm"))} RPM",
+            var state => $"{fan.ReadString("name")} ({state})",
+        };
+
+    private static string? DescribeUps(JsonElement ups) =>
+        ups.ReadNumber("watts") is { } watts
+            ? $"Everything on {ups.ReadString("name")} draws {Format(watts)} W together."
+            : null;
+
+    private static string Format(double? value) => string.Create(CultureInfo.InvariantCulture, $"{value:0}");
+}

@@ -1,0 +1,76 @@
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Hosts.Temperatures;
+
+/// <summary>
+/// Decides when a disk is queried, and holds its last temperature. A query can wake a hard disk or reset its spin-down
+/// timer, so a hard disk is queried only just after it has read or written anyway.
+/// </summary>
+internal sealed class DiskTracker(ListedDisk disk, DateTimeOffset listedAt)
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan NoSensorInterval = TimeSpan.FromHours(6);
+    private static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(15);
+
+    /// <summary>How long ago the disk's last transfer may have been: two polls, with time to spare.</summary>
+    private static readonly TimeSpan MaxTimeSinceIo = TimeSpan.FromSeconds(100);
+
+    /// <summary>The time that it takes to see whether a newly listed disk is in use.</summary>
+    private static readonly TimeSpan WarmUp = TimeSpan.FromMinutes(2);
+
+    private readonly DateTimeOffset _firstListedAt = listedAt;
+    private ListedDisk _disk = disk;
+    private DateTimeOffset _listedAt = listedAt;
+
+    /// <summary>The disk has read or written after this time.</summary>
+    private DateTimeOffset? _ioAfter;
+    private DiskSample? _sample;
+
+    public string Device => _disk.Device;
+
+    public DateTimeOffset? QueriedAt { get; private set; }
+
+    public SourceStatus? Status => _sample?.Status;
+
+    public bool IsDue(DateTimeOffset now)
+    {
+        var interval = Status is SourceStatus.Absent ? NoSensorInterval : Interval;
+        var isAwake = !_disk.IsRotational || now - _ioAfter <= MaxTimeSinceIo;
+        return isAwake && (QueriedAt is null || now - QueriedAt >= interval);
+    }
+
+    public void Update(ListedDisk listed, DiskSample? sample, DateTimeOffset now)
+    {
+        if (listed.IoCounters != _disk.IoCounters)
+        {
+            _ioAfter = _listedAt;
+        }
+
+        _disk = listed;
+        _listedAt = now;
+        if (sample is not null)
+        {
+            _sample = sample;
+            QueriedAt = now;
+        }
+    }
+
+    /// <summary>Returns null for a disk without a sensor.</summary>
+    public SensorReading? GetReading(DateTimeOffset now)
+    {
+        if (Status is SourceStatus.Absent)
+        {
+            return null;
+        }
+
+        var current = now - QueriedAt <= MaxAge ? _sample : null;
+        var isLeftAlone = current is null && _disk.IsRotational && now - _firstListedAt >= WarmUp;
+        return new(_disk.Id, SensorKind.Disk, _disk.Device, current?.Celsius)
+        {
+            State = isLeftAlone || current?.Status is SourceStatus.Asleep ? SensorState.Idle : SensorState.Unknown,
+            Limits = current?.Celsius is null
+                ? null
+                : DeviceLimits.ForDisk(_disk.IsRotational, current.Max, current.Crit),
+        };
+    }
+}

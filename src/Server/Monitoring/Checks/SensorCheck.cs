@@ -1,0 +1,149 @@
+using System.Globalization;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Monitoring.Checks;
+
+/// <summary>Reports devices at their temperature limits, and stopped fans. It uses the last poll and makes no calls.</summary>
+[AlertKind(
+    AlertKinds.CpuTemperatureLimit,
+    "has a CPU at its temperature limit",
+    Cleared = "The CPU of {name} is no longer reported as near its temperature limit."
+)]
+[AlertKind(
+    AlertKinds.DiskTemperature,
+    "has a disk that is too hot",
+    Cleared = "The disks of {name} are no longer reported as too hot."
+)]
+[AlertKind(
+    AlertKinds.FanStopped,
+    "has a stopped fan",
+    Cleared = "The fans of {name} are no longer reported as stopped."
+)]
+internal sealed class SensorCheck(TimeProvider time) : IAlertCheck
+{
+    private const int MaxNamed = 4;
+
+    /// <summary>How long an online node keeps its alerts without a reading, for example after SSH was turned off.</summary>
+    private static readonly TimeSpan MaxSilence = TimeSpan.FromMinutes(30);
+
+    private static readonly string[] Kinds =
+    [
+        AlertKinds.CpuTemperatureLimit,
+        AlertKinds.DiskTemperature,
+        AlertKinds.FanStopped,
+    ];
+
+    private readonly Dictionary<string, DateTimeOffset> _silentSince = new(StringComparer.Ordinal);
+
+    public TimeSpan Interval => PeriodicChecks.FrequentInterval;
+
+    public Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        AlertCheckContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var now = time.GetUtcNow();
+        List<AlertCondition> conditions = [];
+        foreach (var node in context.Cluster.Current.View.Nodes.Where(node => !node.Missing))
+        {
+            var previous = context.Previous.Where(condition => condition.Node == node.Name).ToList();
+            var sensors = context.Cluster.Temperatures.FindCurrent(node, now)?.MainSensors.ToList() ?? [];
+            if (sensors.Count > 0 || previous.Count == 0 || node.Status is not NodeStatus.Online)
+            {
+                _silentSince.Remove(node.Name);
+            }
+            else
+            {
+                _silentSince.TryAdd(node.Name, now);
+            }
+
+            if (sensors.Count > 0)
+            {
+                conditions.AddRange(Create(node.Name, sensors, previous));
+            }
+            else if (now - _silentSince.GetValueOrDefault(node.Name, now) < MaxSilence)
+            {
+                conditions.AddRange(previous);
+            }
+        }
+
+        return Task.FromResult<IReadOnlyList<AlertCondition>?>(conditions);
+    }
+
+    internal static IEnumerable<AlertCondition> Create(
+        string node,
+        IReadOnlyList<SensorReading> sensors,
+        IReadOnlyList<AlertCondition> previous
+    )
+    {
+        foreach (var kind in Kinds)
+        {
+            var related = sensors.Where(sensor => GetAlertKind(sensor) == kind).ToList();
+            var earlier = previous.FirstOrDefault(condition => condition.Kind == kind);
+            var bad = related
+                .Where(sensor => sensor.State is SensorState.Warning or SensorState.Critical or SensorState.Stopped)
+                .OrderBy(sensor => sensor.Name, StringComparer.Ordinal)
+                .ToList();
+            if (bad.Count > 0)
+            {
+                yield return CreateCondition(kind, node, bad);
+            }
+            else if (earlier is not null && related.Exists(s => s.State is SensorState.Unknown && Lists(earlier, s)))
+            {
+                yield return earlier;
+            }
+        }
+    }
+
+    private static string? GetAlertKind(SensorReading sensor) =>
+        sensor.Kind switch
+        {
+            SensorKind.Cpu => AlertKinds.CpuTemperatureLimit,
+            SensorKind.Nvme or SensorKind.Disk => AlertKinds.DiskTemperature,
+            SensorKind.Fan => AlertKinds.FanStopped,
+            _ => null,
+        };
+
+    /// <summary>The sensor as it appears in evidence. The quotes keep one name from matching the start of another.</summary>
+    private static string GetCause(SensorReading sensor) => $"“{sensor.Name}”";
+
+    private static bool Lists(AlertCondition condition, SensorReading sensor) =>
+        condition.Evidence.Any(item => item.Value.Contains(GetCause(sensor), StringComparison.Ordinal));
+
+    private static AlertCondition CreateCondition(string kind, string node, List<SensorReading> sensors)
+    {
+        var isCritical = sensors.Exists(sensor => sensor.State is SensorState.Critical);
+        var names = NameList.Format(sensors.ConvertAll(sensor => sensor.Name), MaxNamed);
+        var isOne = sensors.Count == 1;
+        var summary = kind switch
+        {
+            AlertKinds.CpuTemperatureLimit when isCritical => $"The CPU of {node} has reached its temperature limit.",
+            AlertKinds.CpuTemperatureLimit => $"The CPU of {node} is near its temperature limit.",
+            AlertKinds.DiskTemperature when isOne => $"Disk {names} of {node} is too hot.",
+            AlertKinds.DiskTemperature => $"Disks {names} of {node} are too hot.",
+            _ when isOne => $"A fan of {node} has stopped: {names}.",
+            _ => $"Fans of {node} have stopped: {names}.",
+        };
+        var severity = isCritical ? AlertSeverity.Critical : AlertSeverity.Warning;
+        return new(kind, ResourceRef.Node(node), node, node, severity, summary, sensors.ConvertAll(Describe))
+        {
+            Causes = sensors.ConvertAll(GetCause),
+        };
+    }
+
+    private static Evidence Describe(SensorReading sensor)
+    {
+        if (sensor.Limits is not { } limits)
+        {
+            return new("fan", $"{GetCause(sensor)}: {Format(sensor.Value)} RPM");
+        }
+
+        var limit = sensor.State is SensorState.Critical ? limits.CriticalCelsius : limits.WarningCelsius;
+        return new("temperature", $"{GetCause(sensor)}: {Format(sensor.Value)} °C", $"{Format(limit)} °C");
+    }
+
+    private static string Format(double? value) => string.Create(CultureInfo.InvariantCulture, $"{value:0}");
+}
