@@ -35,11 +35,13 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
         "get_metrics_history",
         "get_network",
         "get_node_status",
+        "get_node_temperature",
         "get_recent_tasks",
         "get_services",
         "get_storage",
         "get_storage_usage",
         "get_task_log",
+        "get_ups_status",
         "get_zfs_pools",
     ];
 

@@ -45,6 +45,12 @@ internal static class Causes
     public const string StatusDaemon = "status-daemon";
     public const string NoQuorum = "no-quorum";
 
+    /// <summary>A node went down while its UPS was on battery.</summary>
+    public const string PowerCut = "power-cut";
+
+    /// <summary>A CPU or disk was at its temperature limit.</summary>
+    public const string Overheating = "overheating";
+
     public static IReadOnlyList<string> All { get; } =
     [
         OutOfMemory,
@@ -69,5 +75,7 @@ internal static class Causes
         AbruptEnd,
         StatusDaemon,
         NoQuorum,
+        PowerCut,
+        Overheating,
     ];
 }

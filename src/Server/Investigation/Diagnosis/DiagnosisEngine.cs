@@ -22,6 +22,7 @@ internal static class DiagnosisEngine
     [
         RebootRule.MatchNode,
         FencingRule.Match,
+        HardwareRules.MatchOfflineNode,
         StaleLockRule.Match,
         SpaceRules.MatchTaskError,
         ShareRules.MatchTaskError,
@@ -39,6 +40,7 @@ internal static class DiagnosisEngine
         AppRule.Match,
         JournalRule.MatchUnlessLoadIsLikely,
         LoadRules.MatchNoisyNeighbor,
+        HardwareRules.MatchHeat,
         LoadRules.MatchIoDelay,
         SpaceRules.MatchNearlyFull,
         JournalRule.Match,

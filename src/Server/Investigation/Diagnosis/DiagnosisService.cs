@@ -19,6 +19,7 @@ internal sealed class DiagnosisService(
     AlertStore alerts,
     OwnRecordsReader ownRecords,
     AppFactsReader apps,
+    HardwareFactsReader hardware,
     ErrorCatalog catalog,
     TimeProvider time
 ) : IDiagnosisService
@@ -99,11 +100,13 @@ internal sealed class DiagnosisService(
         var reboots = focus.Node is null
             ? []
             : await ownRecords.ReadRebootRequestsAsync(reader, focus.Node, until, cancellationToken);
+        var hardwareAlerts = await hardware.ReadAsync(reader, focus.Node, cancellationToken);
         var (entries, timelineError) = await changes;
         fault = fault with
         {
             Facts = facts with
             {
+                HardwareAlerts = hardwareAlerts,
                 RebootRequests = reboots,
                 Sources = [.. reader.Sources, new(TimelineSource, timelineError)],
             },

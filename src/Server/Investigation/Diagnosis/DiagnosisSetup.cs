@@ -12,6 +12,7 @@ internal static class DiagnosisSetup
             // The safety gate creates the tools, so the diagnosis tool cannot receive the gate when it is created.
             .AddSingleton(services => new Lazy<AuditTrail>(() => services.GetRequiredService<SafetyKernel>().Audit))
             .AddSingleton<AppFactsReader>()
+            .AddSingleton<HardwareFactsReader>()
             .AddSingleton<RebootReader>()
             .AddSingleton<IDiagnosisService, DiagnosisService>();
 }

@@ -21,6 +21,9 @@ internal sealed record FaultFacts
     /// <summary>The broken apps of the target guest, worst first.</summary>
     public IReadOnlyList<AppFacts> Apps { get; init; } = [];
 
+    /// <summary>The alerts about the heat, fans and UPS of the fault's node, newest first.</summary>
+    public IReadOnlyList<HardwareAlertFacts> HardwareAlerts { get; init; } = [];
+
     /// <summary>Jarvis's changes to the target, newest first.</summary>
     public IReadOnlyList<ActionFacts> Actions { get; init; } = [];
 

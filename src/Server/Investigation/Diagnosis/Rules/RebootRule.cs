@@ -74,6 +74,11 @@ internal static class RebootRule
 
     private static RuleMatch Describe(Fault fault, NodeReboot reboot)
     {
+        if (HardwareRules.MatchAbruptEnd(fault, reboot) is { } hardware)
+        {
+            return hardware;
+        }
+
         var node = fault.Node!.Name;
         var (cause, nextStep) = reboot.Kind switch
         {

@@ -14,6 +14,7 @@ internal sealed record DiagnosisScenario
     public required IReadOnlyList<ScenarioNode> Nodes { get; init; }
     public IReadOnlyList<GuestFacts> Guests { get; init; } = [];
     public IReadOnlyList<AppFacts> Apps { get; init; } = [];
+    public IReadOnlyList<ScenarioAlert> HardwareAlerts { get; init; } = [];
     public IReadOnlyList<StorageFacts> Storages { get; init; } = [];
     public IReadOnlyList<ScenarioTask> Tasks { get; init; } = [];
     public IReadOnlyList<ScenarioChange> Changes { get; init; } = [];
@@ -42,6 +43,15 @@ internal sealed record ScenarioNode
     public IReadOnlyList<ZfsPoolFacts> ZfsPools { get; init; } = [];
     public IReadOnlyList<ThinPoolFacts> ThinPools { get; init; } = [];
     public string Journal { get; init; } = "";
+}
+
+internal sealed record ScenarioAlert
+{
+    public required string Kind { get; init; }
+    public required string Summary { get; init; }
+    public bool Critical { get; init; }
+    public required string From { get; init; }
+    public string? Until { get; init; }
 }
 
 internal sealed record ScenarioTask

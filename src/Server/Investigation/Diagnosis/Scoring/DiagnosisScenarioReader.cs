@@ -108,6 +108,7 @@ internal static class DiagnosisScenarioReader
             Nodes = [.. scenario.Nodes.Select(ToFacts)],
             Guests = [.. scenario.Guests.Select(guest => guest with { Cores = guest.Cores ?? 2 })],
             Apps = scenario.Apps,
+            HardwareAlerts = [.. scenario.HardwareAlerts.Select(ToFacts)],
             Storages = scenario.Storages,
             Tasks = [.. scenario.Tasks.Select(ToFacts)],
         };
@@ -136,6 +137,15 @@ internal static class DiagnosisScenarioReader
             ThinPools = node.ThinPools,
             Journal = JournalEntry.Parse(node.Name, SplitLines(node.Journal), MidYear),
         };
+
+    private static HardwareAlertFacts ToFacts(ScenarioAlert alert) =>
+        new(
+            alert.Kind,
+            alert.Summary,
+            alert.Critical,
+            ParseTime(alert.From),
+            alert.Until is null ? null : ParseTime(alert.Until)
+        );
 
     private static TaskFacts ToFacts(ScenarioTask task) =>
         new(task.Type, task.Node, task.Vmid, task.User, ParseTime(task.Started))
