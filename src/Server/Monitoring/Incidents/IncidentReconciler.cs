@@ -271,9 +271,10 @@ internal sealed partial class IncidentReconciler(
             return await remediation.StepAsync(incident, flapping, cancellationToken);
         }
 
-        // Dependent alerts that outlast the recovery time get their own incidents.
+        // Dependent alerts that outlast the recovery time get their own incidents. A UPS's are current at once.
+        var recoveryTime = incident.Cluster == Alert.UpsCluster ? TimeSpan.Zero : DependentRecoveryTime;
         var cause = await GetPrimaryAlertAsync(incident, cancellationToken);
-        return time.GetUtcNow() - cause.ClearedAt > DependentRecoveryTime
+        return time.GetUtcNow() - cause.ClearedAt > recoveryTime
             ? await ResolveAsync(
                 incident,
                 "Recovered",
