@@ -258,6 +258,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
     {
         var view = world.Rig.Snapshot.View;
         return target == ResourceRef.Cluster
+            || target.StartsWith("ups/", StringComparison.Ordinal) && world.Faulted.Contains(target)
             || target.StartsWith("pbs/vault", StringComparison.Ordinal)
             || view.Guests.Any(g => g.Ref == target)
             || view.Nodes.Any(n => n.Ref == target)

@@ -36,6 +36,7 @@ internal static class ConsistencySteps
         FillStorageAsync,
         DisconnectStorageAsync,
         ChangeBackupServerAsync,
+        BreakUpsAsync,
         EndFaultAsync,
         ScheduleSteps.ScheduleSnapshotsAsync,
         ScheduleSteps.ScheduleSnapshotsAsync,
@@ -231,6 +232,14 @@ internal static class ConsistencySteps
 
     private static Task<string?> DisconnectStorageAsync(ConsistencyWorld world) =>
         InjectAsync(world, "storage-offline", "local", ["storage/pve3/local"], ("node", "pve3"));
+
+    /// <summary>The battery outlasts the test, so no node loses power.</summary>
+    private static async Task<string?> BreakUpsAsync(ConsistencyWorld world)
+    {
+        var kind = world.Pick("power-cut", "ups-no-contact", "ups-replace-battery");
+        (string, string)[] parameters = kind is "power-cut" ? [("runtime", "1000000")] : [];
+        return await InjectAsync(world, kind, "cluster", [await world.ConnectUpsAsync()], parameters);
+    }
 
     private static async Task<string?> EndFaultAsync(ConsistencyWorld world)
     {

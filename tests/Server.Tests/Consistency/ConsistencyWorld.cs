@@ -3,6 +3,7 @@ using System.Text.Json;
 using Jarvis.Server.Tests.Gate;
 using Jarvis.Server.Tests.Monitoring;
 using Jarvis.Server.Tests.Notifications;
+using Jarvis.Simulator.Nut;
 using Jarvis.Simulator.Pbs;
 
 namespace Jarvis.Server.Tests.Consistency;
@@ -22,6 +23,7 @@ internal sealed class ConsistencyWorld(
     private static readonly TimeSpan SignInInterval = TimeSpan.FromMinutes(30);
 
     private readonly Dictionary<string, (string Token, DateTimeOffset At)> _sessions = [];
+    private NutHost? _nut;
 
     public RemediationRig Rig => rig;
 
@@ -155,8 +157,26 @@ internal sealed class ConsistencyWorld(
         return result.GetProperty("content")[0].GetProperty("text").GetString()!;
     }
 
+    /// <summary>Connects the cluster's UPS on first use, and returns the target of its alerts.</summary>
+    public async Task<string> ConnectUpsAsync()
+    {
+        if (_nut is null)
+        {
+            _nut = new(rig.Simulator.Cluster, 0);
+            var request = new { host = "127.0.0.1", port = _nut.Port };
+            await rig.SendAsync(HttpMethod.Post, "/api/ups", request, HttpStatusCode.Created);
+        }
+
+        return $"ups/{(await ListAsync("/api/ups"))[0].GetText("key")}";
+    }
+
     public async ValueTask DisposeAsync()
     {
+        if (_nut is not null)
+        {
+            await _nut.DisposeAsync();
+        }
+
         await rig.DisposeAsync();
         await webhook.DisposeAsync();
         await backupServer.DisposeAsync();
