@@ -38,6 +38,7 @@ const FEATURE_LAYERS = {
     'service-checks',
     'terminal',
     'tools',
+    'ups',
   ],
   assistant: ['cameras', 'home', 'voice', 'chat', 'manual', 'spending'],
   operations: ['problems', 'approvals', 'automation', 'backups', 'report'],

@@ -23,6 +23,9 @@ export const formatByteRate = (value: OptionalNumber): string =>
 export const formatCelsius = (celsius: OptionalNumber): string =>
   celsius == null ? UNKNOWN : `${celsius} °C`
 
+export const formatWatts = (watts: OptionalNumber): string =>
+  watts == null ? UNKNOWN : `${Math.round(watts)} W`
+
 /** Formats a fraction: "0.4%" below 10%, otherwise "44%". */
 export const formatPercent = (fraction: OptionalNumber): string => {
   if (fraction == null) {

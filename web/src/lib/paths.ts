@@ -49,10 +49,22 @@ export const BACKUP_SERVER_CLUSTER = '_pbs'
 
 export const BACKUP_SERVERS_PATH = '/backups/servers'
 
+/** The `cluster` of problems with a UPS. */
+const UPS_CLUSTER = '_ups'
+
+export const UPS_PATH = '/power'
+
+/** Whether this is the `cluster` of a problem with a backup server or UPS, and not a cluster's key. */
+export const isDeviceCluster = (cluster: string | null): boolean =>
+  cluster === BACKUP_SERVER_CLUSTER || cluster === UPS_CLUSTER
+
 /** The path of a target's page, or of its cluster if the target has no page. */
 export function targetHref(cluster: string, target: string): string {
   if (cluster === BACKUP_SERVER_CLUSTER) {
     return BACKUP_SERVERS_PATH
+  }
+  if (cluster === UPS_CLUSTER) {
+    return UPS_PATH
   }
   const [kind = '', name = '', storage] = target.split('/')
   if (kind === 'storage') {

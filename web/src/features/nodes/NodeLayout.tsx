@@ -41,7 +41,9 @@ export function NodeLayout({ cluster, name, tab, subtitle, children }: Props) {
     [...(clusters[cluster]?.storages.values() ?? [])].some(({ type }) => type === 'rbd' || type === 'cephfs'),
   )
   const isTabInScope = (id: NodeTab) =>
-    id === 'shell' || id === 'files' ? !isScoped : hasWholeClusters || id === 'summary' || id === 'guests'
+    id === 'shell' || id === 'files' || id === 'sensors'
+      ? !isScoped
+      : hasWholeClusters || id === 'summary' || id === 'guests'
   const breadcrumb = [{ label: 'Nodes', to: scopedPath(cluster, 'nodes') }]
   if (!node) {
     return (

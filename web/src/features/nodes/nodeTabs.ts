@@ -4,6 +4,7 @@ export const nodeTabs = [
   { id: 'summary', title: 'Summary' },
   { id: 'guests', title: 'Guests' },
   { id: 'disks', title: 'Disks' },
+  { id: 'sensors', title: 'Sensors' },
   { id: 'zfs', title: 'ZFS' },
   { id: 'ceph', title: 'Ceph' },
   { id: 'network', title: 'Network' },

@@ -1,11 +1,11 @@
 import type { Problem } from '../../contract/rest.gen.ts'
 import { formatCount } from '../../lib/format.ts'
-import { BACKUP_SERVER_CLUSTER } from '../../lib/paths.ts'
+import { isDeviceCluster } from '../../lib/paths.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 
-/** The key of a problem's cluster. Null for a backup server and for Jarvis itself. */
+/** The key of a problem's cluster. Null for a backup server, a UPS and Jarvis itself. */
 export const getOwnCluster = ({ cluster }: Pick<Problem, 'cluster'>): string | null =>
-  cluster === BACKUP_SERVER_CLUSTER ? null : cluster
+  isDeviceCluster(cluster) ? null : cluster
 
 /** A problem without a cluster opens within `scope`. `id` can also be the ID of an alert or incident. */
 export function problemPath(problem: Pick<Problem, 'cluster' | 'id'>, scope = ''): string {

@@ -1,5 +1,5 @@
 import type { EventView } from '../../contract/hubs.gen.ts'
-import { BACKUP_SERVER_CLUSTER, targetHref } from '../../lib/paths.ts'
+import { isDeviceCluster, targetHref } from '../../lib/paths.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 import { problemPath } from './problemDisplay.ts'
 
@@ -106,7 +106,7 @@ function getHref({ cluster, node, target, correlation }: EventView, fault: Fault
   if (cluster === null) {
     return null
   }
-  if (cluster === BACKUP_SERVER_CLUSTER || target?.startsWith('guest/')) {
+  if (isDeviceCluster(cluster) || target?.startsWith('guest/')) {
     return targetHref(cluster, target ?? '')
   }
   return node === null ? buildPath('c', cluster, 'activity') : buildPath('c', cluster, 'node', node)
@@ -186,7 +186,7 @@ function applyEvent(
   }
   const { id, key } = slot
   const { summary: text, cluster, node } = event
-  const hasCluster = cluster !== null && cluster !== BACKUP_SERVER_CLUSTER
+  const hasCluster = cluster !== null && !isDeviceCluster(cluster)
   const subject = [hasCluster && getClusterName(cluster), node].filter(Boolean).join(' · ')
   const slots = visible.get(id) ?? new Map<string, ProblemToast>()
   slots.delete(key)

@@ -1,10 +1,10 @@
-import { BACKUP_SERVER_CLUSTER } from '../../lib/paths.ts'
+import { isDeviceCluster } from '../../lib/paths.ts'
 import { useClusterStore } from '../clusters/store.ts'
 
 /** The cluster's name if the page's `scope` covers several clusters, otherwise null. */
 export const useClusterLabel = (scope: string, cluster: string | null): string | null =>
   useClusterStore(({ clusters }) =>
-    scope === '' && cluster !== null && cluster !== BACKUP_SERVER_CLUSTER && Object.keys(clusters).length > 1
+    scope === '' && cluster !== null && !isDeviceCluster(cluster) && Object.keys(clusters).length > 1
       ? (clusters[cluster]?.header.name ?? cluster)
       : null,
   )

@@ -7,6 +7,7 @@ import { GuestTable } from '../../../features/guests/GuestTable.tsx'
 import { LogsTab } from '../../../features/nodes/logs/LogsTab.tsx'
 import { NodeLayout } from '../../../features/nodes/NodeLayout.tsx'
 import { type NodeTab, nodeTabs } from '../../../features/nodes/nodeTabs.ts'
+import { SensorsTab } from '../../../features/nodes/sensors/SensorsTab.tsx'
 import { CephTab } from '../../../features/nodes/tabs/CephTab.tsx'
 import { DisksTab } from '../../../features/nodes/tabs/DisksTab.tsx'
 import { NetworkTab } from '../../../features/nodes/tabs/NetworkTab.tsx'
@@ -47,6 +48,7 @@ const tabComponents: Readonly<Partial<Record<NodeTab, ComponentType<NodeTabProps
   summary: SummaryTab,
   guests: GuestsTab,
   disks: DisksTab,
+  sensors: SensorsTab,
   zfs: ZfsTab,
   ceph: CephTab,
   network: NetworkTab,

@@ -22,7 +22,7 @@ const groups: readonly (SettingsGroup & { readonly sectionIds: readonly string[]
   { title: 'Personal', sectionIds: ['account', 'appearance', 'apps'], links: [] },
   {
     title: 'Infrastructure',
-    sectionIds: ['clusters', 'ssh', 'app-discovery', 'monitoring', 'notifications'],
+    sectionIds: ['clusters', 'ssh', 'app-discovery', 'ups', 'monitoring', 'notifications'],
     links: [],
   },
   { title: 'Access', sectionIds: ['users', 'sso', 'safety', 'keys', 'wall'], links: [] },

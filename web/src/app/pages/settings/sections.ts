@@ -134,6 +134,14 @@ export const sections: readonly SettingsSection[] = [
     view: lazy(() => import('../../../features/apps/AppSettings.tsx')),
   },
   {
+    id: 'ups',
+    title: 'UPS',
+    role: 'admin',
+    settings: ['UPS connections', 'NUT server', 'Name in NUT'],
+    examples: ['connect a UPS', 'set up Network UPS Tools', 'add an uninterruptible power supply'],
+    view: lazy(() => import('../../../features/ups/UpsSettings.tsx')),
+  },
+  {
     id: 'notifications',
     title: 'Notifications',
     role: 'operator',

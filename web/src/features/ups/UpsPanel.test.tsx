@@ -1,0 +1,83 @@
+import { cleanup, fireEvent, screen } from '@testing-library/react'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { mockFetch } from '../../../tests/support/mockFetch.ts'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
+import type { UpsStatus } from '../../contract/rest.gen.ts'
+import { useSessionStore } from '../auth/store.ts'
+import { UpsPanel } from './UpsPanel.tsx'
+
+const AT = '2026-06-01T12:00:00Z'
+
+const listOf = (changes: Partial<UpsStatus>) => ({
+  status: 200,
+  body: {
+    items: [
+      {
+        key: 'demo',
+        name: 'Rack UPS',
+        state: 'online',
+        since: AT,
+        cluster: 'lab',
+        nodes: [],
+        lastContactAt: AT,
+        lastKnownState: null,
+        onBatterySince: null,
+        error: null,
+        chargePercent: 100,
+        runtimeSeconds: null,
+        loadPercent: 20,
+        watts: null,
+        inputVolts: null,
+        model: null,
+        ...changes,
+      },
+    ],
+  },
+})
+
+const history = {
+  'GET /api/ups/demo/history?hours=1': {
+    status: 200,
+    body: { times: [], chargePercent: [], runtimeSeconds: [], loadPercent: [], watts: [], powerCuts: [] },
+  },
+}
+
+beforeEach(() => useSessionStore.setState({ role: 'admin' }))
+afterEach(() => {
+  cleanup()
+  vi.unstubAllGlobals()
+})
+
+it('shows lost contact as its own state, without readings', async () => {
+  mockFetch({
+    ...history,
+    'GET /api/ups': listOf({ state: 'noContact', lastKnownState: 'onBattery', error: 'No current data.' }),
+  })
+  renderWithProviders(<UpsPanel cluster="" />)
+  expect(await screen.findByText('No contact')).toBeTruthy()
+  expect(screen.getByText('No current data.')).toBeTruthy()
+  expect(screen.queryByText('On battery')).toBeNull()
+  expect(screen.queryByText('Charge')).toBeNull()
+})
+
+it('starts a power cut in the demo', async () => {
+  const requests = mockFetch({
+    ...history,
+    'GET /api/ups': [
+      listOf({ simulated: true }),
+      listOf({ simulated: true, state: 'onBattery', onBatterySince: AT, lowBattery: true }),
+    ],
+    'PUT /api/ups/demo/power': { status: 204 },
+  })
+  renderWithProviders(<UpsPanel cluster="lab" />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Simulate power cut' }))
+  expect(await screen.findByRole('button', { name: 'Restore power' })).toBeTruthy()
+  expect(screen.getByText('Low battery')).toBeTruthy()
+  expect(requests.find(({ method }) => method === 'PUT')?.body).toEqual({ cut: true })
+})
+
+it('leaves out the UPS of another cluster', async () => {
+  mockFetch({ 'GET /api/ups': listOf({}) })
+  renderWithProviders(<UpsPanel cluster="office" />)
+  expect(await screen.findByText('No UPS connected')).toBeTruthy()
+})

@@ -1,0 +1,142 @@
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { Badge } from '../../components/Badge.tsx'
+import { DescriptionList } from '../../components/DescriptionList.tsx'
+import { EmptyState } from '../../components/EmptyState.tsx'
+import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { Notice } from '../../components/Notice.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import type { UpsStatus } from '../../contract/rest.gen.ts'
+import { formatDuration, formatTimestamp, formatWatts } from '../../lib/format.ts'
+import { useHasRole, useIsScopedUser } from '../auth/store.ts'
+import { setDemoPowerCut, UPS_QUERY_KEY, useUpsList } from './api.ts'
+import { UpsHistoryCharts } from './UpsHistoryCharts.tsx'
+import { formatWholePercent, listWarnings, UPS_SETTINGS_PATH, UPS_STATES } from './upsDisplay.ts'
+
+/** The UPSes of a cluster and those without one, or all of them if `cluster` is empty. */
+export function UpsPanel({ cluster }: { readonly cluster: string }) {
+  const query = useUpsList()
+  const isScoped = useIsScopedUser()
+  if (isScoped) {
+    return null
+  }
+  return (
+    <QueryBoundary subject="the UPS status" query={query}>
+      {({ items }) => {
+        const shown = items.filter((ups) => cluster === '' || ups.cluster === null || ups.cluster === cluster)
+        return shown.length === 0 ? (
+          <NoUps />
+        ) : (
+          shown.map((ups) => <UpsCard key={ups.key} ups={ups} isCurrent={!query.isError} />)
+        )
+      }}
+    </QueryBoundary>
+  )
+}
+
+function NoUps() {
+  const isAdmin = useHasRole('admin')
+  return (
+    <Panel title="UPS">
+      <EmptyState
+        title="No UPS connected"
+        action={
+          isAdmin && (
+            <Link className="btn" to={UPS_SETTINGS_PATH} href={UPS_SETTINGS_PATH}>
+              Connect a UPS
+            </Link>
+          )
+        }
+      >
+        Jarvis reads a UPS through Network UPS Tools (NUT).
+      </EmptyState>
+    </Panel>
+  )
+}
+
+/** `isCurrent` is false while Jarvis itself is unreachable, as it can be during a power cut. */
+export function UpsCard({ ups, isCurrent }: { readonly ups: UpsStatus; readonly isCurrent: boolean }) {
+  const { label, tone } = UPS_STATES[ups.state]
+  const badges = (
+    <div className="inline" role="status">
+      {isCurrent ? <Badge tone={tone}>{label}</Badge> : <Badge>Last known: {label}</Badge>}
+      {listWarnings(ups).map((warning) => (
+        <Badge key={warning} tone="warn">
+          {warning}
+        </Badge>
+      ))}
+    </div>
+  )
+  return (
+    <Panel title={ups.name}>
+      <div className="stack">
+        {badges}
+        {ups.state === 'noContact' ? <LostContact ups={ups} /> : <Readings ups={ups} />}
+        {ups.simulated && <DemoControls ups={ups} />}
+        <UpsHistoryCharts ups={ups} />
+      </div>
+    </Panel>
+  )
+}
+
+function LostContact({ ups }: { readonly ups: UpsStatus }) {
+  return (
+    <Notice banner tone="warn" title="The state of this UPS is unknown">
+      <p>{ups.error}</p>
+      {ups.lastContactAt !== null && ups.lastKnownState !== null && (
+        <p>
+          Last contact: {formatTimestamp(ups.lastContactAt)} (
+          {UPS_STATES[ups.lastKnownState].label.toLowerCase()})
+        </p>
+      )}
+    </Notice>
+  )
+}
+
+function Readings({ ups }: { readonly ups: UpsStatus }) {
+  const charge = formatWholePercent(ups.chargePercent)
+  const watts = formatWatts(ups.watts)
+  return (
+    <DescriptionList
+      rows={[
+        ...(ups.onBatterySince ? [['On battery since', formatTimestamp(ups.onBatterySince)] as const] : []),
+        ['Charge', ups.charging && ups.chargePercent !== null ? `${charge}, charging` : charge],
+        ['Runtime', formatDuration(ups.runtimeSeconds)],
+        ['Load', formatWholePercent(ups.loadPercent)],
+        ['Power', ups.wattsEstimated ? `about ${watts}` : watts],
+        ['Input voltage', ups.inputVolts === null ? null : `${Math.round(ups.inputVolts)} V`],
+        ['Model', ups.model],
+      ]}
+    />
+  )
+}
+
+function DemoControls({ ups }: { readonly ups: UpsStatus }) {
+  const client = useQueryClient()
+  const isOperator = useHasRole('operator')
+  const change = useMutation({
+    mutationFn: setDemoPowerCut,
+    onSuccess: () => client.invalidateQueries({ queryKey: UPS_QUERY_KEY }),
+  })
+  const isCut = ups.onBatterySince !== null
+  if (!isOperator) {
+    return null
+  }
+  return (
+    <>
+      <div className="inline">
+        <button
+          type="button"
+          className="btn"
+          disabled={change.isPending}
+          onClick={() => change.mutate(!isCut)}
+        >
+          {isCut ? 'Restore power' : 'Simulate power cut'}
+        </button>
+        <span className="entry-hint">The simulated nodes lose power when the battery is empty.</span>
+      </div>
+      <ErrorMessage error={change.error} />
+    </>
+  )
+}

@@ -1,0 +1,91 @@
+import { useQuery, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import { IntegrationRow, type TestResult } from '../../components/IntegrationRow.tsx'
+import { Panel } from '../../components/Panel.tsx'
+import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { RemoveDialog } from '../../components/RemoveDialog.tsx'
+import type { UpsConnection } from '../../contract/rest.gen.ts'
+import { getUpsConnections, removeUps, testUps, UPS_QUERY_KEY, useUpsList } from './api.ts'
+import { UpsDialog } from './UpsDialog.tsx'
+import { UpsCard } from './UpsPanel.tsx'
+import { describeTest, listWarnings, UPS_STATES } from './upsDisplay.ts'
+
+async function runTest({ host, port, upsName }: UpsConnection): Promise<TestResult> {
+  const result = await testUps({ host, port, upsName })
+  const isHealthy = result.status?.state === 'online' && listWarnings(result.status).length === 0
+  return { text: describeTest(result), hasWarnings: !isHealthy }
+}
+
+export default function UpsSettings() {
+  const client = useQueryClient()
+  const connections = useQuery({ queryKey: [...UPS_QUERY_KEY, 'settings'], queryFn: getUpsConnections })
+  const statuses = useUpsList()
+  const [editing, setEditing] = useState<UpsConnection | 'new' | null>(null)
+  const [removing, setRemoving] = useState<UpsConnection | null>(null)
+  const refresh = () => void client.invalidateQueries({ queryKey: UPS_QUERY_KEY })
+  const renderRow = (connection: UpsConnection) => {
+    const status = statuses.data?.items.find(({ key }) => key === connection.key)
+    const { label, icon } = UPS_STATES[status?.state ?? 'unknown']
+    return (
+      <IntegrationRow
+        key={connection.key}
+        name={connection.name}
+        icon={{ ...icon, label }}
+        tag={null}
+        description={`${connection.upsName} on ${connection.host}, port ${connection.port}`}
+        lastError={status?.error ?? null}
+        busyLabel="Testing…"
+        onTest={() => runTest(connection)}
+        onEdit={() => setEditing(connection)}
+        onRemove={() => setRemoving(connection)}
+        onTested={refresh}
+      />
+    )
+  }
+  return (
+    <>
+      <Panel title="UPS connections">
+        <div className="stack">
+          <p>
+            Jarvis reads each UPS from a Network UPS Tools (NUT) server every 5 seconds. It needs no NUT
+            account and sends no commands to the UPS.
+          </p>
+          <QueryBoundary subject="the UPS connections" query={connections}>
+            {({ items }) =>
+              items.length > 0 && (
+                <ul className="rows" aria-label="UPS connections">
+                  {items.map(renderRow)}
+                </ul>
+              )
+            }
+          </QueryBoundary>
+          <div className="inline">
+            <button type="button" className="btn" onClick={() => setEditing('new')}>
+              Add UPS
+            </button>
+          </div>
+        </div>
+      </Panel>
+      {statuses.data?.items.map((ups) => (
+        <UpsCard key={ups.key} ups={ups} isCurrent={!statuses.isError} />
+      ))}
+      {editing && (
+        <UpsDialog saved={editing === 'new' ? undefined : editing} onClose={() => setEditing(null)} />
+      )}
+      {removing && (
+        <RemoveDialog
+          title={`Remove ${removing.name}?`}
+          confirmLabel="Remove UPS"
+          remove={() => removeUps(removing.key)}
+          onDone={() => {
+            setRemoving(null)
+            refresh()
+          }}
+          onClose={() => setRemoving(null)}
+        >
+          <p>Jarvis will no longer notice a power cut on this UPS, and deletes its history.</p>
+        </RemoveDialog>
+      )}
+    </>
+  )
+}
