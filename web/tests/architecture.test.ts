@@ -42,7 +42,19 @@ const FEATURE_LAYERS = {
   ],
   assistant: ['cameras', 'home', 'voice', 'chat', 'manual', 'spending'],
   operations: ['problems', 'approvals', 'automation', 'backups', 'report'],
-  resources: ['storage', 'ha', 'guests', 'nodes', 'capacity', 'files', 'updates', 'apps', 'power', 'overview', 'wall'],
+  resources: [
+    'storage',
+    'ha',
+    'guests',
+    'nodes',
+    'capacity',
+    'files',
+    'updates',
+    'apps',
+    'power',
+    'overview',
+    'wall',
+  ],
 }
 const features = Object.values(FEATURE_LAYERS).flat()
 

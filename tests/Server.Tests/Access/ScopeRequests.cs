@@ -64,6 +64,11 @@ internal sealed partial class ScopeRequests(ScopeFixture fixture)
             "time" => Now,
             "metric" => "cpu",
             "action" => "stop",
+            "step" => "shut_down",
+            "settings" when tool.Name.EndsWith("_power_plan", StringComparison.Ordinal) => new JsonObject
+            {
+                ["ups"] = "sample",
+            },
             "selector" => new JsonObject { ["node"] = vmid is InsideVm ? "pve1" : "pve3" },
             "app" => "gitea",
             "command" => "uptime",

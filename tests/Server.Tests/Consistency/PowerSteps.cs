@@ -16,7 +16,11 @@ internal static class PowerSteps
             return null;
         }
 
-        await world.SendAsync(HttpMethod.Put, "/api/keyword", new { password = TestServer.Password, keyword = DeletionRig.Passphrase });
+        await world.SendAsync(
+            HttpMethod.Put,
+            "/api/keyword",
+            new { password = TestServer.Password, keyword = DeletionRig.Passphrase }
+        );
         if (!await TryRunAsync(world, "shutdown_node"))
         {
             return null;
@@ -35,7 +39,9 @@ internal static class PowerSteps
                 .EnumerateArray()
                 .Where(sequence => sequence.GetText("state") is not "completed")
                 .Where(sequence => world.Rig.Snapshot.Node(sequence.GetText("node")!)?.Status is NodeStatus.Online)
-                .Select(sequence => $"the Power page shows an unfinished shutdown of a running node: {sequence.GetText("message")}"),
+                .Select(sequence =>
+                    $"the Power page shows an unfinished shutdown of a running node: {sequence.GetText("message")}"
+                ),
         ];
 
     /// <summary>Returns false if the gate refuses the call in the cluster's present state.</summary>

@@ -1,20 +1,11 @@
-import { createServer } from 'node:net'
 import { expect, type Page, test } from '@playwright/test'
 import { checkAccessibility, collectPageErrors, mainNavigation, signIn } from '../support/pageHelpers.ts'
 import { sendApiRequest } from '../support/send.ts'
-import { admin, Server, Simulator } from '../support/stack.ts'
+import { admin, freePort, Server, Simulator } from '../support/stack.ts'
 
 const passphrase = 'correct horse'
 let lab: Simulator
 let server: Server
-
-async function getFreePort(): Promise<number> {
-  const listener = createServer().listen(0, '127.0.0.1')
-  await new Promise((resolve) => listener.once('listening', resolve))
-  const { port } = listener.address() as { readonly port: number }
-  await new Promise((resolve) => listener.close(resolve))
-  return port
-}
 
 async function approve(page: Page): Promise<void> {
   await page.getByRole('dialog').getByLabel('Approval passphrase').fill(passphrase)
@@ -22,7 +13,7 @@ async function approve(page: Page): Promise<void> {
 }
 
 test.beforeAll(async () => {
-  const nutPort = await getFreePort()
+  const nutPort = await freePort()
   lab = await Simulator.start('--scenario', 'three-nodes', '--nut-port', String(nutPort))
   server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }])
   await sendApiRequest(server, 'PUT', '/api/keyword', { password: admin.password, keyword: passphrase })

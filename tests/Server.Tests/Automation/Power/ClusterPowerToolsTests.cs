@@ -4,7 +4,7 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Tests.Compatibility.Api;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine;
-using Jarvis.Testing;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Automation.Power;
 
@@ -27,7 +27,10 @@ public sealed class ClusterPowerToolsTests
         await rig.CompleteAsync("shutdown_node", new { node = "pve1" });
         await rig.AdvanceAsync(TimeSpan.FromMinutes(3));
 
-        Assert.Equal(["100", "101", "pve1"], SimulatedState.List(rig.Simulator, PowerChange.GuestStopped, PowerChange.NodeShutDown));
+        Assert.Equal(
+            ["100", "101", "pve1"],
+            SimulatedState.List(rig.Simulator, PowerChange.GuestStopped, PowerChange.NodeShutDown)
+        );
         Assert.Contains("HA armed", SimulatedState.Describe(rig.Simulator));
         await rig.Tools.AssertRefusedAsync("shutdown_node", new { node = "pve1" }, "pve1 is not online");
 
@@ -56,8 +59,16 @@ public sealed class ClusterPowerToolsTests
         await rig.AdvanceAsync(TimeSpan.FromSeconds(30));
         var included = new { include_protected = (string[])["guest/102"] };
 
-        await rig.Tools.AssertDeniedAsync(HttpStatusCode.Forbidden, "DENY_PROTECTED", """{"tool":"shutdown_cluster","args":{}}""");
-        Assert.Contains("db (102) is protected", await rig.Tools.PlanTextAsync("shutdown_cluster", included), StringComparison.Ordinal);
+        await rig.Tools.AssertDeniedAsync(
+            HttpStatusCode.Forbidden,
+            "DENY_PROTECTED",
+            """{"tool":"shutdown_cluster","args":{}}"""
+        );
+        Assert.Contains(
+            "db (102) is protected",
+            await rig.Tools.PlanTextAsync("shutdown_cluster", included),
+            StringComparison.Ordinal
+        );
         await rig.CompleteAsync("shutdown_cluster", included);
 
         SimulatedState.AssertShutDownInOrder(rig.Simulator);
@@ -68,14 +79,42 @@ public sealed class ClusterPowerToolsTests
     public async Task A_saved_order_is_used_and_a_bad_one_is_refused()
     {
         await using var rig = await PowerRig.StartAsync();
-        int[][][] invalid = [[[100], [100]], [[100], []], [[999]]];
+        int[][][] invalid =
+        [
+            [
+                [100],
+                [100],
+            ],
+            [
+                [100],
+                [],
+            ],
+            [
+                [999],
+            ],
+        ];
         foreach (var stages in invalid)
         {
             await rig.SendAsync(HttpMethod.Put, "/api/power/order", new { stages }, HttpStatusCode.BadRequest);
         }
 
         await rig.SendAsync(HttpMethod.Put, "/api/power/order", new { timeoutSeconds = 0 }, HttpStatusCode.BadRequest);
-        await rig.SendAsync(HttpMethod.Put, "/api/power/order", new { stages = (int[][])[[104], [101], [100], [103], [102]] }, HttpStatusCode.NoContent);
+        await rig.SendAsync(
+            HttpMethod.Put,
+            "/api/power/order",
+            new
+            {
+                stages = (int[][])
+                    [
+                        [104],
+                        [101],
+                        [100],
+                        [103],
+                        [102],
+                    ],
+            },
+            HttpStatusCode.NoContent
+        );
         await rig.CompleteAsync("shutdown_cluster");
 
         Assert.Equal(["104", "101", "100", "103", "102"], SimulatedState.List(rig.Simulator, PowerChange.GuestStopped));
@@ -104,7 +143,9 @@ public sealed class ClusterPowerToolsTests
         var alerts = rig.Tools.Cluster.Server.Services.GetRequiredService<AlertStore>();
 
         SimulatedState.Boot(rig.Simulator, "pve1", "pve2", "pve3");
-        await rig.AdvanceUntilAsync(() => Task.FromResult(alerts.Active.Any(a => a.Kind == UnfinishedShutdownCheck.Kind)));
+        await rig.AdvanceUntilAsync(() =>
+            Task.FromResult(alerts.Active.Any(a => a.Kind == UnfinishedShutdownCheck.Kind))
+        );
         await rig.CompleteAsync("start_cluster");
 
         await rig.AssertAllComesBackAsync();
@@ -117,7 +158,9 @@ public sealed class ClusterPowerToolsTests
         var (_, preview) = await rig.Tools.CallAsync("shutdown_cluster", new { }, dryRun: true);
         var plan = preview.GetProperty("plan");
         Assert.StartsWith("about 3 minutes", plan.GetProperty("duration").GetString(), StringComparison.Ordinal);
-        Assert.Contains(plan.GetProperty("changes").EnumerateArray(), change => change.GetProperty("after").GetString() == "shut down dns (101)");
+        Assert.Contains(plan.GetProperty("changes").EnumerateArray(), change =>
+            change.GetProperty("after").GetString() == "shut down dns (101)"
+        );
 
         await rig.CompleteAsync("shutdown_cluster");
 

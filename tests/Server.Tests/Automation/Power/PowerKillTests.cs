@@ -1,16 +1,14 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Automation.Power;
 using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Cli;
 using Jarvis.Server.Tests.Compatibility.Api;
 using Jarvis.Server.Tests.Ups;
 using Jarvis.Simulator;
-using Jarvis.Testing;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Server.Tests.Automation.Power;
 
@@ -50,11 +48,21 @@ public sealed class PowerKillTests : IDisposable
     [InlineData(PowerSequenceStep.StartGuests, null)]
     [InlineData(PowerSequenceStep.RestoreSettings, null)]
     [InlineData(PowerSequenceStep.RunChecks, "/nodes/pve3/qemu/105/status")]
-    public async Task After_a_kill_the_outage_still_ends_with_everything_as_before(PowerSequenceStep step, string? slowPath)
+    public async Task After_a_kill_the_outage_still_ends_with_everything_as_before(
+        PowerSequenceStep step,
+        string? slowPath
+    )
     {
         await using var nut = await NutRig.StartAsync();
         await using var simulator = await SimulatorHost.StartAsync(
-            new() { Scenario = "three-nodes", Listen = new(IPAddress.Loopback, 0), WakePort = 0, Speed = Speed, ClockOrigin = _origin },
+            new()
+            {
+                Scenario = "three-nodes",
+                Listen = new(IPAddress.Loopback, 0),
+                WakePort = 0,
+                Speed = Speed,
+                ClockOrigin = _origin,
+            },
             TimeProvider.System,
             Cancellation
         );
@@ -95,25 +103,23 @@ public sealed class PowerKillTests : IDisposable
         await File.WriteAllTextAsync(_folder.File("password"), TestServer.Password, Cancellation);
         await File.WriteAllTextAsync(_folder.File("token"), simulator.Token, Cancellation);
         var port = TestPorts.Next();
-        _server = new(
-            [
-                "serve",
-                $"--Server:Port={port}",
-                $"--Data:Folder={_folder.File("data")}",
-                $"--Auth:AdminPasswordFile={_folder.File("password")}",
-                "--Agent:Claude:KeyVariable=",
-                "--Logging:LogLevel:Jarvis=Error",
-                $"--Demo:ClockSpeed={Speed}",
-                $"--Demo:ClockOrigin={_origin:O}",
-                "--Safety:PlanSeconds=120",
-                "--Wake:Nodes:0:Address=127.0.0.1",
-                $"--Wake:Nodes:0:Port={simulator.WakeEndpoint!.Port}",
-                $"--Clusters:0:Key={PowerRig.Key}",
-                $"--Clusters:0:TokenFile={_folder.File("token")}",
-                .. simulator.Endpoints.Select((endpoint, index) => $"--Clusters:0:Endpoints:{index}={endpoint}"),
-                .. simulator.Fingerprints.Values.Select((value, index) => $"--Clusters:0:Fingerprints:{index}={value}"),
-            ]
-        );
+        _server = new([
+            "serve",
+            $"--Server:Port={port}",
+            $"--Data:Folder={_folder.File("data")}",
+            $"--Auth:AdminPasswordFile={_folder.File("password")}",
+            "--Agent:Claude:KeyVariable=",
+            "--Logging:LogLevel:Jarvis=Error",
+            $"--Demo:ClockSpeed={Speed}",
+            $"--Demo:ClockOrigin={_origin:O}",
+            "--Safety:PlanSeconds=120",
+            "--Wake:Nodes:0:Address=127.0.0.1",
+            $"--Wake:Nodes:0:Port={simulator.WakeEndpoint!.Port}",
+            $"--Clusters:0:Key={PowerRig.Key}",
+            $"--Clusters:0:TokenFile={_folder.File("token")}",
+            .. simulator.Endpoints.Select((endpoint, index) => $"--Clusters:0:Endpoints:{index}={endpoint}"),
+            .. simulator.Fingerprints.Values.Select((value, index) => $"--Clusters:0:Fingerprints:{index}={value}"),
+        ]);
         await _server.WaitForLineAsync("Now listening on");
         return new($"http://127.0.0.1:{port}");
     }
@@ -121,13 +127,24 @@ public sealed class PowerKillTests : IDisposable
     private static async Task ArmPlanAsync(Uri address, NutRig nut)
     {
         using var http = new HttpClient { BaseAddress = address, Timeout = TestTimeout.Hang };
-        var session = await SendAsync(HttpMethod.Post, "/api/auth/login", new { user = "admin", password = TestServer.Password });
+        var session = await SendAsync(
+            HttpMethod.Post,
+            "/api/auth/login",
+            new { user = "admin", password = TestServer.Password }
+        );
         http.DefaultRequestHeaders.Authorization = new("Bearer", session.GetProperty("accessToken").GetString());
         await SendAsync(HttpMethod.Put, "/api/keyword", new { password = TestServer.Password, keyword = Passphrase });
         var ups = await SendAsync(
             HttpMethod.Post,
             "/api/ups",
-            new { name = "Rack UPS", host = "127.0.0.1", port = nut.Port, upsName = NutRig.UpsName, cluster = PowerRig.Key }
+            new
+            {
+                name = "Rack UPS",
+                host = "127.0.0.1",
+                port = nut.Port,
+                upsName = NutRig.UpsName,
+                cluster = PowerRig.Key,
+            }
         );
 
         // The plan needs the cluster's first poll.
@@ -137,9 +154,17 @@ public sealed class PowerKillTests : IDisposable
         }
 
         var settings = new { ups = ups.GetProperty("key").GetString(), start_after_minutes = 1 };
-        var waiting = await SendAsync(HttpMethod.Post, "/api/tools/execute", new { tool = "set_power_plan", args = new { settings } });
+        var waiting = await SendAsync(
+            HttpMethod.Post,
+            "/api/tools/execute",
+            new { tool = "set_power_plan", args = new { settings } }
+        );
         var id = waiting.GetProperty("approval").GetProperty("id").GetString();
-        await SendAsync(HttpMethod.Post, $"/api/approvals/{id}/decide", new { decision = "approve", keyword = Passphrase });
+        await SendAsync(
+            HttpMethod.Post,
+            $"/api/approvals/{id}/decide",
+            new { decision = "approve", keyword = Passphrase }
+        );
         await SendAsync(HttpMethod.Patch, "/api/power/plan", new { mode = "armed" });
 
         async Task<bool> HasBeenPolledAsync()
@@ -166,7 +191,9 @@ public sealed class PowerKillTests : IDisposable
         connection.Open();
         using var command = connection.CreateCommand();
         command.CommandText = "SELECT document FROM power_sequences";
-        return command.ExecuteScalar() is string document ? JsonSerializer.Deserialize(document, PowerJson.Default.PowerSequence) : null;
+        return command.ExecuteScalar() is string document
+            ? JsonSerializer.Deserialize(document, PowerJson.Default.PowerSequence)
+            : null;
     }
 
     private async Task WaitUntilAsync(Func<bool> condition)

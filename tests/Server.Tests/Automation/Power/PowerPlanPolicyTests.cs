@@ -20,9 +20,20 @@ public sealed class PowerPlanPolicyTests
     [InlineData(20, 90, 1800, true, PowerPlanStep.ShutDown)]
     [InlineData(1200, 90, 1800, false, PowerPlanStep.ShutDown)]
     [InlineData(60, null, null, false, null)]
-    public void The_first_condition_that_is_met_on_battery_decides(int seconds, int? charge, int? runtime, bool isLow, PowerPlanStep? expected)
+    public void The_first_condition_that_is_met_on_battery_decides(
+        int seconds,
+        int? charge,
+        int? runtime,
+        bool isLow,
+        PowerPlanStep? expected
+    )
     {
-        var ups = CreateUps(UpsState.OnBattery, seconds) with { ChargePercent = charge, RuntimeSeconds = runtime, LowBattery = isLow };
+        var ups = CreateUps(UpsState.OnBattery, seconds) with
+        {
+            ChargePercent = charge,
+            RuntimeSeconds = runtime,
+            LowBattery = isLow,
+        };
 
         Assert.Equal(expected, Decide(ups, null, Running));
     }
@@ -87,8 +98,15 @@ public sealed class PowerPlanPolicyTests
     {
         var json = new PowerPlanArguments(PowerPlanStep.StopEarly, Settings, ["guest/100"], "lab").ToJson();
 
-        Assert.StartsWith("""{"step":"stop_early","settings":{"ups":"rack","early_guests":[104]""", json, StringComparison.Ordinal);
-        Assert.Equal(json, JsonSerializer.Deserialize(json, PowerPlanArgumentsJson.Default.PowerPlanArguments)!.ToJson());
+        Assert.StartsWith(
+            """{"step":"stop_early","settings":{"ups":"rack","early_guests":[104]""",
+            json,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(
+            json,
+            JsonSerializer.Deserialize(json, PowerPlanArgumentsJson.Default.PowerPlanArguments)!.ToJson()
+        );
     }
 
     private static PowerPlanStep? Decide(UpsStatus ups, PowerOutage? outage, PowerFacts facts) =>
@@ -105,5 +123,9 @@ public sealed class PowerPlanPolicyTests
         };
 
     private static PowerSequence CreateSequence(PowerSequenceState state) =>
-        PowerSequenceRunner.CreateEmpty("lab", null, Now) with { State = state, IsAutomatic = true };
+        PowerSequenceRunner.CreateEmpty("lab", null, Now) with
+        {
+            State = state,
+            IsAutomatic = true,
+        };
 }

@@ -8,7 +8,7 @@ using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.Ups;
 using Jarvis.Simulator;
 using Jarvis.Simulator.Nut;
-using Jarvis.Testing;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Automation.Power;
 
@@ -37,7 +37,11 @@ internal sealed class PowerRig(ToolRig tools, NutRig? nut) : IAsyncDisposable
 
     private TestClock Time => tools.Cluster.Server.Time;
 
-    public static async Task<PowerRig> StartAsync(bool withRealNut = false, bool withMonitor = false, string? version = null)
+    public static async Task<PowerRig> StartAsync(
+        bool withRealNut = false,
+        bool withMonitor = false,
+        string? version = null
+    )
     {
         var nut = withRealNut ? await NutRig.StartAsync() : null;
         var wakePort = TestPorts.Next();
@@ -50,7 +54,13 @@ internal sealed class PowerRig(ToolRig tools, NutRig? nut) : IAsyncDisposable
                 ("Wake:Nodes:0:Port", wakePort.ToString(CultureInfo.InvariantCulture)),
             ],
             withMonitor ? null : TestServices.RemoveMonitor,
-            new() { Scenario = "three-nodes", Version = version, WakePort = wakePort, NutPort = 0 }
+            new()
+            {
+                Scenario = "three-nodes",
+                Version = version,
+                WakePort = wakePort,
+                NutPort = 0,
+            }
         );
         var rig = new PowerRig(new() { Cluster = cluster }, nut);
         await rig.Tools.SetKeywordAsync();
@@ -65,7 +75,9 @@ internal sealed class PowerRig(ToolRig tools, NutRig? nut) : IAsyncDisposable
             upsName = nut is null ? NutHost.UpsName : NutRig.UpsName,
             cluster = Key,
         };
-        rig.UpsKey = (await rig.SendAsync(HttpMethod.Post, "/api/ups", ups, HttpStatusCode.Created)).GetProperty("key").GetString()!;
+        rig.UpsKey = (await rig.SendAsync(HttpMethod.Post, "/api/ups", ups, HttpStatusCode.Created))
+            .GetProperty("key")
+            .GetString()!;
         return rig;
     }
 
@@ -88,7 +100,13 @@ internal sealed class PowerRig(ToolRig tools, NutRig? nut) : IAsyncDisposable
     /// <summary>Sets up a plan that stops ci (104) after a minute, shuts down at 40%, and starts after a minute.</summary>
     public async Task SetUpPlanAsync(bool isArmed = true)
     {
-        var settings = new { ups = UpsKey, early_guests = (int[])[104], early_after_minutes = 1, start_after_minutes = 1 };
+        var settings = new
+        {
+            ups = UpsKey,
+            early_guests = (int[])[104],
+            early_after_minutes = 1,
+            start_after_minutes = 1,
+        };
         await CompleteAsync("set_power_plan", new { settings });
         if (isArmed)
         {
@@ -106,7 +124,13 @@ internal sealed class PowerRig(ToolRig tools, NutRig? nut) : IAsyncDisposable
         }
 
         var earlier = _powerCut;
-        _powerCut = await tools.FaultAsync("power-cut", "cluster", ("charge", $"{charge}"), ("runtime", "36000"), ("recharge", "60"));
+        _powerCut = await tools.FaultAsync(
+            "power-cut",
+            "cluster",
+            ("charge", $"{charge}"),
+            ("runtime", "36000"),
+            ("recharge", "60")
+        );
         await Simulator.RemoveFaultAsync(earlier ?? "", ToolRig.Cancellation);
     }
 
@@ -119,13 +143,15 @@ internal sealed class PowerRig(ToolRig tools, NutRig? nut) : IAsyncDisposable
     public async Task<PowerSequence?> FindSequenceAsync() =>
         (await Services.GetRequiredService<PowerSequenceStore>().ListAsync(Key, ToolRig.Cancellation)).FirstOrDefault();
 
-    public Task WaitForStepAsync(PowerSequenceStep step) => AdvanceUntilAsync(async () => (await FindSequenceAsync())?.Step == step);
+    public Task WaitForStepAsync(PowerSequenceStep step) =>
+        AdvanceUntilAsync(async () => (await FindSequenceAsync())?.Step == step);
 
     /// <summary>Waits until the newest sequence is in this state, and no run works on it.</summary>
     public async Task<PowerSequence> WaitForStateAsync(PowerSequenceState state)
     {
         await AdvanceUntilAsync(async () =>
-            (await FindSequenceAsync())?.State == state && !Services.GetRequiredService<PowerSequenceTracker>().IsActive(Key)
+            (await FindSequenceAsync())?.State == state
+            && !Services.GetRequiredService<PowerSequenceTracker>().IsActive(Key)
         );
         return (await FindSequenceAsync())!;
     }

@@ -3,7 +3,6 @@ using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Tests.Compatibility.Api;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine;
-using Jarvis.Testing;
 
 namespace Jarvis.Server.Tests.Automation.Power;
 
@@ -151,7 +150,10 @@ public sealed class RealNutPowerCutTests
             problem => Assert.Equal("Not started, because the node is off: db (102), cache (103).", problem)
         );
         Assert.All((int[])[100, 101, 104], vmid => Assert.True(SimulatedState.IsRunning(rig.Simulator, vmid)));
-        Assert.Equal(["vm:100 started", "HA armed", "Ceph flags: "], SimulatedState.Describe(rig.Simulator).TakeLast(3));
+        Assert.Equal(
+            ["vm:100 started", "HA armed", "Ceph flags: "],
+            SimulatedState.Describe(rig.Simulator).TakeLast(3)
+        );
 
         SimulatedState.Boot(rig.Simulator, "pve2");
         await rig.AssertAllComesBackAsync();

@@ -5,17 +5,35 @@ namespace Jarvis.Server.Tests.Automation.Power;
 
 public sealed class ShutdownOrderTests
 {
-    private static readonly Dictionary<int, int> StartOrders = new() { [101] = 1, [102] = 5, [105] = 9 };
+    private static readonly Dictionary<int, int> StartOrders = new()
+    {
+        [101] = 1,
+        [102] = 5,
+        [105] = 9,
+    };
 
     /// <summary>103 serves DNS, and 104 is a backup server with a disk on the storage of 105.</summary>
     private static readonly SequenceGuest[] Guests =
     [
-        Create(100) with { Storages = ["nas"] },
+        Create(100) with
+        {
+            Storages = ["nas"],
+        },
         Create(101),
         Create(102),
-        Create(103) with { ServesDns = true },
-        Create(104) with { ServedStorages = ["pbs"], Storages = ["nas"] },
-        Create(105) with { ServedStorages = ["nas"] },
+        Create(103) with
+        {
+            ServesDns = true,
+        },
+        Create(104) with
+        {
+            ServedStorages = ["pbs"],
+            Storages = ["nas"],
+        },
+        Create(105) with
+        {
+            ServedStorages = ["nas"],
+        },
     ];
 
     [Fact]
@@ -30,7 +48,14 @@ public sealed class ShutdownOrderTests
     [Fact]
     public void A_guest_that_a_saved_order_lacks_stops_first_unless_it_serves_others()
     {
-        var ordered = ShutdownOrder.Assign(Guests, StartOrders, [[105], [100, 999]]);
+        var ordered = ShutdownOrder.Assign(
+            Guests,
+            StartOrders,
+            [
+                [105],
+                [100, 999],
+            ]
+        );
 
         Assert.Equal("101 102 105 | 100 | 103 | 104", Format(ordered));
         Assert.Equal(
@@ -42,7 +67,11 @@ public sealed class ShutdownOrderTests
     [Fact]
     public void Only_the_guests_that_others_need_keep_starting_at_boot()
     {
-        var ordered = ShutdownOrder.Assign([.. Guests.Select(guest => guest with { StartAtBoot = true })], StartOrders, null);
+        var ordered = ShutdownOrder.Assign(
+            [.. Guests.Select(guest => guest with { StartAtBoot = true })],
+            StartOrders,
+            null
+        );
 
         var changed = ordered.Where(guest => StartAtBootSteps.NeedsChange(guest, ordered, isWholeCluster: true));
 
@@ -68,19 +97,39 @@ public sealed class ShutdownOrderTests
         };
         var survey = new ShutdownSurvey(
             [new("pve1")],
-            [Create(100) with { WasRunning = false, StartAtBoot = false }, Create(101) with { WasRunning = false, Identity = "another guest" }],
+            [
+                Create(100) with
+                {
+                    WasRunning = false,
+                    StartAtBoot = false,
+                },
+                Create(101) with
+                {
+                    WasRunning = false,
+                    Identity = "another guest",
+                },
+            ],
             null,
             []
         );
 
         var merged = SequenceMerger.Merge(sequence, survey);
 
-        Assert.Equal([("pve2", null), ("pve1", "02:00:00:00:00:01")], merged.Nodes.Select(node => (node.Name, node.Mac)));
-        Assert.Equal([(true, true), (false, null)], merged.Guests.Select(guest => (guest.WasRunning, guest.StartAtBoot)));
+        Assert.Equal(
+            [("pve2", null), ("pve1", "02:00:00:00:00:01")],
+            merged.Nodes.Select(node => (node.Name, node.Mac))
+        );
+        Assert.Equal(
+            [(true, true), (false, null)],
+            merged.Guests.Select(guest => (guest.WasRunning, guest.StartAtBoot))
+        );
     }
 
     private static string Format(IEnumerable<SequenceGuest> guests) =>
-        string.Join(" | ", ShutdownOrder.GetStages(guests).Select(stage => string.Join(' ', stage.Select(guest => guest.Vmid))));
+        string.Join(
+            " | ",
+            ShutdownOrder.GetStages(guests).Select(stage => string.Join(' ', stage.Select(guest => guest.Vmid)))
+        );
 
     private static SequenceGuest Create(int vmid) =>
         new()

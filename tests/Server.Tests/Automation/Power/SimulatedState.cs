@@ -12,7 +12,9 @@ internal static class SimulatedState
         simulator.Cluster.Read<List<string>>(cluster =>
             [
                 .. cluster.Nodes.Values.Select(node => $"{node.Name} {node.Power}"),
-                .. cluster.Guests.Values.Select(guest => $"{guest.VmId} on {guest.Node}, running {guest.Running}, at boot {guest.Onboot}"),
+                .. cluster.Guests.Values.Select(guest =>
+                    $"{guest.VmId} on {guest.Node}, running {guest.Running}, at boot {guest.Onboot}"
+                ),
                 .. cluster.Ha.Resources.Values.Select(resource => $"{resource.Sid} {resource.RequestedState}"),
                 $"HA {cluster.HaArm.State}",
                 $"Ceph flags: {string.Join(',', cluster.Ceph.Flags)}",
@@ -22,12 +24,16 @@ internal static class SimulatedState
     public static bool IsAllOff(SimulatorHost simulator) =>
         simulator.Cluster.Read(cluster => cluster.Nodes.Values.All(node => node.Power is NodePower.Off));
 
-    public static bool IsRunning(SimulatorHost simulator, int vmid) => simulator.Cluster.Read(cluster => cluster.Guests[vmid].Running);
+    public static bool IsRunning(SimulatorHost simulator, int vmid) =>
+        simulator.Cluster.Read(cluster => cluster.Guests[vmid].Running);
 
     /// <summary>The subjects of these changes, oldest first.</summary>
     public static List<string> List(SimulatorHost simulator, params PowerChange[] changes) =>
         simulator.Cluster.Read(cluster =>
-            cluster.PowerLog.Entries.Where(entry => changes.Contains(entry.Change)).Select(entry => entry.Subject).ToList()
+            cluster
+                .PowerLog.Entries.Where(entry => changes.Contains(entry.Change))
+                .Select(entry => entry.Subject)
+                .ToList()
         );
 
     public static void AssertNothingWasLost(SimulatorHost simulator) =>

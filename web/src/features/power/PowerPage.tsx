@@ -60,7 +60,13 @@ function ClusterPower({ cluster }: { readonly cluster: Cluster }) {
   )
 }
 
-function ClusterPanels({ cluster, overview }: { readonly cluster: Cluster; readonly overview: PowerOverview }) {
+function ClusterPanels({
+  cluster,
+  overview,
+}: {
+  readonly cluster: Cluster
+  readonly overview: PowerOverview
+}) {
   const { key, header } = cluster
   const isReachable = header.observedAt !== null && header.blindSince === null
   const isChanging = overview.sequences.some(({ isRunning }) => isRunning)

@@ -36,10 +36,15 @@ function getInitialValues(plan: PowerPlanView | null): FormValues {
 
 export function PowerPlanDialog({ cluster, name, plan, upses, readiness, onClose }: Props) {
   const form = useFormModel(getInitialValues(plan))
-  const candidates = readiness.guests.filter(({ stopsWithNode, servedStorages }) => !stopsWithNode && servedStorages.length === 0)
+  const candidates = readiness.guests.filter(
+    ({ stopsWithNode, servedStorages }) => !stopsWithNode && servedStorages.length === 0,
+  )
   const earlyGuests = candidates.map(({ vmid }) => vmid).filter((vmid) => form.flag(earlyField(vmid)))
   const settings = {
-    ups: form.choice('ups', upses.map(({ key }) => key)),
+    ups: form.choice(
+      'ups',
+      upses.map(({ key }) => key),
+    ),
     early_guests: earlyGuests,
     early_after_minutes: form.integer('early_after_minutes', 1, MAX_MINUTES),
     shutdown_charge_percent: form.integer('shutdown_charge_percent', 5, 95),
@@ -57,7 +62,11 @@ export function PowerPlanDialog({ cluster, name, plan, upses, readiness, onClose
   return (
     <TitledDialog title={`Power plan of ${name}`} wide onClose={onClose}>
       <ActionForm form={form} request={request} submitLabel="Save plan" onClose={onClose}>
-        <SelectInput name="ups" label="UPS" options={upses.map((ups) => ({ value: ups.key, label: ups.name }))} />
+        <SelectInput
+          name="ups"
+          label="UPS"
+          options={upses.map((ups) => ({ value: ups.key, label: ups.name }))}
+        />
         <NumberInput name="shutdown_charge_percent" label="Shut down at this charge (%)" />
         <NumberInput name="shutdown_runtime_minutes" label="Or with this runtime left (minutes)" />
         <NumberInput

@@ -6,7 +6,12 @@ import { ErrorMessage } from '../../components/ErrorMessage.tsx'
 import { Notice } from '../../components/Notice.tsx'
 import { Panel } from '../../components/Panel.tsx'
 import { RemoveDialog } from '../../components/RemoveDialog.tsx'
-import type { PowerPlanMode, PowerPlanSettings, PowerPlanView, PowerReadiness } from '../../contract/rest.gen.ts'
+import type {
+  PowerPlanMode,
+  PowerPlanSettings,
+  PowerPlanView,
+  PowerReadiness,
+} from '../../contract/rest.gen.ts'
 import { formatCount, formatTimestamp } from '../../lib/format.ts'
 import { formatGuest } from '../actions/resourceActions.ts'
 import { useHasRole } from '../auth/store.ts'
@@ -23,13 +28,22 @@ interface Props {
 
 const formatMinutes = (minutes: number | null | undefined) => formatCount(minutes ?? 0, 'minute')
 
-function describeEarlyStop({ earlyGuests, earlyAfterMinutes }: PowerPlanSettings, { guests }: Cluster): string {
-  const names = (earlyGuests ?? []).map((vmid) => formatGuest(guests.get(vmid) ?? { name: 'deleted guest', vmid }))
-  return names.length === 0 ? 'None' : `${names.join(', ')}, after ${formatMinutes(earlyAfterMinutes)} on battery`
+function describeEarlyStop(
+  { earlyGuests, earlyAfterMinutes }: PowerPlanSettings,
+  { guests }: Cluster,
+): string {
+  const names = (earlyGuests ?? []).map((vmid) =>
+    formatGuest(guests.get(vmid) ?? { name: 'deleted guest', vmid }),
+  )
+  return names.length === 0
+    ? 'None'
+    : `${names.join(', ')}, after ${formatMinutes(earlyAfterMinutes)} on battery`
 }
 
 function describeShutdown(settings: PowerPlanSettings): string {
-  const timer = settings.shutdownAfterMinutes ? `after ${formatMinutes(settings.shutdownAfterMinutes)} on battery, ` : ''
+  const timer = settings.shutdownAfterMinutes
+    ? `after ${formatMinutes(settings.shutdownAfterMinutes)} on battery, `
+    : ''
   return `At ${settings.shutdownChargePercent}% charge, with ${formatMinutes(settings.shutdownRuntimeMinutes)} of runtime left, ${timer}or on low battery`
 }
 
@@ -51,7 +65,11 @@ export function PowerPlanPanel({ cluster, plan, readiness }: Props) {
       }
     >
       {plan ? (
-        <CurrentPlan cluster={cluster} plan={plan} upsName={upses.find(({ key }) => key === plan.settings.ups)?.name} />
+        <CurrentPlan
+          cluster={cluster}
+          plan={plan}
+          upsName={upses.find(({ key }) => key === plan.settings.ups)?.name}
+        />
       ) : (
         <p className="dim">
           No power plan. A plan shuts down the cluster in a power cut, and starts it again afterwards.
@@ -59,7 +77,14 @@ export function PowerPlanPanel({ cluster, plan, readiness }: Props) {
         </p>
       )}
       {isEditing && readiness && (
-        <PowerPlanDialog cluster={cluster.key} name={cluster.header.name} plan={plan} upses={upses} readiness={readiness} onClose={() => setEditing(false)} />
+        <PowerPlanDialog
+          cluster={cluster.key}
+          name={cluster.header.name}
+          plan={plan}
+          upses={upses}
+          readiness={readiness}
+          onClose={() => setEditing(false)}
+        />
       )}
     </Panel>
   )
@@ -77,7 +102,10 @@ function CurrentPlan({ cluster, plan, upsName }: CurrentPlanProps) {
   const queryClient = useQueryClient()
   const [isDeleting, setDeleting] = useState(false)
   const refresh = () => queryClient.invalidateQueries({ queryKey: ['power', cluster.key], exact: true })
-  const changeMode = useMutation({ mutationFn: (mode: PowerPlanMode) => setPlanMode(cluster.key, mode), onSuccess: refresh })
+  const changeMode = useMutation({
+    mutationFn: (mode: PowerPlanMode) => setPlanMode(cluster.key, mode),
+    onSuccess: refresh,
+  })
   const isArmed = plan.mode === 'armed'
 
   return (
@@ -88,7 +116,8 @@ function CurrentPlan({ cluster, plan, upsName }: CurrentPlanProps) {
         </Notice>
       )}
       <p role="status">
-        <Badge tone={isArmed && !plan.refusal ? 'ok' : 'warn'}>{isArmed ? 'Armed' : 'Report only'}</Badge> {plan.status}
+        <Badge tone={isArmed && !plan.refusal ? 'ok' : 'warn'}>{isArmed ? 'Armed' : 'Report only'}</Badge>{' '}
+        {plan.status}
         {!isArmed && ' The plan shuts nothing down until it is armed.'}
       </p>
       <DescriptionList
@@ -96,7 +125,10 @@ function CurrentPlan({ cluster, plan, upsName }: CurrentPlanProps) {
           ['UPS', upsName ?? null],
           ['Early stop', describeEarlyStop(settings, cluster)],
           ['Shutdown', describeShutdown(settings)],
-          ['Start', `After ${formatMinutes(settings.startAfterMinutes)} of stable power, at ${settings.startChargePercent}% charge`],
+          [
+            'Start',
+            `After ${formatMinutes(settings.startAfterMinutes)} of stable power, at ${settings.startChargePercent}% charge`,
+          ],
           ['Approved', `By ${plan.approvedBy}, ${formatTimestamp(plan.createdAt)}`],
         ]}
       />

@@ -9,7 +9,10 @@ export const getIncludedValues = (ids: readonly string[]): FormValues =>
   Object.fromEntries(ids.map((id) => [includeField(id), true]))
 
 /** The argument `include_protected`. */
-export function getIncluded(form: FormModel, targets: readonly ProtectedResource[]): readonly string[] | undefined {
+export function getIncluded(
+  form: FormModel,
+  targets: readonly ProtectedResource[],
+): readonly string[] | undefined {
   const ids = targets.map(({ id }) => id).filter((id) => form.flag(includeField(id)))
   return ids.length > 0 ? ids : undefined
 }

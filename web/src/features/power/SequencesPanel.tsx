@@ -3,7 +3,12 @@ import { useState } from 'react'
 import { Badge, type BadgeTone } from '../../components/Badge.tsx'
 import { Panel } from '../../components/Panel.tsx'
 import { RemoveDialog } from '../../components/RemoveDialog.tsx'
-import type { PowerReadiness, PowerSequence, PowerSequenceState, PowerSequenceStep } from '../../contract/rest.gen.ts'
+import type {
+  PowerReadiness,
+  PowerSequence,
+  PowerSequenceState,
+  PowerSequenceStep,
+} from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 import { ActionButton } from '../actions/ActionButton.tsx'
 import { useHasRole } from '../auth/store.ts'
@@ -48,7 +53,8 @@ export function SequencesPanel({ cluster: { key, header, nodes }, sequences, rea
   const [isDialogOpen, setDialogOpen] = useState(false)
   const open = sequences.filter(({ state }) => state !== 'completed')
   const finished = sequences.filter(({ state }) => state === 'completed')
-  const hasOfflineNode = header.blindSince !== null || [...nodes.values()].some(({ status }) => status === 'offline')
+  const hasOfflineNode =
+    header.blindSince !== null || [...nodes.values()].some(({ status }) => status === 'offline')
   const actions = (
     <>
       {open.length === 0 && hasOfflineNode && <StartButton cluster={key} name={header.name} node={null} />}
@@ -77,7 +83,12 @@ export function SequencesPanel({ cluster: { key, header, nodes }, sequences, rea
         ))}
       </div>
       {isDialogOpen && readiness && (
-        <ShutdownDialog cluster={key} name={header.name} readiness={readiness} onClose={() => setDialogOpen(false)} />
+        <ShutdownDialog
+          cluster={key}
+          name={header.name}
+          readiness={readiness}
+          onClose={() => setDialogOpen(false)}
+        />
       )}
     </Panel>
   )
@@ -120,15 +131,29 @@ function OpenSequence({ sequence, name }: SequenceProps) {
           onDone={() => void queryClient.invalidateQueries({ queryKey: ['power', cluster] })}
           onClose={() => setDiscarding(false)}
         >
-          <p>Jarvis will not start the guests, and will not restore HA, Ceph’s noout flag or “Start at boot”.</p>
+          <p>
+            Jarvis will not start the guests, and will not restore HA, Ceph’s noout flag or “Start at boot”.
+          </p>
         </RemoveDialog>
       )}
     </div>
   )
 }
 
-function StartButton({ cluster, name, node }: { readonly cluster: string; readonly name: string; readonly node: string | null }) {
-  const request = { title: `Start ${node ?? name}`, tool: 'start_cluster', args: { node: node ?? undefined, cluster } }
+function StartButton({
+  cluster,
+  name,
+  node,
+}: {
+  readonly cluster: string
+  readonly name: string
+  readonly node: string | null
+}) {
+  const request = {
+    title: `Start ${node ?? name}`,
+    tool: 'start_cluster',
+    args: { node: node ?? undefined, cluster },
+  }
   return (
     <ActionButton cluster={cluster} request={request}>
       Start {node ?? 'cluster'}

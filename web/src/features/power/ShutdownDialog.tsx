@@ -28,14 +28,27 @@ export function ShutdownDialog({ cluster, name, readiness, onClose }: Props) {
 
   return (
     <TitledDialog title={request.title} wide onClose={onClose}>
-      <ActionForm form={form} request={request} submitLabel={node ? 'Shut down node' : 'Shut down cluster'} danger onClose={onClose}>
+      <ActionForm
+        form={form}
+        request={request}
+        submitLabel={node ? 'Shut down node' : 'Shut down cluster'}
+        danger
+        onClose={onClose}
+      >
         <SelectInput
           name="node"
           label="Nodes"
-          options={[{ value: '', label: 'All nodes' }, ...readiness.nodes.map((other) => ({ value: other.name, label: other.name }))]}
+          options={[
+            { value: '', label: 'All nodes' },
+            ...readiness.nodes.map((other) => ({ value: other.name, label: other.name })),
+          ]}
         />
         <ProtectedInputs targets={targets} />
-        <p>{readiness.wake.location === 'outside' ? 'Jarvis can start the nodes again with Wake-on-LAN.' : 'Jarvis cannot wake the node that it runs on.'}</p>
+        <p>
+          {readiness.wake.location === 'outside'
+            ? 'Jarvis can start the nodes again with Wake-on-LAN.'
+            : 'Jarvis cannot wake the node that it runs on.'}
+        </p>
       </ActionForm>
     </TitledDialog>
   )

@@ -19,7 +19,9 @@ export function ShutdownOrderDialog({ cluster, readiness: { guests, settings }, 
   const queryClient = useQueryClient()
   const [moves, setMoves] = useState<Readonly<Record<number, number>>>({})
   const [timeoutSeconds, setTimeoutSeconds] = useState(String(settings.timeoutSeconds))
-  const [jarvisGuest, setJarvisGuest] = useState(String(guests.find(({ runsJarvis }) => runsJarvis)?.vmid ?? ''))
+  const [jarvisGuest, setJarvisGuest] = useState(
+    String(guests.find(({ runsJarvis }) => runsJarvis)?.vmid ?? ''),
+  )
   const save = useMutation({
     mutationFn: (stages: ShutdownSettings['stages']) =>
       saveShutdownSettings(cluster, {
@@ -36,7 +38,10 @@ export function ShutdownOrderDialog({ cluster, readiness: { guests, settings }, 
   const stageCount = Math.max(1, ...guests.map(({ stage }) => stage))
   const stageOptions = [
     { value: '0', label: 'Before all others' },
-    ...Array.from({ length: stageCount }, (_, index) => ({ value: String(index + 1), label: `Stage ${index + 1}` })),
+    ...Array.from({ length: stageCount }, (_, index) => ({
+      value: String(index + 1),
+      label: `Stage ${index + 1}`,
+    })),
     { value: String(stageCount + 1), label: 'After all others' },
   ]
   const isOwnOrder = Boolean(settings.stages) || Object.keys(moves).length > 0

@@ -51,8 +51,8 @@ export function ShutdownOrderPanel({ cluster, readiness }: Props) {
         ))}
         <p>
           {readiness.settings.stages ? 'Your own order.' : 'The suggested order.'} A shutdown takes about{' '}
-          {formatMinutes(readiness.expectedSeconds)}, or up to {formatMinutes(readiness.maxSeconds)} if guests do not shut
-          down. The start uses the reverse order.
+          {formatMinutes(readiness.expectedSeconds)}, or up to {formatMinutes(readiness.maxSeconds)} if guests
+          do not shut down. The start uses the reverse order.
         </p>
         <DescriptionList
           rows={[
@@ -62,7 +62,9 @@ export function ShutdownOrderPanel({ cluster, readiness }: Props) {
           ]}
         />
       </div>
-      {isEditing && <ShutdownOrderDialog cluster={cluster} readiness={readiness} onClose={() => setEditing(false)} />}
+      {isEditing && (
+        <ShutdownOrderDialog cluster={cluster} readiness={readiness} onClose={() => setEditing(false)} />
+      )}
     </Panel>
   )
 }
