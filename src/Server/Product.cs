@@ -8,6 +8,7 @@ using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
 using Jarvis.Server.Automation.GuestUpdates;
+using Jarvis.Server.Automation.Power;
 using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Backups;
@@ -46,6 +47,7 @@ using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Realtime;
 using Jarvis.Server.Search;
 using Jarvis.Server.Setup;
+using Jarvis.Server.Ups;
 using Jarvis.Server.Voice;
 using Jarvis.Server.Voice.Hubs;
 using Jarvis.Server.Watchers;
@@ -121,6 +123,7 @@ internal static class Product
         app.MapFileRestore();
         app.MapHostConfig();
         app.MapRollingUpdates();
+        app.MapPower();
         app.MapGuestUpdates();
         app.MapAssistant();
         app.MapMemory();
@@ -128,6 +131,7 @@ internal static class Product
         app.MapMonitoring();
         app.MapAppsApi();
         app.MapSuggestedChecksApi();
+        app.MapUpsApi();
         app.MapInvestigationApi();
         app.MapStorageOutlookApi();
         app.MapHaApi();
@@ -173,6 +177,7 @@ internal static class Product
         builder.AddRestoreDrills();
         builder.AddGuestDeletion();
         builder.AddRollingUpdates();
+        builder.AddPower();
         builder.AddGuestUpdates();
         builder.AddSchedules();
         builder.AddAssistant();
@@ -181,6 +186,7 @@ internal static class Product
         builder.AddInvestigation();
         builder.AddMonitoring();
         builder.AddApps();
+        builder.AddUps();
         builder.AddDiagnosis();
         builder.AddCapacity();
         builder.AddBackups();

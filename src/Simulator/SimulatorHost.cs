@@ -2,7 +2,9 @@ using System.Net;
 using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Hosting;
+using Jarvis.Simulator.Nut;
 using Jarvis.Simulator.Pbs;
 using Jarvis.Simulator.Replay;
 
@@ -12,6 +14,7 @@ namespace Jarvis.Simulator;
 public sealed class SimulatorHost : IAsyncDisposable
 {
     private readonly ApiServer server;
+    private WakeListener? wakeListener;
 
     private SimulatorHost(ApiServer server) => this.server = server;
 
@@ -43,6 +46,12 @@ public sealed class SimulatorHost : IAsyncDisposable
     /// <summary>The server behind the scenario's <c>pbs</c> storage, with <see cref="SimulatorOptions.PbsPort"/>.</summary>
     public PbsHost? BackupServer { get; private set; }
 
+    /// <summary>The server of the cluster's UPS, with <see cref="SimulatorOptions.NutPort"/>.</summary>
+    public NutHost? Nut { get; private set; }
+
+    /// <summary>Where the nodes receive Wake-on-LAN packets, with <see cref="SimulatorOptions.WakePort"/>.</summary>
+    public IPEndPoint? WakeEndpoint => wakeListener?.Endpoint;
+
     internal VirtualCluster Cluster => server.Cluster;
 
     internal ReportReplay? Replay => server.Replay;
@@ -71,6 +80,8 @@ public sealed class SimulatorHost : IAsyncDisposable
                 }
             }
 
+            host.Nut = options.NutPort is { } nutPort ? new(host.Cluster, nutPort) : null;
+            host.wakeListener = options.WakePort is { } wakePort ? new(host.Cluster, wakePort) : null;
             return host;
         }
         catch
@@ -105,6 +116,35 @@ public sealed class SimulatorHost : IAsyncDisposable
     public bool AreServicesUp(int vmid) =>
         Cluster.Read(cluster => cluster.FindGuest(vmid) is { } guest && GuestServices.AreUp(cluster, guest));
 
+    /// <summary>Returns the NUT variables of the cluster's UPS, or null if a fault hides them.</summary>
+    public IReadOnlyDictionary<string, string>? ReadUps() =>
+        Cluster.Read(cluster => cluster.Ups.Failure is null ? cluster.Ups.GetVariables() : null);
+
+    /// <summary>Returns what Jarvis's sensor script would print on a node. Empty if the node does not answer.</summary>
+    /// <param name="node">The node's name.</param>
+    /// <param name="parts">The disks to query, such as <c>sda</c>, and <c>ipmi</c>.</param>
+    public string ReadSensors(string node, IReadOnlyList<string> parts) =>
+        Cluster.Read(cluster =>
+            cluster.Nodes.GetValueOrDefault(node) is { IsResponding: true } found
+                ? new SensorReportWriter(cluster, found).Write(parts)
+                : ""
+        );
+
+    /// <summary>Starts a power cut unless one is active, or ends all power cuts.</summary>
+    public void SetPowerCut(bool isCut)
+    {
+        using var scope = Cluster.Enter();
+        var active = Cluster.Faults.OfKind(VirtualUps.PowerCut).ToList();
+        if (!isCut)
+        {
+            active.ForEach(fault => Cluster.Faults.Remove(fault.Id));
+        }
+        else if (active.Count == 0)
+        {
+            Cluster.Faults.Add(VirtualUps.PowerCut, "cluster");
+        }
+    }
+
     /// <summary>Runs a command inside a VM or container. Returns null if the guest does not answer.</summary>
     public (int Exit, string Out, string Err)? RunInGuest(int vmid, IReadOnlyList<string> command, string input)
     {
@@ -130,6 +170,16 @@ public sealed class SimulatorHost : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        if (Interlocked.Exchange(ref wakeListener, null) is { } listener)
+        {
+            await listener.DisposeAsync();
+        }
+
+        if (Nut is not null)
+        {
+            await Nut.DisposeAsync();
+        }
+
         if (BackupServer is not null)
         {
             await BackupServer.DisposeAsync();

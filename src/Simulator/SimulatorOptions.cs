@@ -28,6 +28,9 @@ public sealed record SimulatorOptions
     /// <summary>Port of a simulated Proxmox Backup Server on 127.0.0.1; null: none, 0: chosen by the system.</summary>
     public int? PbsPort { get; init; }
 
+    /// <summary>Port of a simulated NUT server on 127.0.0.1; null: none, 0: chosen by the system.</summary>
+    public int? NutPort { get; init; }
+
     /// <summary>A user with all privileges, such as root@pam. Requires a password.</summary>
     public string? User { get; init; }
 
@@ -67,6 +70,9 @@ public sealed record SimulatorOptions
 
     /// <summary>How long a 401 response is delayed.</summary>
     public TimeSpan UnauthorizedDelay { get; init; } = TimeSpan.FromSeconds(3);
+
+    /// <summary>UDP port for Wake-on-LAN packets on 127.0.0.1; null: none, 0: chosen by the system.</summary>
+    public int? WakePort { get; init; }
 
     /// <summary>Times delayed responses. These follow real time, however fast the cluster's own clock runs.</summary>
     public TimeProvider TransportClock { get; init; } = TimeProvider.System;

@@ -15,7 +15,7 @@ internal static class DependencyRules
         ["Home"],
         ["Assistant"],
         ["Monitoring", "Voice"],
-        ["Apps", "Watchers"],
+        ["Apps", "Ups", "Watchers"],
         ["Investigation", "Operations"],
         ["Backups", "Capacity"],
         ["Gate"],

@@ -38,10 +38,23 @@ const FEATURE_LAYERS = {
     'service-checks',
     'terminal',
     'tools',
+    'ups',
   ],
   assistant: ['cameras', 'home', 'voice', 'chat', 'manual', 'spending'],
   operations: ['problems', 'approvals', 'automation', 'backups', 'report'],
-  resources: ['storage', 'ha', 'guests', 'nodes', 'capacity', 'files', 'updates', 'apps', 'overview', 'wall'],
+  resources: [
+    'storage',
+    'ha',
+    'guests',
+    'nodes',
+    'capacity',
+    'files',
+    'updates',
+    'apps',
+    'power',
+    'overview',
+    'wall',
+  ],
 }
 const features = Object.values(FEATURE_LAYERS).flat()
 

@@ -13,6 +13,7 @@ namespace Jarvis.Safety;
 [JsonDerivedType(typeof(Runbook), "runbook")]
 [JsonDerivedType(typeof(Schedule), "schedule")]
 [JsonDerivedType(typeof(Messenger), "messenger")]
+[JsonDerivedType(typeof(PowerPlan), "power-plan")]
 public abstract record Caller
 {
     private Caller() { }
@@ -147,6 +148,22 @@ public abstract record Caller
         public override string Person => User;
         internal override Tier Ceiling => Tier.Green;
         public override string Kind => "messenger";
+    }
+
+    /// <summary>
+    /// A power plan that runs the steps of its approved call during a power cut. No user is present to answer.
+    /// </summary>
+    public sealed record PowerPlan : Caller
+    {
+        public required string Id { get; init; }
+
+        /// <summary>The administrator who set up the plan.</summary>
+        public required string Owner { get; init; }
+        public required ScheduleApproval Approval { get; init; }
+        public override string Actor => $"power-plan:{Id}";
+        public override string Person => Owner;
+        internal override Tier Ceiling => Tier.Green;
+        public override string Kind => "power-plan";
     }
 }
 

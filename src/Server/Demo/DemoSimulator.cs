@@ -48,6 +48,24 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     /// <summary>The simulated Proxmox Backup Server, or null unless the homelab scenario is running.</summary>
     public DemoBackupServer? BackupServer => Volatile.Read(ref _backupServer);
 
+    /// <summary>Whether the demo has a UPS, which only the homelab scenario does.</summary>
+    public bool HasUps { get; private set; }
+
+    /// <summary>Returns the NUT variables of the simulated UPS, or null if it does not respond.</summary>
+    public IReadOnlyDictionary<string, string>? ReadUps() => (_simulator as SimulatorHost)?.ReadUps();
+
+    public void SetPowerCut(bool isCut) => (_simulator as SimulatorHost)?.SetPowerCut(isCut);
+
+    /// <summary>The loopback address on which the simulated nodes receive Wake-on-LAN packets.</summary>
+    public IPEndPoint? GetWakeEndpoint() => (_simulator as SimulatorHost)?.WakeEndpoint;
+
+    /// <summary>Whether the demo's nodes have sensors. They do in the scenario that has a UPS.</summary>
+    public bool HasSensors => HasUps;
+
+    /// <summary>Returns what the sensor script would print on a simulated node. Empty if the node does not answer.</summary>
+    public string ReadSensors(string node, IReadOnlyList<string> parts) =>
+        (_simulator as SimulatorHost)?.ReadSensors(node, parts) ?? "";
+
     public bool AreServicesUp(int vmid) => _simulator is SimulatorHost host && host.AreServicesUp(vmid);
 
     /// <summary>Runs a command inside a simulated guest. Returns null if the guest does not answer.</summary>
@@ -77,6 +95,7 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
         var (simulator, address) = await StartSimulatorAsync(demo, folder, cancellationToken);
         _simulator = simulator;
         Admin = address.Admin;
+        HasUps = demo.Scenario == "homelab";
         (_homeAssistant, Home) = await StartHomeAssistantAsync(cancellationToken);
         Changed?.Invoke();
         return address;
@@ -86,6 +105,7 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     {
         Admin = null;
         Home = null;
+        HasUps = false;
         if (Interlocked.Exchange(ref _backupServer, null) is { } backupServer)
         {
             await backupServer.DisposeAsync();
@@ -123,6 +143,7 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
                 AdminPort = demo.AdminPort,
                 Listen = new(IPAddress.Loopback, 0),
                 DataFolder = folder,
+                WakePort = 0,
             },
             clock,
             cancellationToken

@@ -5,6 +5,7 @@ using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Engine.Storage;
 using Jarvis.Simulator.Engine.Tasks;
 using Jarvis.Simulator.Faults;
+using Jarvis.Simulator.Nut;
 using Jarvis.Simulator.Scenarios;
 
 namespace Jarvis.Simulator.Engine;
@@ -50,10 +51,13 @@ internal sealed class VirtualCluster
         Ha = new HaResourceService(this);
         HaPlacement = new HaPlacementService(this);
         HaController = new HaController(this);
+        HaArm = new HaArmState(this);
+        PowerLog = new PowerLog(this);
         Quorum = new QuorumService(this);
         NodeLifecycle = new NodeLifecycleService(this);
         BulkActions = new BulkActionService(this);
         Hosts = new HostService(this);
+        Ups = new VirtualUps(this);
         Journal = new JournalService(this);
         Ceph = new CephState(this);
         Metrics = new MetricsSampler(this);
@@ -114,10 +118,15 @@ internal sealed class VirtualCluster
     public HaResourceService Ha { get; }
     public HaPlacementService HaPlacement { get; }
     public HaController HaController { get; }
+
+    public HaArmState HaArm { get; }
+
+    public PowerLog PowerLog { get; }
     public QuorumService Quorum { get; }
     public NodeLifecycleService NodeLifecycle { get; }
     public BulkActionService BulkActions { get; }
     public HostService Hosts { get; }
+    public VirtualUps Ups { get; }
     public JournalService Journal { get; }
     public CephState Ceph { get; }
     public MetricsSampler Metrics { get; }

@@ -46,6 +46,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
             .. await ScheduleSteps.CheckAsync(world, _texts),
             .. await ActivityChecks.CheckAsync(world, _texts),
             .. await HaSteps.CheckAsync(world),
+            .. await PowerSteps.CheckAsync(world),
             .. await AppSteps.CheckAsync(world, _texts),
             .. await CheckTextsAsync(problems, messages),
         ];
@@ -258,6 +259,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
     {
         var view = world.Rig.Snapshot.View;
         return target == ResourceRef.Cluster
+            || target.StartsWith("ups/", StringComparison.Ordinal) && world.Faulted.Contains(target)
             || target.StartsWith("pbs/vault", StringComparison.Ordinal)
             || view.Guests.Any(g => g.Ref == target)
             || view.Nodes.Any(n => n.Ref == target)

@@ -271,9 +271,10 @@ internal sealed partial class IncidentReconciler(
             return await remediation.StepAsync(incident, flapping, cancellationToken);
         }
 
-        // Dependent alerts that outlast the recovery time get their own incidents.
+        // Dependent alerts that outlast the recovery time get their own incidents. A UPS's are current at once.
+        var recoveryTime = incident.Cluster == Alert.UpsCluster ? TimeSpan.Zero : DependentRecoveryTime;
         var cause = await GetPrimaryAlertAsync(incident, cancellationToken);
-        return time.GetUtcNow() - cause.ClearedAt > DependentRecoveryTime
+        return time.GetUtcNow() - cause.ClearedAt > recoveryTime
             ? await ResolveAsync(
                 incident,
                 "Recovered",
@@ -287,7 +288,7 @@ internal sealed partial class IncidentReconciler(
     /// <summary>An alert also clears when its target can no longer be seen, which is not a recovery.</summary>
     private string DescribeEnd(Incident incident)
     {
-        if (incident.Cluster == Alert.BackupServerCluster)
+        if (Alert.IsDeviceCluster(incident.Cluster))
         {
             return "Recovered";
         }

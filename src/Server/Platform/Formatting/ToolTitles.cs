@@ -34,7 +34,10 @@ internal static class ToolTitles
             ["rolling_update"] = "Run rolling update",
             ["run_pbs_job"] = "Run backup server job",
             ["safe_update_guest"] = "Install guest updates",
+            ["set_power_plan"] = "Set up power plan",
+            ["shutdown_cluster"] = "Shut down cluster",
             ["shutdown_container"] = "Shut down container",
+            ["shutdown_node"] = "Shut down node",
             ["shutdown_vm"] = "Shut down VM",
             ["suspend_vm"] = "Pause VM",
             ["test_restore"] = "Run restore test",
@@ -69,7 +72,7 @@ internal static class ToolTitles
     private static string FormatWord(string word) =>
         word switch
         {
-            "vm" or "ssh" or "pbs" or "zfs" or "ha" or "nvr" or "url" or "iso" => word.ToUpperInvariant(),
+            "vm" or "ssh" or "pbs" or "ups" or "zfs" or "ha" or "nvr" or "url" or "iso" => word.ToUpperInvariant(),
             "vms" => "VMs",
             "ceph" => "Ceph",
             _ => word,
