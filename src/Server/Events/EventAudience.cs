@@ -17,6 +17,7 @@ public sealed partial record EventAudience(string? User, bool IsOperator, bool I
         "file-restore",
         "host-config",
         "key",
+        "messenger",
         "mfa",
         "oauth",
         "oidc",

@@ -1,3 +1,4 @@
+using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Messaging.Buttons;
 using Jarvis.Server.Messaging.Chat;
 using Jarvis.Server.Messaging.Links;
@@ -22,6 +23,7 @@ internal static class MessagingSetup
             .AddSingleton<UpdateDispatcher>()
             .AddSingleton<MessengerLinkStore>()
             .AddSingleton<LinkService>()
+            .AddSingleton<IFactorResetHandler>(services => services.GetRequiredService<LinkService>())
             .AddSingleton<MessageHandler>()
             .AddSingleton<ConversationRelay>()
             .AddSingleton<MetricChartFactory>()

@@ -56,11 +56,18 @@ internal sealed class UpdateDispatcher(
         using var scope = AmbientScope.Enter(user.Scope);
         switch (update)
         {
-            case ButtonPress press:
-                await presses.HandleAsync(bot, user, press, cancellationToken);
-                break;
             case IncomingMessage { IsEdited: true, Text: null }:
                 // A live location is edited every few seconds.
+                break;
+            case ButtonPress or IncomingMessage when user.IsSuspended:
+                await bot.SendAsync(
+                    update.ChatId,
+                    "Your role requires a second factor. Sign in to the dashboard and add one to use this chat again.",
+                    cancellationToken
+                );
+                break;
+            case ButtonPress press:
+                await presses.HandleAsync(bot, user, press, cancellationToken);
                 break;
             case IncomingMessage message when GetRefusal(message) is { } refusal:
                 await bot.SendAsync(update.ChatId, refusal, cancellationToken);

@@ -1,3 +1,4 @@
+using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
@@ -9,6 +10,7 @@ namespace Jarvis.Server.Auth.Accounts;
 internal sealed partial class PasswordResetWatcher(
     DataFolder folder,
     SessionService sessionService,
+    IEnumerable<IFactorResetHandler> resetHandlers,
     EventLog events,
     ILogger<PasswordResetWatcher> log,
     WorkerSupervisor supervisor
@@ -46,11 +48,12 @@ internal sealed partial class PasswordResetWatcher(
         }
     }
 
-    private Task<int> EndSessionsAsync(string line)
+    private async Task EndSessionsAsync(string line)
     {
         if (!line.EndsWith(PasswordReset.SecondFactorsSuffix, StringComparison.Ordinal))
         {
-            return sessionService.EndAllForUserAsync(line, "the password was reset");
+            await sessionService.EndAllForUserAsync(line, "the password was reset");
+            return;
         }
 
         var user = line[..^PasswordReset.SecondFactorsSuffix.Length];
@@ -60,7 +63,11 @@ internal sealed partial class PasswordResetWatcher(
             actor: null,
             $"The second factors of {user} were reset from the command line"
         );
-        return sessionService.EndAllForUserAsync(user, "the account's second factors were reset");
+        await sessionService.EndAllForUserAsync(user, "the account's second factors were reset");
+        foreach (var handler in resetHandlers)
+        {
+            await handler.OnFactorsResetAsync(user);
+        }
     }
 
     [LoggerMessage(

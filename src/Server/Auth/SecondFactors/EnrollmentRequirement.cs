@@ -39,6 +39,11 @@ public sealed class EnrollmentRequirement(SecondFactorStore store, AccountStore 
         }
     }
 
+    /// <summary>For access without a session. Returns whether the account must enroll now.</summary>
+    internal async Task<bool> AppliesToAccountAsync(string user, CancellationToken cancellationToken) =>
+        await accounts.FindAccountAsync(user, cancellationToken) is { } account
+        && await AppliesAsync(await store.GetPolicyAsync(cancellationToken), user, account.Role, cancellationToken);
+
     /// <summary>An account without a password signs in through its identity provider, which checks the factors.</summary>
     internal async Task<bool> AppliesAsync(
         SecondFactorPolicyEntity policy,

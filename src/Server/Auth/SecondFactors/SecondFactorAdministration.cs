@@ -11,6 +11,7 @@ internal sealed class SecondFactorAdministration(
     EnrollmentRequirement requirement,
     SessionService sessionService,
     EmergencySignInGuard emergencyGuard,
+    IEnumerable<IFactorResetHandler> resetHandlers,
     EventLog events
 )
 {
@@ -87,6 +88,11 @@ internal sealed class SecondFactorAdministration(
             $"{admin.Name} reset the second factors of {user}"
         );
         await sessionService.EndAllForUserAsync(user, "the account's second factors were reset");
+        foreach (var handler in resetHandlers)
+        {
+            await handler.OnFactorsResetAsync(user);
+        }
+
         return null;
     }
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
 using PlainText = Jarvis.Safety.PlainText;
@@ -16,7 +17,7 @@ internal sealed class LinkService(
     OutputSignal outputSignal,
     EventLog events,
     TimeProvider time
-)
+) : IFactorResetHandler
 {
     // 100 bits, so guesses need no limit. The alphabet has no characters that look alike.
     private const string Alphabet = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
@@ -113,7 +114,7 @@ internal sealed class LinkService(
     }
 
     /// <summary>Also discards the user's code. Does nothing else if the account is not linked.</summary>
-    public async Task UnlinkAsync(string userName, string actor, CancellationToken cancellationToken)
+    public async Task UnlinkAsync(string userName, string? actor, CancellationToken cancellationToken)
     {
         _codes.TryRemove(userName, out _);
         if (await links.DeleteAsync(userName, cancellationToken))
@@ -122,11 +123,13 @@ internal sealed class LinkService(
                 "messenger.unlinked",
                 Severity.Info,
                 actor,
-                $"{actor} unlinked the chat account of {userName}"
+                $"{actor ?? "Jarvis"} unlinked the chat account of {userName}"
             );
             outputSignal.Set();
         }
     }
+
+    public Task OnFactorsResetAsync(string userName) => UnlinkAsync(userName, actor: null, CancellationToken.None);
 
     /// <summary>Removes the code that ends the text. Returns it with its user, unless it has expired.</summary>
     public (string UserName, PendingCode Code)? TakeCode(string text)

@@ -9,7 +9,10 @@ internal sealed record LinkedUser(MessengerLinkEntity Link, Guid AccountId, Role
 
     public string ChatId => Link.ChatId;
 
-    public bool IsOperator => Role >= Role.Operator;
+    /// <summary>The role requires a second factor that the account does not have. Until then, the link gives no access.</summary>
+    public bool IsSuspended { get; init; }
+
+    public bool IsOperator => Role >= Role.Operator && !IsSuspended;
 
     /// <summary>Creates the caller for the assistant, which acts on this user's messages.</summary>
     public Caller.Model CreateModelCaller() =>

@@ -1,4 +1,5 @@
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
@@ -7,10 +8,11 @@ using AccessScope = Jarvis.Safety.AccessScope;
 namespace Jarvis.Server.Messaging.Links;
 
 /// <summary>Stores the links of accounts. It returns only links that are still valid.</summary>
-internal sealed class MessengerLinkStore(AppDb db)
+internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollment)
 {
-    public Task<IReadOnlyList<LinkedUser>> ListAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync<IReadOnlyList<LinkedUser>>(
+    public async Task<IReadOnlyList<LinkedUser>> ListAsync(CancellationToken cancellationToken)
+    {
+        var stored = await db.ReadAsync(
             context =>
             {
                 var links = context.Set<MessengerLinkEntity>().OrderBy(e => e.UserName).ToList();
@@ -18,12 +20,23 @@ internal sealed class MessengerLinkStore(AppDb db)
             },
             cancellationToken
         );
+        List<LinkedUser> users = [];
+        foreach (var user in stored)
+        {
+            users.Add(await ApplySuspensionAsync(user, cancellationToken));
+        }
 
-    public Task<LinkedUser?> FindByChatAsync(string chatId, CancellationToken cancellationToken) =>
-        db.ReadAsync(
+        return users;
+    }
+
+    public async Task<LinkedUser?> FindByChatAsync(string chatId, CancellationToken cancellationToken)
+    {
+        var user = await db.ReadAsync(
             context => Resolve(context, context.Set<MessengerLinkEntity>().SingleOrDefault(e => e.ChatId == chatId)),
             cancellationToken
         );
+        return user is null ? null : await ApplySuspensionAsync(user, cancellationToken);
+    }
 
     /// <summary>Replaces the earlier links of the account and the chat. Returns false if the account cannot be linked.</summary>
     public Task<bool> AddAsync(MessengerLinkEntity link, Guid? accountId, CancellationToken cancellationToken) =>
@@ -88,6 +101,12 @@ internal sealed class MessengerLinkStore(AppDb db)
             },
             cancellationToken
         );
+
+    private async Task<LinkedUser> ApplySuspensionAsync(LinkedUser user, CancellationToken cancellationToken) =>
+        user with
+        {
+            IsSuspended = await enrollment.AppliesToAccountAsync(user.Name, cancellationToken),
+        };
 
     // Like a session, a link ends with the password. A voice device is an operator for the gate, but cannot chat.
     private static LinkedUser? Resolve(AppDbContext context, MessengerLinkEntity? link) =>
