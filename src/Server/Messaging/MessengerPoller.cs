@@ -1,5 +1,6 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Messaging;
@@ -9,6 +10,7 @@ internal sealed partial class MessengerPoller(
     MessengerConnection connection,
     UpdateDispatcher dispatcher,
     LiveClusters clusters,
+    ProblemService problems,
     EventLog events,
     TimeProvider time,
     ILogger<MessengerPoller> log,
@@ -60,7 +62,9 @@ internal sealed partial class MessengerPoller(
         }
 
         // A press that was queued during a restart would void its approval, because the gate cannot read its targets yet.
-        if (time.GetUtcNow() - _startedAt < StartupTimeout && clusters.All.Any(AwaitsFirstPoll))
+        // A press on a problem would be refused as outdated until the problems are loaded.
+        var isStarting = time.GetUtcNow() - _startedAt < StartupTimeout;
+        if (isStarting && (problems.Error is not null || clusters.All.Any(AwaitsFirstPoll)))
         {
             return MinDelay;
         }

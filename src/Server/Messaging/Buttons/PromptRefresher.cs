@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Messaging.Links;
+using Jarvis.Server.Monitoring.Problems;
 
 namespace Jarvis.Server.Messaging.Buttons;
 
@@ -10,6 +11,7 @@ internal sealed class PromptRefresher(
     PromptStore prompts,
     MessengerLinkStore links,
     ButtonSelector selector,
+    ProblemService problems,
     SafetyKernel kernel,
     TimeProvider time
 )
@@ -17,7 +19,7 @@ internal sealed class PromptRefresher(
     /// <summary>After this time, a prompt without a message ID belongs to a message that could not be sent.</summary>
     private static readonly TimeSpan SendTimeout = TimeSpan.FromMinutes(5);
 
-    /// <summary>How long after a start the gate may still find out how an interrupted run ended.</summary>
+    /// <summary>How long after a start fixes may still be missing, and the gate may find out how an interrupted run ended.</summary>
     private static readonly TimeSpan ReconciliationTime = TimeSpan.FromMinutes(1);
 
     private readonly DateTimeOffset _startedAt = time.GetUtcNow();
@@ -30,7 +32,9 @@ internal sealed class PromptRefresher(
         // A user can open one plan several times, and still gets its result once.
         foreach (var group in all.GroupBy(prompt => (prompt.UserName, prompt.ChatId, prompt.Kind, prompt.SubjectId)))
         {
-            var user = users.FirstOrDefault(u => u.Name == group.Key.UserName && u.ChatId == group.Key.ChatId);
+            var user = users.FirstOrDefault(u =>
+                !u.IsSuspended && u.Name == group.Key.UserName && u.ChatId == group.Key.ChatId
+            );
             List<PromptEntity> closed = [];
             foreach (var prompt in group)
             {
@@ -62,6 +66,12 @@ internal sealed class PromptRefresher(
             return time.GetUtcNow() - prompt.CreatedAt < SendTimeout;
         }
 
+        // A prompt without buttons is deleted, so a problem that is only not loaded yet must keep them.
+        if (user is not null && prompt.Kind is PromptKind.Problem && MayBeUnloaded(prompt))
+        {
+            return true;
+        }
+
         var buttons = user is null ? [] : await selector.SelectAsync(bot, user, prompt, cancellationToken);
         var labels = PromptStore.FormatLabels(buttons);
         if (labels != prompt.Labels)
@@ -72,6 +82,10 @@ internal sealed class PromptRefresher(
 
         return buttons.Count > 0;
     }
+
+    private bool MayBeUnloaded(PromptEntity prompt) =>
+        problems.Error is not null
+        || (prompt.CreatedAt <= _startedAt && time.GetUtcNow() - _startedAt < ReconciliationTime);
 
     /// <summary>Reports the result if the user approved one of these plans. Returns false while it is not known yet.</summary>
     private async Task<bool> TryFinishAsync(

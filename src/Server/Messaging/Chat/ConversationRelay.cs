@@ -27,7 +27,7 @@ internal sealed partial class ConversationRelay(
     {
         foreach (var user in await links.ListAsync(cancellationToken))
         {
-            if (user.Link.ConversationId is { } id)
+            if (!user.IsSuspended && user.Link.ConversationId is { } id)
             {
                 using var scope = AmbientScope.Enter(user.Scope);
                 await SendNewLinesAsync(bot, user, id, cancellationToken);
@@ -85,10 +85,7 @@ internal sealed partial class ConversationRelay(
             await bot.SendAsync(user.ChatId, Format(bot, line), cancellationToken);
             foreach (var call in line.Tools.Where(MetricChartFactory.HasChart).Take(MaxCharts))
             {
-                if (await charts.CreateAsync(call, cancellationToken) is { } chart)
-                {
-                    await bot.SendImageAsync(user.ChatId, chart.Png, chart.Caption, cancellationToken);
-                }
+                await SendChartAsync(bot, user, call, cancellationToken);
             }
 
             foreach (var approvalId in line.Tools.Select(call => call.ApprovalId).OfType<string>().Distinct())
@@ -102,6 +99,27 @@ internal sealed partial class ConversationRelay(
         catch (MessengerException e) when (e.IsPermanent)
         {
             LogDropped(user.Name, e.Message);
+        }
+    }
+
+    private async Task SendChartAsync(
+        MessengerBot bot,
+        LinkedUser user,
+        ChatToolLine call,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            if (await charts.CreateAsync(call, cancellationToken) is { } chart)
+            {
+                await bot.SendImageAsync(user.ChatId, chart.Png, chart.Caption, cancellationToken);
+            }
+        }
+        catch (Exception e) when (e is not OperationCanceledException)
+        {
+            // Each retry would repeat the answer, and delay the answers and buttons of all users.
+            LogChartDropped(user.Name, e.Message);
         }
     }
 
@@ -134,4 +152,7 @@ internal sealed partial class ConversationRelay(
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot send an answer to {User} in the chat service: {Reason}")]
     private partial void LogDropped(string user, string reason);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot send a chart to {User} in the chat service: {Reason}")]
+    private partial void LogChartDropped(string user, string reason);
 }
