@@ -5,10 +5,11 @@ using Jarvis.Server.Monitoring.Remediation;
 
 namespace Jarvis.Server.Watchers.Standby;
 
-/// <summary>Answers detection's questions about autonomy levels and backup servers from the watcher's copy.</summary>
+/// <summary>Answers detection's questions about what is expected, such as an offline backup server, from the watcher's copy.</summary>
 internal sealed class CopiedClusterRules(WatcherFiles files, LiveClusters clusters)
     : IAlertSilencePolicy,
-        IExpectedStorageStateSource
+        IExpectedStorageStateSource,
+        IPlannedDowntimeSource
 {
     public CopiedClusters Current { get; set; } = files.ReadClusters();
 
@@ -41,6 +42,12 @@ internal sealed class CopiedClusterRules(WatcherFiles files, LiveClusters cluste
         LiveCluster cluster,
         CancellationToken cancellationToken
     ) => Task.FromResult<IReadOnlyList<string>>([]);
+
+    /// <summary>
+    /// A watcher knows no power sequences. It detects as usual, and holds its alerts back during an announced absence.
+    /// </summary>
+    public Task<PlannedDowntime?> FindAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+        Task.FromResult<PlannedDowntime?>(null);
 
     private WatcherCluster? Find(string key) => Current.Clusters.FirstOrDefault(cluster => cluster.Key == key);
 }
