@@ -128,13 +128,13 @@ public sealed record WatcherConnection(
     double TimeoutSeconds
 );
 
-/// <summary>A notification channel with the values of its secret fields.</summary>
+/// <summary>A notification channel with the values of its secret fields, which are null if they cannot be read.</summary>
 public sealed record WatcherChannel(
     long Id,
     string Kind,
     string Name,
     IReadOnlyDictionary<string, string> Values,
-    IReadOnlyDictionary<string, string> Secrets
+    IReadOnlyDictionary<string, string>? Secrets
 );
 
 /// <summary>The key pair for browser push.</summary>

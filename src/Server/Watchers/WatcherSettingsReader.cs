@@ -33,7 +33,7 @@ internal sealed class WatcherSettingsReader(
             var settings = new WatcherSettings(
                 Version: "",
                 await ReadClustersAsync(watcher, cancellationToken),
-                [.. stored.Select(TryCopyChannel).OfType<WatcherChannel>()],
+                [.. stored.Select(CopyChannel)],
                 await channels.ReadSettingsAsync(cancellationToken),
                 stored.Any(channel => sender.GetImplementation(channel) is BrowserPushChannel) ? ReadPushKeys() : null,
                 await thresholds.ReadAsync(cancellationToken),
@@ -92,8 +92,8 @@ internal sealed class WatcherSettingsReader(
         );
     }
 
-    /// <summary>A channel whose secrets are lost cannot send, and must not keep the other settings from the watcher.</summary>
-    private WatcherChannel? TryCopyChannel(StoredChannel channel)
+    /// <summary>A channel whose secrets are lost is still listed, so that the watcher keeps its working copy.</summary>
+    private WatcherChannel CopyChannel(StoredChannel channel)
     {
         try
         {
@@ -103,7 +103,7 @@ internal sealed class WatcherSettingsReader(
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
         {
-            return null;
+            return new(channel.Id, channel.Kind, channel.Name, channel.Values, Secrets: null);
         }
     }
 

@@ -60,21 +60,29 @@ internal sealed class SettingsCopy(
         CancellationToken cancellationToken
     )
     {
-        foreach (
-            var removed in (await channels.ReadAsync(cancellationToken)).ExceptBy(copies.Select(c => c.Id), c => c.Id)
-        )
+        var existing = await channels.ReadAsync(cancellationToken);
+        foreach (var removed in existing.ExceptBy(copies.Select(c => c.Id), c => c.Id))
         {
             secrets.Remove(GetSecretName(removed.Id));
             await outbox.RemoveChannelAsync(removed.Id, cancellationToken);
         }
 
+        List<StoredChannel> next = [];
         foreach (var copy in copies)
         {
+            if (copy.Secrets is null)
+            {
+                // The main instance cannot send through this channel, so the earlier copy is the only one that works.
+                next.AddRange(existing.Where(channel => channel.Id == copy.Id));
+                continue;
+            }
+
             var values = new Dictionary<string, string>(copy.Secrets);
             secrets.Write(
                 GetSecretName(copy.Id),
                 JsonSerializer.Serialize(values, NotificationsJson.Default.DictionaryStringString)
             );
+            next.Add(new(copy.Id, copy.Kind, copy.Name, copy.Values, [.. values.Keys], null));
         }
 
         if (keys is null)
@@ -86,17 +94,7 @@ internal sealed class SettingsCopy(
             pushKeys.Replace(keys.PublicKey, keys.PrivateKey);
         }
 
-        await channels.ReplaceAllAsync(
-            copies.ConvertAll(copy => new StoredChannel(
-                copy.Id,
-                copy.Kind,
-                copy.Name,
-                copy.Values,
-                [.. copy.Secrets.Keys],
-                null
-            )),
-            cancellationToken
-        );
+        await channels.ReplaceAllAsync(next, cancellationToken);
     }
 
     private static string GetSecretName(long channel) => channel.ToString(CultureInfo.InvariantCulture);

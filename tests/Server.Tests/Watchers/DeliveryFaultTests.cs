@@ -1,0 +1,29 @@
+using Jarvis.Server.Notifications.Channels;
+using Microsoft.Extensions.DependencyInjection;
+using static Jarvis.Server.Tests.Watchers.WatcherRig;
+
+namespace Jarvis.Server.Tests.Watchers;
+
+/// <summary>Which failures of a channel make the watcher stand in.</summary>
+[Trait(TestLevel.Name, TestLevel.Full)]
+public sealed class DeliveryFaultTests
+{
+    private const string Db = "db (102)";
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task The_watcher_delivers_through_a_channel_whose_secrets_Jarvis_has_lost()
+    {
+        await using var rig = await StartAsync();
+        var services = rig.Main.Server.Services;
+        var channel = Assert.Single(await services.GetRequiredService<ChannelStore>().ReadAsync(Cancellation));
+
+        services.GetRequiredService<ChannelSecrets>().Remove($"{channel.Id}");
+        await rig.FaultAsync("guest-crash", "102");
+        await rig.WaitUntilAsync(() => rig.About(Db).Count > 0 && rig.About(Down).Count > 0, "the takeover");
+
+        Assert.Equal($"{Down}: it cannot deliver notifications", rig.About(Down)[0].Title);
+        Assert.All(rig.About(Db), message => Assert.True(message.IsFromWatcher));
+    }
+}
