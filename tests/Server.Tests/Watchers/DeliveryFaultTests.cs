@@ -1,4 +1,7 @@
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Outbox;
 using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Watchers.WatcherRig;
 
@@ -25,5 +28,32 @@ public sealed class DeliveryFaultTests
 
         Assert.Equal($"{Down}: it cannot deliver notifications", rig.About(Down)[0].Title);
         Assert.All(rig.About(Db), message => Assert.True(message.IsFromWatcher));
+    }
+
+    [Fact]
+    public async Task A_rejected_report_is_not_an_outage()
+    {
+        const string Title = "Weekly report";
+        await using var rig = await StartAsync();
+        var services = rig.Main.Server.Services;
+        var channel = Assert.Single(await services.GetRequiredService<ChannelStore>().ReadAsync(Cancellation));
+        var report = new Notification
+        {
+            Thread = "report",
+            Kind = NotificationKind.Digest,
+            Severity = Severity.Info,
+            Title = Title,
+            Text = "No problems.",
+            At = rig.Main.Server.Time.GetUtcNow(),
+        };
+        rig.Webhook.Respond = request => ((string?)request.Body?["thread"] == report.Thread ? 500 : 200, "{}");
+
+        await services
+            .GetRequiredService<NotificationEventConsumer>()
+            .EnqueueAsync(aggregator => aggregator.Enqueue(report, channel.Id), null, Cancellation);
+        await rig.WaitUntilAsync(() => rig.About(Title).Count > 1, "a retry");
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(3));
+
+        Assert.DoesNotContain(rig.Messages, message => message.IsFromWatcher);
     }
 }

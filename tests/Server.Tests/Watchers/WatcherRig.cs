@@ -32,13 +32,12 @@ internal sealed class WatcherRig : IAsyncDisposable
 
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(2.5);
 
-    private readonly FakeWebhookServer _webhook;
     private readonly Link _link;
     private IHost? _watcher;
     private bool _isMainRunning = true;
 
     private WatcherRig(ClusterRig main, FakeWebhookServer webhook, Link link) =>
-        (Main, _webhook, _link) = (main, webhook, link);
+        (Main, Webhook, _link) = (main, webhook, link);
 
     public ClusterRig Main { get; }
 
@@ -48,11 +47,13 @@ internal sealed class WatcherRig : IAsyncDisposable
 
     public string WatcherFolder => Main.Folder.File("watcher");
 
+    public FakeWebhookServer Webhook { get; }
+
     public IServiceProvider Watcher => _watcher!.Services;
 
     public IReadOnlyList<ReceivedMessage> Messages =>
         [
-            .. _webhook.Requests.Select(request => new ReceivedMessage(
+            .. Webhook.Requests.Select(request => new ReceivedMessage(
                 (string)request.Body!["thread"]!,
                 (string)request.Body["title"]!,
                 (string)request.Body["text"]!,
@@ -97,7 +98,7 @@ internal sealed class WatcherRig : IAsyncDisposable
             {
                 kind = "webhook",
                 name = "Hook",
-                values = new { url = rig._webhook.Address },
+                values = new { url = rig.Webhook.Address },
             }
         );
         await rig.PairAsync();
@@ -229,7 +230,7 @@ internal sealed class WatcherRig : IAsyncDisposable
         }
 
         await Main.DisposeAsync();
-        await _webhook.DisposeAsync();
+        await Webhook.DisposeAsync();
     }
 
     private static bool HasEvaluated(IServiceProvider services) =>

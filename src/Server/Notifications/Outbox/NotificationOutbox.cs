@@ -317,7 +317,10 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
             cancellationToken
         );
 
-    /// <summary>Returns when the newest pending delivery that has failed was queued, or null if none has failed.</summary>
+    /// <summary>
+    /// Returns when the newest pending alert that has failed was queued, or null if none has failed. Reports, reminders
+    /// that users set, and silent updates are not alerts.
+    /// </summary>
     public Task<DateTimeOffset?> GetNewestFailureAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(
             context =>
@@ -326,6 +329,7 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
                     .Where(e =>
                         (e.State == DeliveryState.Waiting || e.State == DeliveryState.Sending) && e.Response != null
                     )
+                    .Where(e => e.ShouldAlert && e.Severity > (int)Severity.Info)
                     .Max(e => (DateTimeOffset?)e.CreatedAt),
             cancellationToken
         );
