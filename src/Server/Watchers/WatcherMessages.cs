@@ -53,7 +53,11 @@ public sealed record WatcherCheckInResponse(
     MainLocation? Location,
     AnnouncedAbsence? Absence,
     WatcherSettings? Settings
-);
+)
+{
+    /// <summary>Set by a watcher that had to skip the settings.</summary>
+    internal bool HasUnreadableSettings { get; init; }
+}
 
 /// <summary>An open alert of the main instance.</summary>
 /// <param name="Cluster">The cluster's key.</param>

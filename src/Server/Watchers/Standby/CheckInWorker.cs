@@ -88,7 +88,11 @@ internal sealed partial class CheckInWorker(
         }
 
         await takeover.HandleAnswerAsync(response, cancellationToken);
-        LogResultOnce("connected");
+        LogResultOnce(
+            response.HasUnreadableSettings
+                ? "connected, but its settings cannot be read, so the previous copy stays in use. Upgrade the watcher."
+                : "connected"
+        );
     }
 
     private void LogResultOnce(string result)

@@ -4,6 +4,7 @@ using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Inputs;
@@ -106,18 +107,41 @@ internal sealed class MainInstanceClient : IDisposable
         using var request = CreateRequest(HttpMethod.Post, WatchProtocol.CheckInPath);
         request.Headers.Authorization = new(WatchProtocol.Scheme, credential);
         request.Content = JsonContent.Create(checkIn, WatchersJson.Default.WatcherCheckIn);
-        var response = await SendAsync(request, WatchersJson.Default.WatcherCheckInResponse, cancellationToken);
+        var response = await SendAsync(request, ParseCheckInResponse, cancellationToken);
         return string.IsNullOrEmpty(response.Instance) ? throw new MainInstanceException(WrongServer) : response;
     }
 
     public void Dispose() => _http.Dispose();
 
+    /// <summary>The settings of a newer release may have values that this one rejects, which is not an outage.</summary>
+    /// <exception cref="JsonException">The body is not a check-in response, even without its settings.</exception>
+    internal static WatcherCheckInResponse? ParseCheckInResponse(byte[] body)
+    {
+        var type = WatchersJson.Default.WatcherCheckInResponse;
+        try
+        {
+            return JsonSerializer.Deserialize(body, type);
+        }
+        catch (JsonException)
+        {
+            if (JsonNode.Parse(body) is not JsonObject fields || !fields.Remove("settings"))
+            {
+                throw;
+            }
+
+            return fields.Deserialize(type)! with { HasUnreadableSettings = true };
+        }
+    }
+
     private static HttpRequestMessage CreateRequest(HttpMethod method, string path) =>
         new(method, WatchProtocol.BasePath + path);
 
+    private Task<T> SendAsync<T>(HttpRequestMessage request, JsonTypeInfo<T> type, CancellationToken cancellationToken) =>
+        SendAsync<T>(request, body => JsonSerializer.Deserialize(body, type), cancellationToken);
+
     private async Task<T> SendAsync<T>(
         HttpRequestMessage request,
-        JsonTypeInfo<T> type,
+        Func<byte[], T?> parse,
         CancellationToken cancellationToken
     )
     {
@@ -130,7 +154,7 @@ internal sealed class MainInstanceClient : IDisposable
                 throw DescribeRefusal((int)response.StatusCode, body);
             }
 
-            return JsonSerializer.Deserialize(body, type) ?? throw new MainInstanceException(WrongServer);
+            return parse(body) ?? throw new MainInstanceException(WrongServer);
         }
         catch (HttpRequestException e)
         {
