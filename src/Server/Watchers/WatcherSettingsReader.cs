@@ -6,7 +6,9 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Routing;
 
 namespace Jarvis.Server.Watchers;
 
@@ -34,7 +36,7 @@ internal sealed class WatcherSettingsReader(
                 Version: "",
                 await ReadClustersAsync(watcher, cancellationToken),
                 [.. stored.Select(CopyChannel)],
-                await channels.ReadSettingsAsync(cancellationToken),
+                await ReadNotificationSettingsAsync(cancellationToken),
                 stored.Any(channel => sender.GetImplementation(channel) is BrowserPushChannel) ? ReadPushKeys() : null,
                 await thresholds.ReadAsync(cancellationToken),
                 [.. (await rules.GetWindowsAsync(cancellationToken)).Where(window => !(window.Until <= now))]
@@ -46,6 +48,13 @@ internal sealed class WatcherSettingsReader(
         {
             return null;
         }
+    }
+
+    /// <summary>Quiet hours default to the time zone of this machine, and the watcher's may differ.</summary>
+    private async Task<NotificationSettings> ReadNotificationSettingsAsync(CancellationToken cancellationToken)
+    {
+        var settings = await channels.ReadSettingsAsync(cancellationToken);
+        return settings with { TimeZone = NotificationRouter.GetTimeZone(settings).Id };
     }
 
     private async Task<List<WatcherCluster>> ReadClustersAsync(
