@@ -42,6 +42,9 @@ internal sealed record RelayedAlert(string AlertId, string Thread);
 /// <summary>Holds the watcher's state, and writes it only when it has changed. Not thread-safe.</summary>
 internal sealed class WatchStateStore(WatcherFiles files)
 {
+    /// <summary>After a power cut, the length of the outage is counted from the saved times.</summary>
+    private static readonly TimeSpan MaxSavedAge = TimeSpan.FromMinutes(1);
+
     private WatchState _saved = files.ReadState();
 
     public WatchState Current
@@ -50,10 +53,11 @@ internal sealed class WatchStateStore(WatcherFiles files)
         set;
     }
 
-    /// <summary>Saves the state unless only its times have changed, which they do with every check-in.</summary>
+    /// <summary>Saves a changed state. Its times change with every check-in, so they are saved once a minute.</summary>
     public void SaveChanges()
     {
-        if (Differs(Current with { LastAnswerAt = _saved.LastAnswerAt, LastHealthyAt = _saved.LastHealthyAt }))
+        var isOutdated = Current.LastAnswerAt - _saved.LastAnswerAt >= MaxSavedAge;
+        if (isOutdated || Differs(Current with { LastAnswerAt = _saved.LastAnswerAt, LastHealthyAt = _saved.LastHealthyAt }))
         {
             Save();
         }
