@@ -103,7 +103,11 @@ public sealed record WatcherSettings(
     WatcherPushKeys? PushKeys,
     MonitorSettings Thresholds,
     IReadOnlyList<MaintenanceWindow> Windows
-);
+)
+{
+    /// <summary>The keys of the clusters whose connection settings are unusable. The watcher keeps its copy of them.</summary>
+    public required IReadOnlyList<string> UnusableClusters { get; init; }
+}
 
 /// <summary>A cluster with its connection settings, and without a token.</summary>
 /// <param name="Key">The cluster's key.</param>

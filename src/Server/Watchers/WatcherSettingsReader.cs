@@ -32,15 +32,20 @@ internal sealed class WatcherSettingsReader(
         {
             var stored = await channels.ReadAsync(cancellationToken);
             var now = time.GetUtcNow();
+            var watched = clusters.All.Where(c => !c.Entry.Paused && watcher.TokenIds.ContainsKey(c.Key)).ToList();
+            var copies = await ReadClustersAsync(watched, cancellationToken);
             var settings = new WatcherSettings(
                 Version: "",
-                await ReadClustersAsync(watcher, cancellationToken),
+                copies,
                 [.. stored.Select(CopyChannel)],
                 await ReadNotificationSettingsAsync(cancellationToken),
                 stored.Any(channel => sender.GetImplementation(channel) is BrowserPushChannel) ? ReadPushKeys() : null,
                 await thresholds.ReadAsync(cancellationToken),
                 [.. (await rules.GetWindowsAsync(cancellationToken)).Where(window => !(window.Until <= now))]
-            );
+            )
+            {
+                UnusableClusters = [.. watched.Select(c => c.Key).Except(copies.Select(c => c.Key))],
+            };
             var json = JsonSerializer.SerializeToUtf8Bytes(settings, WatchersJson.Default.WatcherSettings);
             return settings with { Version = Convert.ToHexStringLower(SHA256.HashData(json)) };
         }
@@ -58,12 +63,12 @@ internal sealed class WatcherSettingsReader(
     }
 
     private async Task<List<WatcherCluster>> ReadClustersAsync(
-        PairedWatcher watcher,
+        List<LiveCluster> watched,
         CancellationToken cancellationToken
     )
     {
         List<WatcherCluster> copies = [];
-        foreach (var cluster in clusters.All.Where(c => !c.Entry.Paused && watcher.TokenIds.ContainsKey(c.Key)))
+        foreach (var cluster in watched)
         {
             if (clients.Find(cluster) is not { } connection)
             {

@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Notifications.Channels;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -16,5 +17,18 @@ public sealed class SettingsCopyTests
             .ReadSettingsAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal(TimeZoneInfo.Local.Id, copy.TimeZone);
+    }
+
+    [Fact]
+    public async Task The_watcher_keeps_polling_a_cluster_whose_connection_settings_Jarvis_has_lost()
+    {
+        await using var rig = await WatcherRig.StartAsync();
+        var cluster = rig.Main.Clusters.Only!;
+
+        await rig.Main.Server.Services.GetRequiredService<ClusterActivator>().StopPollingAsync(cluster);
+        rig.Main.Server.Services.GetRequiredService<ClusterClients>().Close(cluster);
+        await rig.WaitUntilAsync(() => rig.About(WatcherRig.Down).Count > 0, "the takeover");
+
+        Assert.Equal($"{WatcherRig.Down}: it cannot poll lab1", rig.About(WatcherRig.Down)[0].Title);
     }
 }

@@ -40,9 +40,10 @@ internal sealed class SettingsCopy(
         await channels.SaveAsync(settings.Notifications with { GroupSeconds = 0 }, cancellationToken);
         await thresholds.SaveAsync(settings.Thresholds, "Jarvis", cancellationToken);
         await rules.ReplaceWindowsAsync(settings.Windows, cancellationToken);
-        await clusters.ApplyAsync(settings.Clusters, cancellationToken);
 
-        var copied = new CopiedClusters(settings.Version, settings.Clusters);
+        var kept = clusterRules.Current.Clusters.Where(cluster => settings.UnusableClusters.Contains(cluster.Key));
+        var copied = new CopiedClusters(settings.Version, [.. settings.Clusters, .. kept]);
+        await clusters.ApplyAsync(copied.Clusters, cancellationToken);
         files.Save(copied);
         clusterRules.Current = copied;
     }
