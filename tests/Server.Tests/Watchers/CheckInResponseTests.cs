@@ -10,7 +10,10 @@ public sealed class CheckInResponseTests
     [InlineData("null", false)]
     [InlineData("""{ "notifications": { "routes": [{ "name": "All", "atLeast": "emergency" }] } }""", true)]
     [InlineData("""{ "windows": [{ "repeat": { "newField": 1 } }] }""", true)]
-    public void The_answer_of_a_newer_release_counts_even_if_its_settings_cannot_be_read(string settings, bool isSkipped)
+    public void The_answer_of_a_newer_release_counts_even_if_its_settings_cannot_be_read(
+        string settings,
+        bool isSkipped
+    )
     {
         var body = $$"""{ "instance": "a", "unpolledClusters": ["lab"], "newField": 1, "settings": {{settings}} }""";
 

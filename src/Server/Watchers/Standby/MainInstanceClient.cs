@@ -129,15 +129,21 @@ internal sealed class MainInstanceClient : IDisposable
                 throw;
             }
 
-            return fields.Deserialize(type)! with { HasUnreadableSettings = true };
+            return fields.Deserialize(type)! with
+            {
+                HasUnreadableSettings = true,
+            };
         }
     }
 
     private static HttpRequestMessage CreateRequest(HttpMethod method, string path) =>
         new(method, WatchProtocol.BasePath + path);
 
-    private Task<T> SendAsync<T>(HttpRequestMessage request, JsonTypeInfo<T> type, CancellationToken cancellationToken) =>
-        SendAsync<T>(request, body => JsonSerializer.Deserialize(body, type), cancellationToken);
+    private Task<T> SendAsync<T>(
+        HttpRequestMessage request,
+        JsonTypeInfo<T> type,
+        CancellationToken cancellationToken
+    ) => SendAsync<T>(request, body => JsonSerializer.Deserialize(body, type), cancellationToken);
 
     private async Task<T> SendAsync<T>(
         HttpRequestMessage request,

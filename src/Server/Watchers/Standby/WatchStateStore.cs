@@ -57,7 +57,10 @@ internal sealed class WatchStateStore(WatcherFiles files)
     public void SaveChanges()
     {
         var isOutdated = Current.LastAnswerAt - _saved.LastAnswerAt >= MaxSavedAge;
-        if (isOutdated || Differs(Current with { LastAnswerAt = _saved.LastAnswerAt, LastHealthyAt = _saved.LastHealthyAt }))
+        if (
+            isOutdated
+            || Differs(Current with { LastAnswerAt = _saved.LastAnswerAt, LastHealthyAt = _saved.LastHealthyAt })
+        )
         {
             Save();
         }
