@@ -11,6 +11,9 @@ internal static class HardwareRules
     /// <summary>The time that a node takes to boot after power returns, or to be reported as offline.</summary>
     private static readonly TimeSpan Delay = TimeSpan.FromMinutes(10);
 
+    /// <summary>How long the last state of an unreachable UPS counts as evidence. Few batteries last longer.</summary>
+    private static readonly TimeSpan MaxUpsSilence = TimeSpan.FromHours(2);
+
     /// <summary>Finds the reason for a journal that ends without a shutdown.</summary>
     public static RuleMatch? MatchAbruptEnd(Fault fault, NodeReboot reboot)
     {
@@ -69,8 +72,21 @@ internal static class HardwareRules
             : null;
     }
 
-    private static List<HardwareAlertFacts> FindAlerts(Fault fault, DateTimeOffset from, DateTimeOffset until) =>
-        fault.Node is null ? [] : [.. fault.Facts.HardwareAlerts.Where(alert => alert.Overlaps(from, until))];
+    private static List<HardwareAlertFacts> FindAlerts(Fault fault, DateTimeOffset from, DateTimeOffset until)
+    {
+        if (fault.Node is null)
+        {
+            return [];
+        }
+
+        // The alerts of a UPS stay open without contact, which can be long after power has returned.
+        var alerts = fault.Facts.HardwareAlerts.Where(alert => alert.Overlaps(from, until)).ToList();
+        var silence = alerts.Find(alert => alert.Kind is UpsAlertKinds.NoContact && from - alert.From > MaxUpsSilence);
+        return alerts.FindAll(alert => silence is null || !IsAboutPowerCut(alert) || alert.From > silence.From);
+    }
+
+    private static bool IsAboutPowerCut(HardwareAlertFacts alert) =>
+        alert.Kind is UpsAlertKinds.OnBattery or UpsAlertKinds.LowBattery;
 
     private static bool IsLowBattery(HardwareAlertFacts alert) => alert.Kind is UpsAlertKinds.LowBattery;
 
@@ -82,7 +98,7 @@ internal static class HardwareRules
             Causes.PowerCut,
             $"Mains power had failed when {node} went down: its UPS was on battery{battery}.",
             $"Make sure that {node} is shut down before the battery is empty, and check the battery if the cut was short.",
-            [.. alerts.Where(alert => alert.Kind is UpsAlertKinds.OnBattery || IsLowBattery(alert)).Select(Quote)]
+            [.. alerts.Where(IsAboutPowerCut).Select(Quote)]
         )
         {
             Node = node,
