@@ -12,14 +12,19 @@ internal static class SensorFormatter
     {
         var node = result.ReadString("node");
         var sensors = result.ReadRows("sensors");
-        var disks = sensors.Where(sensor => sensor.ReadString("device") is not null).ToList();
+
+        // An SSD has several sensors, and the one that has limits is often not its hottest.
+        var disks = sensors.Where(sensor => sensor.ReadString("device") is not null).OrderByDescending(IsTooHot);
         var others = sensors.Where(sensor => sensor.ReadString("device") is null);
-        var idleDisks = result.ReadRows("unreadDisks").Where(disk => disk.ReadString("state") is "idle");
+        var unreadDisks = result
+            .ReadRows("unreadDisks")
+            .ToLookup(disk => disk.ReadString("state") is "idle", disk => disk.ReadString("device") ?? "");
         string?[] sentences =
         [
             List($"Temperatures on {node}, highest first", others.Select(DescribeTemperature)),
             List("Disks", disks.DistinctBy(disk => disk.ReadString("device")).Select(DescribeTemperature)),
-            List("Idle disks that were not read", idleDisks.Select(disk => disk.ReadString("device") ?? "")),
+            List("Idle disks that were not read", unreadDisks[true]),
+            List("Disks with an unknown temperature", unreadDisks[false]),
             List("Fans", result.ReadRows("fans").OrderBy(fan => fan.ReadNumber("rpm")).Select(DescribeFan)),
             result.ReadNumber("watts") is { } watts ? $"{node} draws {Format(watts)} W." : null,
             .. result.ReadRows("ups").Select(DescribeUps),
@@ -31,10 +36,12 @@ internal static class SensorFormatter
     private static string? List(string label, IEnumerable<string> items) =>
         items.ToList() is { Count: > 0 } all ? $"{label}: {DisplayFormat.List(all, MaxListed)}." : null;
 
+    private static bool IsTooHot(JsonElement sensor) => sensor.ReadString("state") is "warning" or "critical";
+
     private static string DescribeTemperature(JsonElement sensor)
     {
         var name = sensor.ReadString("device") ?? sensor.ReadString("sensor");
-        var state = sensor.ReadString("state") is "warning" or "critical" ? " (too hot)" : "";
+        var state = IsTooHot(sensor) ? " (too hot)" : "";
         return $"{name} {Format(sensor.ReadNumber("celsius"))} °C{state}";
     }
 
@@ -45,10 +52,13 @@ internal static class SensorFormatter
             var state => $"{fan.ReadString("name")} ({state})",
         };
 
-    private static string? DescribeUps(JsonElement ups) =>
-        ups.ReadNumber("watts") is { } watts
-            ? $"Everything on {ups.ReadString("name")} draws {Format(watts)} W together."
+    private static string? DescribeUps(JsonElement ups)
+    {
+        var about = ups.ReadBoolean("estimated") is true ? "about " : "";
+        return ups.ReadNumber("watts") is { } watts
+            ? $"Everything on {ups.ReadString("name")} draws {about}{Format(watts)} W together."
             : null;
+    }
 
     private static string Format(double? value) => string.Create(CultureInfo.InvariantCulture, $"{value:0}");
 }

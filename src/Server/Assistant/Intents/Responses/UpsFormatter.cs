@@ -11,7 +11,8 @@ internal static class UpsFormatter
     private static string DescribeUps(JsonElement ups, DateTimeOffset now)
     {
         var status = ups.GetProperty("status");
-        var watts = status.ReadNumber("watts") is { } power ? $" ({(int)power} W)" : "";
+        var about = status.ReadBoolean("wattsEstimated") is true ? "about " : "";
+        var watts = status.ReadNumber("watts") is { } power ? $" ({about}{(int)power} W)" : "";
         string?[] sentences =
         [
             ups.ReadString("summary"),
