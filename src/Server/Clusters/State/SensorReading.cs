@@ -57,6 +57,8 @@ public sealed record SensorReading(string Id, SensorKind Kind, string Name, doub
     internal bool IsDetail { get; init; }
 
     internal bool IsTemperature => Kind is not (SensorKind.Fan or SensorKind.Power);
+
+    internal bool HasProblem => State is SensorState.Warning or SensorState.Critical or SensorState.Stopped;
 }
 
 /// <param name="WarningCelsius">The temperature from which the device is too warm.</param>

@@ -8,6 +8,9 @@ namespace Jarvis.Server.Hosts.Temperatures;
 /// </summary>
 internal sealed class DiskTracker(ListedDisk disk, DateTimeOffset listedAt)
 {
+    /// <summary>Clients of <c>get_node_temperature</c> find disks by this sensor name.</summary>
+    private const string DriverName = "drivetemp";
+
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan NoSensorInterval = TimeSpan.FromHours(6);
     private static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(15);
@@ -25,6 +28,10 @@ internal sealed class DiskTracker(ListedDisk disk, DateTimeOffset listedAt)
     /// <summary>The disk has read or written after this time.</summary>
     private DateTimeOffset? _ioAfter;
     private DiskSample? _sample;
+    private bool _hasSensor;
+
+    /// <summary>The disk was due, but had to wait for other disks.</summary>
+    private bool _isQueued;
 
     public string Device => _disk.Device;
 
@@ -41,6 +48,7 @@ internal sealed class DiskTracker(ListedDisk disk, DateTimeOffset listedAt)
 
     public void Update(ListedDisk listed, DiskSample? sample, DateTimeOffset now)
     {
+        _isQueued = sample is null && IsDue(now);
         if (listed.IoCounters != _disk.IoCounters)
         {
             _ioAfter = _listedAt;
@@ -50,7 +58,9 @@ internal sealed class DiskTracker(ListedDisk disk, DateTimeOffset listedAt)
         _listedAt = now;
         if (sample is not null)
         {
-            _sample = sample;
+            // A failing disk can answer without a temperature, like a disk that has no sensor.
+            _hasSensor |= sample.Celsius is not null;
+            _sample = _hasSensor && sample.Status is SourceStatus.Absent ? new(SourceStatus.Failed) : sample;
             QueriedAt = now;
         }
     }
@@ -64,9 +74,10 @@ internal sealed class DiskTracker(ListedDisk disk, DateTimeOffset listedAt)
         }
 
         var current = now - QueriedAt <= MaxAge ? _sample : null;
-        var isLeftAlone = current is null && _disk.IsRotational && now - _firstListedAt >= WarmUp;
+        var isLeftAlone = current is null && _disk.IsRotational && !_isQueued && now - _firstListedAt >= WarmUp;
         return new(_disk.Id, SensorKind.Disk, _disk.Device, current?.Celsius)
         {
+            ChipLabel = DriverName,
             State = isLeftAlone || current?.Status is SourceStatus.Asleep ? SensorState.Idle : SensorState.Unknown,
             Limits = current?.Celsius is null
                 ? null

@@ -9,8 +9,12 @@ internal sealed class NodeSensorTracker
     private const string RunSetup = "Run the setup command from Settings → SSH again.";
     private static readonly TimeSpan IpmiInterval = TimeSpan.FromMinutes(2);
 
+    /// <summary>After this long, a device that had a problem and is no longer listed counts as removed.</summary>
+    private static readonly TimeSpan MaxTimeMissing = TimeSpan.FromMinutes(30);
+
     private readonly Lock _lock = new();
     private readonly Dictionary<string, FanTracker> _fans = [];
+    private readonly Dictionary<string, (SensorReading Sensor, DateTimeOffset SeenAt)> _problems = [];
     private Dictionary<string, (SensorState Confirmed, SensorState Latest)> _levels = [];
     private Dictionary<string, DiskTracker> _disks = [];
     private List<SensorReading> _ipmiReadings = [];
@@ -56,11 +60,12 @@ internal sealed class NodeSensorTracker
             UpdateIpmi(report.Ipmi ?? (query.Ipmi ? new(SourceStatus.Failed, null, []) : null), now);
             var disks = _disks.Values.Select(disk => disk.GetReading(now)).OfType<SensorReading>();
             var temperatures = Judge([.. report.Temperatures, .. disks]);
+            var fans = report.Fans.Select(fan => ToReading(fan, now));
 
             // Rounded, so that fractions of a degree do not cause dashboard updates.
             return new(report.CpuCelsius is { } celsius ? Math.Round(celsius) : null, now)
             {
-                Sensors = [.. temperatures, .. report.Fans.Select(fan => ToReading(fan, now)), .. _ipmiReadings],
+                Sensors = AddMissing([.. temperatures, .. fans, .. _ipmiReadings], now),
                 Hints = [.. ListHints()],
             };
         }
@@ -130,6 +135,33 @@ internal sealed class NodeSensorTracker
             _levels[reading.Id] = (confirmed, latest);
             return reading with { State = confirmed };
         });
+    }
+
+    /// <summary>An overheated device can stop answering. It stays listed as unknown, so that its alert stays open.</summary>
+    private List<SensorReading> AddMissing(List<SensorReading> sensors, DateTimeOffset now)
+    {
+        foreach (var sensor in sensors)
+        {
+            if (sensor.HasProblem)
+            {
+                _problems[sensor.Id] = (sensor, now);
+            }
+            else if (sensor.State is not SensorState.Unknown)
+            {
+                _problems.Remove(sensor.Id);
+            }
+        }
+
+        var missing =
+            from problem in _problems.Values
+            where now - problem.SeenAt < MaxTimeMissing && !sensors.Exists(other => other.Id == problem.Sensor.Id)
+            select problem.Sensor with
+            {
+                Value = null,
+                State = SensorState.Unknown,
+                Limits = null,
+            };
+        return [.. sensors, .. missing];
     }
 
     private IEnumerable<string> ListHints()

@@ -52,10 +52,14 @@ internal static partial class SensorReportParser
         var readings =
             from chip in chips
             from reading in chip.ListTemperatures()
-            orderby reading.Value descending
             select chip.IsThermalZone && hasChips ? reading with { IsDetail = true } : reading;
-        return [.. readings.DistinctBy(reading => reading.Id).Take(MaxTemperatures)];
+        var unique = readings.GroupBy(reading => reading.Id).SelectMany(twins => twins.Select(MakeIdUnique));
+        return [.. unique.OrderByDescending(reading => reading.Value).Take(MaxTemperatures)];
     }
+
+    /// <summary>The thermal zones of two CPUs look alike, and cheap SSDs can share a serial number.</summary>
+    private static SensorReading MakeIdUnique(SensorReading reading, int index) =>
+        index == 0 ? reading : reading with { Id = $"{reading.Id}-{index + 1}" };
 
     /// <summary>Returns the highest temperature of the best kind of CPU chip.</summary>
     private static double? GetCpuTemperature(List<SensorChip> chips) =>

@@ -8,11 +8,14 @@ namespace Jarvis.Server.Hosts.Temperatures;
 internal static class SensorText
 {
     private const int MaxNameLength = 32;
+    private const string NamePunctuation = " _-.,:/#+()";
 
     /// <summary>Returns null if nothing is left of the text.</summary>
     public static string? ToName(string? text)
     {
-        var kept = (text ?? "").Where(c => char.IsAsciiLetterOrDigit(c) || c is ' ' or '_' or '-' or '.' or '#' or '+');
+        var kept = (text ?? "").Where(c =>
+            char.IsAsciiLetterOrDigit(c) || NamePunctuation.Contains(c, StringComparison.Ordinal)
+        );
         return string.Concat(kept.Take(MaxNameLength)).Trim() is { Length: > 0 } name ? name : null;
     }
 

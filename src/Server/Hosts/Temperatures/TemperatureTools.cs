@@ -65,7 +65,12 @@ internal sealed class TemperatureTools(
         var temperatures = reading.Sensors.Where(sensor => sensor.IsTemperature).ToList();
         return new(live.Key, view.Name, [.. ListKnown(temperatures).OrderByDescending(known => known.Celsius)])
         {
-            UnreadDisks = [.. temperatures.Where(s => s.Value is null).Select(s => new UnreadDisk(s.Name, s.State))],
+            UnreadDisks =
+            [
+                .. from sensor in temperatures
+                where sensor.Value is null && sensor.Kind is SensorKind.Nvme or SensorKind.Disk
+                select new UnreadDisk(sensor.Name, sensor.State),
+            ],
             Fans =
             [
                 .. from sensor in reading.Sensors

@@ -84,7 +84,7 @@ internal sealed class SensorCheck(TimeProvider time) : IAlertCheck
             var related = sensors.Where(sensor => GetAlertKind(sensor) == kind).ToList();
             var earlier = previous.FirstOrDefault(condition => condition.Kind == kind);
             var bad = related
-                .Where(sensor => sensor.State is SensorState.Warning or SensorState.Critical or SensorState.Stopped)
+                .Where(sensor => sensor.HasProblem)
                 .OrderBy(sensor => sensor.Name, StringComparer.Ordinal)
                 .ToList();
             if (bad.Count > 0)

@@ -154,6 +154,59 @@ public sealed class NodeSensorTrackerTests
         Assert.Equal(["FAN1 3400", "FAN2 0"], ipmi.Fans.Select(fan => $"{fan.Name} {fan.Rpm}"));
     }
 
+    [Fact]
+    public void Sensors_keep_the_names_of_the_kernel()
+    {
+        var card = Poll(Chip(0, "name:r8169_0_100:00", "temp1_input:40000"));
+        var disk = Poll("disk sda 0 8/16 naa.1\ndrivetemp sda 31000 - -\n");
+
+        Assert.Equal("r8169_0_100:00", card.ChipLabel);
+        Assert.Equal(("drivetemp", "sda"), (disk.ChipLabel, disk.Name));
+    }
+
+    [Fact]
+    public void Two_devices_with_one_serial_number_are_both_listed()
+    {
+        var report = SensorReportParser.Parse(
+            Chip(0, "name:nvme", "device:nvme0", "serial:0", "temp1_input:40000")
+                + Chip(1, "name:nvme", "device:nvme1", "serial:0", "temp1_input:50000")
+        );
+
+        Assert.Equal(["nvme1", "nvme0"], report.Temperatures.Select(sensor => sensor.Name));
+        Assert.NotEqual(report.Temperatures[0].Id, report.Temperatures[1].Id);
+    }
+
+    [Fact]
+    public void A_hot_device_that_disappears_is_unknown_and_keeps_its_alert_for_30_minutes()
+    {
+        var alerts = SensorCheck.Create("pve1", [Poll(Chip(0, "name:nvme", "temp1_input:90000"))], []).ToList();
+
+        var missing = Poll("");
+
+        Assert.Equal((null, SensorState.Unknown), (missing.Value, missing.State));
+        Assert.Same(Assert.Single(alerts), Assert.Single(SensorCheck.Create("pve1", [missing], alerts)));
+        Assert.Empty(_tracker.Apply(new([], Ipmi: false), new(), _now.AddMinutes(30)).Sensors);
+    }
+
+    [Fact]
+    public void A_disk_that_stops_reporting_its_temperature_is_unknown_and_is_queried_again()
+    {
+        Poll("disk sda 0 8/16 naa.1\nsmart sda 0 {\"temperature\":{\"current\":40}}\n");
+
+        var failed = Poll("disk sda 0 8/16 naa.1\nsmart sda 4 {}\n");
+
+        Assert.Equal((null, SensorState.Unknown), (failed.Value, failed.State));
+        Assert.Equal(["sda"], _tracker.GetQuery(_now.AddMinutes(5)).Disks);
+    }
+
+    [Fact]
+    public void A_busy_hard_disk_that_waits_for_its_query_is_not_idle()
+    {
+        var states = Enumerable.Range(0, 8).Select(poll => Poll($"disk sda 1 8/{poll} naa.1\n").State).ToList();
+
+        Assert.All(states, state => Assert.Equal(SensorState.Unknown, state));
+    }
+
     private static string Chip(int number, params string[] files) =>
         string.Concat(files.Select(file => $"/sys/class/hwmon/hwmon{number}/{file}\n"));
 

@@ -1,0 +1,51 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Server.Monitoring.Detection;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Jarvis.Server.Tests.Hosts.Temperatures;
+
+public sealed class SensorCheckTests
+{
+    [Theory]
+    [InlineData(NodeStatus.Online, 0)]
+    [InlineData(NodeStatus.Offline, 1)]
+    public async Task Without_readings_only_an_offline_node_keeps_its_alert_beyond_30_minutes(
+        NodeStatus status,
+        int remaining
+    )
+    {
+        var time = new FakeTimeProvider();
+        var check = new SensorCheck(time);
+        var cluster = new LiveCluster(new("lab", "Lab", false, ClusterOrigin.Added), 10);
+        var node = new NodeView
+        {
+            Name = "pve1",
+            Status = NodeStatus.Online,
+            ObservedAt = time.GetUtcNow(),
+        };
+        var fan = new SensorReading("fan1", SensorKind.Fan, "CPU fan", 0) { State = SensorState.Stopped };
+        cluster.Publish(cluster.Current.View with { Nodes = [node] });
+        cluster.Temperatures.Record("pve1", new(null, time.GetUtcNow()) { Sensors = [fan] });
+        IReadOnlyList<AlertCondition> conditions = [];
+
+        await EvaluateAsync(minutesLater: 0);
+        Assert.Equal(AlertKinds.FanStopped, Assert.Single(conditions).Kind);
+
+        cluster.Publish(cluster.Current.View with { Nodes = [node with { Status = status }] });
+        await EvaluateAsync(minutesLater: 3);
+        await EvaluateAsync(minutesLater: 29);
+        Assert.Single(conditions);
+
+        await EvaluateAsync(minutesLater: 1);
+        Assert.Equal(remaining, conditions.Count);
+
+        async Task EvaluateAsync(int minutesLater)
+        {
+            time.Advance(TimeSpan.FromMinutes(minutesLater));
+            var context = new AlertCheckContext(cluster, new(), conditions, _ => Task.CompletedTask, _ => { });
+            conditions = (await check.EvaluateAsync(context, TestContext.Current.CancellationToken))!;
+        }
+    }
+}
