@@ -76,9 +76,9 @@ internal static class ActionRequestParser
             {
                 targets =
                 [
-                    .. (i == 0 ? included : actions.SelectMany(d => d.OtherTargets.Prepend(d.Target!))).Select(m =>
-                        i == 0 ? m : m with { At = 0, Length = 0 }
-                    ),
+                    .. (
+                        i == 0 ? included : actions.SelectMany(d => d.OtherTargets.Prepend(d.Target)).OfType<Mention>()
+                    ).Select(m => i == 0 ? m : m with { At = 0, Length = 0 }),
                     .. targets,
                 ];
             }

@@ -41,6 +41,18 @@ internal sealed class ActionCallBuilder(
             return BuildNodeAction(actionKind, nodes[0], isExact);
         }
 
+        if (
+            actionKind is ActionKind.Start or ActionKind.Shutdown or ActionKind.Stop
+            && mentions.Count == 0
+            && clusters.Count == 1
+            && input.HasAny("cluster")
+            && !MayMeanAGuest()
+        )
+        {
+            var tool = actionKind is ActionKind.Start ? "start_cluster" : "shutdown_cluster";
+            return new Intent.ToolCalls([new(tool, [])], Topic.Action, isExact) { Action = actionKind };
+        }
+
         if (actionKind is ActionKind.Create)
         {
             return new Intent.DirectReply(
@@ -184,13 +196,23 @@ internal sealed class ActionCallBuilder(
                 actionKind,
                 isExact
             ),
+            ActionKind.Shutdown or ActionKind.Stop when !MayMeanAGuest() => ActionIntent.Create(
+                "shutdown_node",
+                TargetArguments.ForNode(node, clusters, ("node", name)),
+                node,
+                actionKind,
+                isExact
+            ),
             ActionKind.Shutdown or ActionKind.Stop => new Intent.DirectReply(
-                $"{name} is a node. To power it off, choose Shut down node on its page. "
+                $"{name} is a node. To power it off, say “shut down {name}”. "
                     + $"To shut down only its guests, say “shut down all guests on {name}”."
             ),
             _ => new Intent.DirectReply(AskForTarget(actionKind)),
         };
     }
+
+    // "Shut down the VM on pve2" must not shut down pve2.
+    private bool MayMeanAGuest() => input.HasAny("on", "in", "of", "from", "at", "vm", "container", "guest");
 
     private JsonObject CreateEvacuationArguments(Mention node)
     {
