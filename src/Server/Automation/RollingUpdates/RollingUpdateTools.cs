@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
+using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Migration;
@@ -15,6 +16,7 @@ internal sealed class RollingUpdateTools(
     RollingUpdateRunner runner,
     RollingUpdateTracker tracker,
     RollingUpdateStore store,
+    PowerSequenceTracker powerSequences,
     TimeProvider time
 )
 {
@@ -237,6 +239,11 @@ internal sealed class RollingUpdateTools(
         if (tracker.IsActive(cluster.Key))
         {
             throw new WrongStateException($"A rolling update is already running in {cluster.Key}.");
+        }
+
+        if (powerSequences.IsActive(cluster.Key))
+        {
+            throw new WrongStateException($"Cannot update {cluster.Key}: a shutdown or start is running.");
         }
 
         return TargetResolver.GetReadProblem(cluster) is null

@@ -193,7 +193,7 @@ public sealed class PowerPlanTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task A_guest_that_is_protected_later_blocks_the_plan_and_is_reported()
+    public async Task A_guest_that_is_protected_later_keeps_the_nodes_on_while_the_other_guests_stop()
     {
         await using var rig = await PowerRig.StartAsync();
         await rig.SetUpPlanAsync();
@@ -202,14 +202,27 @@ public sealed class PowerPlanTests
 
         var overview = await rig.SendAsync(HttpMethod.Get, "/api/power", null, HttpStatusCode.OK);
         await rig.CutPowerAsync(charge: 30);
-        await rig.AdvanceAsync(TimeSpan.FromMinutes(2));
+        await rig.WaitForStateAsync(PowerSequenceState.Paused);
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(1));
 
         Assert.Contains(
             "db (102)",
             overview.GetProperty("plan").GetProperty("refusal").GetString(),
             StringComparison.Ordinal
         );
-        Assert.Single(await rig.ListEventsAsync("power.refused"));
-        Assert.Equal(rig.Before, SimulatedState.Describe(rig.Simulator));
+        Assert.EndsWith(
+            "leaves the nodes on.",
+            Assert.Single(await rig.ListEventsAsync("power.refused")),
+            StringComparison.Ordinal
+        );
+        Assert.Equal(
+            ["100", "101", "103", "104"],
+            SimulatedState
+                .List(rig.Simulator, PowerChange.GuestStopped, PowerChange.NodeShutDown)
+                .Order(StringComparer.Ordinal)
+        );
+
+        await rig.RestorePowerAsync();
+        await rig.AssertAllComesBackAsync();
     }
 }

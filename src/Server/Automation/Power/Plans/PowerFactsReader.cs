@@ -22,13 +22,18 @@ internal static class PowerFactsReader
             .Nodes.Where(node => view.Header.Error is null && !node.Missing && node.Status is not NodeStatus.Offline)
             .Select(node => (node.StartedAt, Saved: sequence?.Nodes.FirstOrDefault(saved => saved.Name == node.Name)))
             .ToList();
-        var hasReturned = online.Exists(node => node.StartedAt > node.Saved?.PowerOffRequestedAt);
+
+        // A node also boots without a request to power off, if the battery ran out during the shutdown.
+        var hasReturned = online.Exists(node =>
+            node.StartedAt > (node.Saved?.PowerOffRequestedAt ?? sequence?.UpdatedAt)
+        );
         return new(sequence)
         {
             HasRunningNode =
                 hasReturned
                 || online.Exists(node => node.Saved?.PowerOffRequestedAt is not { } at || now - at > RepeatAfter),
             HasReturnedNode = hasReturned,
+            IsUptimeUnknown = online.TrueForAll(node => node.StartedAt is null),
             HasFoundNode = online.Exists(node => node.Saved is { IsMissing: true }),
             HasRunningEarlyGuest = FindRunningEarlyGuests(cluster, settings).Count > 0,
         };

@@ -11,8 +11,11 @@ internal sealed record PowerFacts(PowerSequence? Sequence)
     /// <summary>Whether a node runs that is not just shutting down.</summary>
     public bool HasRunningNode { get; init; }
 
-    /// <summary>Whether a node that was powered off has booted since.</summary>
+    /// <summary>Whether a node has booted since it was powered off, or since the sequence was interrupted.</summary>
     public bool HasReturnedNode { get; init; }
+
+    /// <summary>Whether no node reports its uptime, as in the first seconds after a boot.</summary>
+    public bool IsUptimeUnknown { get; init; }
 
     /// <summary>Whether a node that the last start missed is online now.</summary>
     public bool HasFoundNode { get; init; }
@@ -95,7 +98,7 @@ internal static class PowerPlanPolicy
         // Without contact, only a shutdown that has already begun continues.
         if (sequence is { State: PowerSequenceState.ShuttingDown, IsEarlyStop: false } && !facts.HasReturnedNode)
         {
-            return outage?.ShutdownReason is null ? null : PowerPlanStep.ShutDown;
+            return outage?.ShutdownReason is null || facts.IsUptimeUnknown ? null : PowerPlanStep.ShutDown;
         }
 
         // A node that has booted by itself shows that power is back.

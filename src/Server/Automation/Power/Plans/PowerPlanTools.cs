@@ -12,6 +12,7 @@ namespace Jarvis.Server.Automation.Power.Plans;
 internal sealed class PowerPlanTools(
     ShutdownPlanner planner,
     ShutdownSurveyor surveyor,
+    ShutdownProtection protection,
     PowerSequenceRunner runner,
     PowerSequenceStore sequences,
     PowerSettingsStore store,
@@ -194,6 +195,7 @@ internal sealed class PowerPlanTools(
     private async Task<Plan> PlanRunAsync(
         PowerPlanStep step,
         PowerPlanSettings settings,
+        IReadOnlyList<string>? includeProtected,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -215,7 +217,11 @@ internal sealed class PowerPlanTools(
             };
         }
 
-        var guests = PowerFactsReader.FindRunningEarlyGuests(liveCluster, settings);
+        // Once the shutdown is due, this step runs only in place of one that a protected target prevents.
+        var outage = (await store.GetAsync(liveCluster.Key, cancellationToken)).Outage;
+        var guests = outage?.ShutdownReason is null
+            ? PowerFactsReader.FindRunningEarlyGuests(liveCluster, settings)
+            : await protection.ListOtherGuestsAsync(liveCluster, includeProtected ?? [], cancellationToken);
         return new()
         {
             Summary = $"Shut down {Plural.Format(guests.Count, "guest")} to save the battery.",

@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Workers;
@@ -14,6 +15,8 @@ internal sealed class PowerPlanWorker(
     PowerSequenceTracker tracker,
     PowerPlanInvoker invoker,
     PowerReporter reporter,
+    ShutdownProtection protection,
+    RollingUpdateTracker rollingUpdates,
     IUpsStatusSource upses,
     LiveClusters clusters,
     TimeProvider time,
@@ -25,6 +28,9 @@ internal sealed class PowerPlanWorker(
 
     /// <summary>The run of each cluster's plan, or its last one if that failed.</summary>
     private readonly Dictionary<string, PlanRun> _runs = new(StringComparer.Ordinal);
+
+    /// <summary>The clusters in which the plan has stopped the guests in place of the shutdown that is due.</summary>
+    private readonly HashSet<string> _guestsOnly = new(StringComparer.Ordinal);
 
     protected override TimeSpan Period => TimeSpan.FromSeconds(5);
 
@@ -60,6 +66,17 @@ internal sealed class PowerPlanWorker(
         var now = time.GetUtcNow();
         var outage = PowerPlanPolicy.Update(previous, settings, ups, now);
         await SaveAsync(cluster, outage);
+        if (outage?.ShutdownReason is null)
+        {
+            _guestsOnly.Remove(cluster.Key);
+        }
+
+        if (plan.Mode is PowerPlanMode.Armed && now - outage?.OnBatterySince >= PowerPlanPolicy.MinCutDuration)
+        {
+            // It would migrate guests and upgrade nodes during the shutdown. Its current step needs time to end.
+            rollingUpdates.RequestPause(cluster.Key);
+        }
+
         if (IsBusy(cluster, ups, outage, now))
         {
             return;
@@ -121,6 +138,7 @@ internal sealed class PowerPlanWorker(
             else
             {
                 _runs[cluster.Key] = run with { FailedAt = now };
+                _guestsOnly.Remove(cluster.Key);
             }
         }
 
@@ -180,8 +198,46 @@ internal sealed class PowerPlanWorker(
         {
             _runs[cluster.Key] = new(auditId, due);
         }
+        else if (due is PowerPlanStep.ShutDown && await TryStopOtherGuestsAsync(cluster, plan, cancellationToken))
+        {
+            refusal +=
+                " Jarvis shuts down the other guests, except those that provide storage, and leaves the nodes on.";
+        }
 
         return ReportRefusal(cluster, due, refusal, outage);
+    }
+
+    /// <summary>A protected target keeps the nodes on, but the other guests need not crash when the battery runs out.</summary>
+    private async Task<bool> TryStopOtherGuestsAsync(
+        LiveCluster cluster,
+        StoredPowerPlan plan,
+        CancellationToken cancellationToken
+    )
+    {
+        if (_guestsOnly.Contains(cluster.Key))
+        {
+            return true;
+        }
+
+        var included = plan.GetArguments().IncludeProtected ?? [];
+        if (
+            TargetResolver.GetReadProblem(cluster) is not null
+            || (await protection.ListOtherGuestsAsync(cluster, included, cancellationToken)).Count == 0
+        )
+        {
+            return false;
+        }
+
+        var (auditId, _) = await invoker.StartAsync(cluster.Key, plan, PowerPlanStep.StopEarly, cancellationToken);
+        if (auditId is null)
+        {
+            return false;
+        }
+
+        // The run is paused and retried like the shutdown that it replaces.
+        _runs[cluster.Key] = new(auditId, PowerPlanStep.ShutDown);
+        _guestsOnly.Add(cluster.Key);
+        return true;
     }
 
     /// <summary>Without an outage, the alert about the unfinished shutdown reports it instead.</summary>

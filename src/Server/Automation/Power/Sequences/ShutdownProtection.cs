@@ -49,4 +49,33 @@ internal sealed class ShutdownProtection(RollingUpdateGuard guard, TargetStatePr
         IReadOnlyList<string> included,
         CancellationToken cancellationToken
     ) => (await ListAsync(cluster, nodes, cancellationToken)).FindAll(target => !included.Contains(target.Id));
+
+    /// <summary>Returns the running guests that may stop while a protected target keeps the nodes on. Empty if none does.</summary>
+    public async Task<List<GuestView>> ListOtherGuestsAsync(
+        LiveCluster cluster,
+        IReadOnlyList<string> included,
+        CancellationToken cancellationToken
+    )
+    {
+        var nodes = RollingUpdateChecks.GetOnlineNodes(cluster);
+        var blocking = (await ListNotIncludedAsync(cluster, nodes, included, cancellationToken))
+            .Where(target => target.IsRunning)
+            .Select(target => target.Id)
+            .ToList();
+        if (blocking.Count == 0)
+        {
+            return [];
+        }
+
+        return
+        [
+            .. cluster
+                .Current.View.Guests.Where(g =>
+                    g is { Missing: false, Status: GuestStatus.Running or GuestStatus.Paused }
+                )
+                .Where(g =>
+                    nodes.Contains(g.Node) && !blocking.Contains(ResourceRef.Node(g.Node)) && !blocking.Contains(g.Ref)
+                ),
+        ];
+    }
 }
