@@ -25,6 +25,7 @@ internal static class PowerSetup
             .AddSingleton<ShutdownSurveyor>()
             .AddSingleton<ShutdownProtection>()
             .AddSingleton<ShutdownPlanner>()
+            .AddSingleton<ShutdownAbsence>()
             .AddSingleton<ShutdownRunner>()
             .AddSingleton<StartRunner>()
             .AddSingleton<PowerSequenceRunner>()

@@ -33,7 +33,7 @@ internal sealed class PowerRig(ToolRig tools, NutRig? nut) : IAsyncDisposable
 
     public string UpsKey { get; private set; } = "";
 
-    private IServiceProvider Services => tools.Cluster.Server.Services;
+    public IServiceProvider Services => tools.Cluster.Server.Services;
 
     private TestClock Time => tools.Cluster.Server.Time;
 

@@ -64,6 +64,17 @@ internal static class SimulatedState
         cluster.Configs.Update(cluster.FindGuest(vmid)!, new Dictionary<string, string> { [name] = value });
     }
 
+    /// <summary>Cuts the power of all nodes, as an empty battery would.</summary>
+    public static void LosePower(SimulatorHost simulator)
+    {
+        var cluster = simulator.Cluster;
+        using var scope = cluster.Enter();
+        foreach (var node in cluster.Nodes.Values)
+        {
+            cluster.NodeLifecycle.LosePower(node);
+        }
+    }
+
     /// <summary>Presses the power button of nodes, as a user or the firmware would.</summary>
     public static void Boot(SimulatorHost simulator, params string[] nodes)
     {

@@ -13,8 +13,10 @@ internal static class GuestStopSteps
     private static readonly TimeSpan ForceTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>A backup locks its guest. A node that shuts down aborts it too, but only after the order is lost.</summary>
-    public static async Task AbortBackupsAsync(PowerSession session, CancellationToken cancellationToken)
+    /// <returns>Whether a backup was aborted.</returns>
+    public static async Task<bool> AbortBackupsAsync(PowerSession session, CancellationToken cancellationToken)
     {
+        var hasAborted = false;
         foreach (var task in session.Cluster.Current.View.Tasks)
         {
             if (
@@ -22,13 +24,15 @@ internal static class GuestStopSteps
                 && session.Sequence.Nodes.Any(n => n.Name == task.Node)
             )
             {
-                await session.TryAsync($"abort the backup on {task.Node}", async () =>
+                hasAborted |= await session.TryAsync($"abort the backup on {task.Node}", async () =>
                 {
                     await session.Client.StopTaskAsync(Upid.Parse(task.Upid), cancellationToken);
                     await session.AddProblemAsync($"Aborted a running backup on {task.Node}.");
                 });
             }
         }
+
+        return hasAborted;
     }
 
     public static async Task StopStageAsync(

@@ -16,6 +16,12 @@ internal static class HaPowerSteps
     /// <summary>The manager and each node apply a request in cycles of ten seconds.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
+    /// <summary>
+    /// A manager that lost quorum during the shutdown has left its lock behind. After the boot there is no manager until
+    /// that lock expires, which takes two minutes.
+    /// </summary>
+    private static readonly TimeSpan ArmTimeout = TimeSpan.FromMinutes(4);
+
     /// <summary>Disarms HA where Proxmox can do that, and otherwise sets the resources to ignored.</summary>
     public static async Task SuspendAsync(PowerSession session, CancellationToken cancellationToken)
     {
@@ -90,7 +96,7 @@ internal static class HaPowerSteps
             throw;
         }
 
-        await WaitAsync(session, rows => GetArmedState(rows) is "disarmed", cancellationToken);
+        await WaitAsync(session, rows => GetArmedState(rows) is "disarmed", Timeout, cancellationToken);
     }
 
     private static async Task IgnoreAsync(
@@ -112,6 +118,7 @@ internal static class HaPowerSteps
             rows =>
                 GetArmedState(rows) is "disarmed"
                 || !rows.Any(row => row.CrmState is not null && sids.Contains(row.Sid!)),
+            Timeout,
             cancellationToken
         );
     }
@@ -143,25 +150,26 @@ internal static class HaPowerSteps
     private static async Task ArmAsync(PowerSession session, CancellationToken cancellationToken)
     {
         await session.Client.ArmHaAsync(cancellationToken);
-        await WaitAsync(session, rows => GetArmedState(rows) is "armed" or "standby", cancellationToken);
+        await WaitAsync(session, rows => GetArmedState(rows) is "armed" or "standby", ArmTimeout, cancellationToken);
         await session.SaveAsync(s => s with { IsHaDisarmed = false });
     }
 
     private static async Task WaitAsync(
         PowerSession session,
         Func<IReadOnlyList<HaStatusRow>, bool> isApplied,
+        TimeSpan timeout,
         CancellationToken cancellationToken
     )
     {
         var isDone = await session.WaitUntilAsync(
             async () => isApplied(await session.Client.GetHaStatusNowAsync(cancellationToken)),
-            Timeout,
+            timeout,
             cancellationToken
         );
         if (!isDone)
         {
             throw new TaskFailedException(
-                $"the HA manager did not apply the request within {Timeout.TotalSeconds:0} s"
+                $"the HA manager did not apply the request within {timeout.TotalSeconds:0} s"
             );
         }
     }

@@ -21,6 +21,7 @@ internal sealed class PowerSequenceRunner(
     ShutdownRunner shutdowns,
     StartRunner starts,
     PowerReporter reporter,
+    ShutdownAbsence absence,
     IHostApplicationLifetime lifetime
 )
 {
@@ -183,6 +184,15 @@ internal sealed class PowerSequenceRunner(
         }
         finally
         {
+            // After a pause, a failure or a start, the watchers must report an outage again.
+            if (
+                session.Sequence.State is not PowerSequenceState.Off
+                && !lifetime.ApplicationStopping.IsCancellationRequested
+            )
+            {
+                absence.Cancel(sequence);
+            }
+
             services.Tracker.End(cluster.Key);
         }
 

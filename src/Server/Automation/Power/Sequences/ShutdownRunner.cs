@@ -1,3 +1,4 @@
+using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Clusters.Actions;
@@ -12,7 +13,8 @@ internal sealed class ShutdownRunner(
     ShutdownSurveyor surveyor,
     ShutdownProtection protection,
     TargetRefresher refresher,
-    PowerReporter reporter
+    PowerReporter reporter,
+    ShutdownAbsence absence
 )
 {
     private static readonly TimeSpan SurveyTimeout = TimeSpan.FromSeconds(15);
@@ -28,26 +30,25 @@ internal sealed class ShutdownRunner(
         CancellationToken cancellationToken
     )
     {
-        var cluster = session.Cluster;
         var nodes = GetTargetIds(session, Kind.Node);
         await session.BeginStepAsync(PowerSequenceStep.Prepare, "Recording what is running.", cancellationToken);
-        var survey = await surveyor.ReadAsync(cluster, nodes, SurveyTimeout, cancellationToken);
-        await session.SaveAsync(s => SequenceMerger.Merge(s, survey) with { IsEarlyStop = false });
-        foreach (var gap in survey.Gaps)
+        var survey = await RecordAsync(session, nodes, cancellationToken);
+        var untouchable = await RequireIncludedAsync(session, nodes, included, cancellationToken);
+        if (await GuestStopSteps.AbortBackupsAsync(session, cancellationToken))
         {
-            await session.AddProblemAsync(gap);
+            // An aborted backup in stop mode starts its guest again.
+            survey = await RecordAsync(session, nodes, cancellationToken);
         }
 
-        var untouchable = await RequireIncludedAsync(session, nodes, included, cancellationToken);
         var all = session.Sequence.Guests;
         var guests = all.Where(guest =>
                 nodes.Contains(guest.Node) && !untouchable.Contains(ResourceRef.Guest(guest.Vmid))
             )
             .ToList();
-        await GuestStopSteps.AbortBackupsAsync(session, cancellationToken);
+        await absence.AnnounceAsync(session, cancellationToken);
 
         await session.BeginStepAsync(PowerSequenceStep.SuspendHa, "Suspending HA.", cancellationToken);
-        await session.TryAsync("suspend HA", () => HaPowerSteps.SuspendAsync(session, cancellationToken));
+        await SuspendHaAsync(session, nodes, cancellationToken);
 
         await session.BeginStepAsync(PowerSequenceStep.StopGuests, "Shutting down the guests.", cancellationToken);
         var changed = guests.FindAll(guest => StartAtBootSteps.NeedsChange(guest, all, session.Sequence.Node is null));
@@ -100,7 +101,8 @@ internal sealed class ShutdownRunner(
         );
         var guests = survey
             .Guests.Where(g =>
-                g is { WasRunning: true, StopsWithNode: false } && vmids.Contains(PlanText.FormatNumber(g.Vmid))
+                g is { WasRunning: true, StopsWithNode: false, ServedStorages.Count: 0 }
+                && vmids.Contains(PlanText.FormatNumber(g.Vmid))
             )
             .ToList();
         await session.SaveAsync(s => SequenceMerger.Merge(s, survey with { Nodes = [], Guests = guests }));
@@ -121,6 +123,48 @@ internal sealed class ShutdownRunner(
                 : Verification.NotConfirmed("not every guest shut down cleanly")
         );
         await refresher.PublishAsync(cluster, session.Client);
+    }
+
+    private async Task<ShutdownSurvey> RecordAsync(
+        PowerSession session,
+        List<string> nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        var survey = await surveyor.ReadAsync(session.Cluster, nodes, SurveyTimeout, cancellationToken);
+        await session.SaveAsync(s => SequenceMerger.Merge(s, survey) with { IsEarlyStop = false });
+        foreach (var gap in survey.Gaps)
+        {
+            await session.AddProblemAsync(gap);
+        }
+
+        return survey;
+    }
+
+    /// <summary>Only the power plan continues with HA in control, because a battery does not wait.</summary>
+    private static async Task SuspendHaAsync(
+        PowerSession session,
+        List<string> nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        if (session.Sequence.IsAutomatic || !ShutdownPlanner.HasHaGuests(session.Cluster, nodes))
+        {
+            await session.TryAsync("suspend HA", () => HaPowerSteps.SuspendAsync(session, cancellationToken));
+            return;
+        }
+
+        try
+        {
+            await HaPowerSteps.SuspendAsync(session, cancellationToken);
+        }
+        catch (Exception e) when (e is ProxmoxException or TaskFailedException)
+        {
+            throw new TaskFailedException(
+                $"Could not suspend HA, which would move guests or fence nodes: {e.Message.TrimEnd('.')}. "
+                    + "Shut down again, or click Start on the Power page to undo the shutdown."
+            );
+        }
     }
 
     private static List<string> GetTargetIds(PowerSession session, Kind kind) =>

@@ -184,7 +184,10 @@ internal sealed class ShutdownSurveyor(
                     var type = LookupService.GetApiGuestType(guest);
                     var config = await client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, token);
                     var status = await client.GetGuestStatusNowAsync(guest.Node, type, guest.Vmid, token);
-                    readings[guest.Vmid] = new(config, status.Status == "running");
+
+                    // To back up a stopped VM, Proxmox starts QEMU without letting the guest boot.
+                    var isOnlyBackedUp = status is { QmpStatus: "prelaunch", Lock: "backup" };
+                    readings[guest.Vmid] = new(config, status.Status == "running" && !isOnlyBackedUp);
                 }
                 catch (ProxmoxException)
                 {

@@ -1,0 +1,136 @@
+using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Automation.RollingUpdates;
+using Jarvis.Server.Tests.Compatibility.Api;
+using Jarvis.Server.Tests.Operations;
+using Jarvis.Server.Watchers;
+using Jarvis.Simulator.Engine;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Jarvis.Server.Tests.Automation.Power;
+
+/// <summary>Shutdowns that meet watchers, backups, rolling updates, a failing HA manager or an empty battery.</summary>
+[Trait(TestLevel.Name, TestLevel.Full)]
+public sealed class PowerEdgeCaseTests
+{
+    [Fact]
+    public async Task Watchers_know_of_a_cluster_shutdown_until_the_start()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        var absence = rig.Services.GetRequiredService<PlannedAbsence>();
+
+        await rig.CompleteAsync("shutdown_cluster");
+        Assert.Equal("shutdown of lab1", absence.Current?.Reason);
+        Assert.Equal(PowerRig.Key, absence.Current?.Cluster);
+
+        await rig.CompleteAsync("start_cluster");
+        Assert.Null(absence.Current);
+    }
+
+    [Fact]
+    public async Task Watchers_stay_alert_while_a_node_without_Jarvis_is_off()
+    {
+        await using var rig = await PowerRig.StartAsync();
+
+        await rig.CompleteAsync("shutdown_node", new { node = "pve3" });
+
+        Assert.Null(rig.Services.GetRequiredService<PlannedAbsence>().Current);
+    }
+
+    [Fact]
+    public async Task A_manual_shutdown_stops_nothing_if_HA_cannot_be_suspended()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        await rig.Tools.FaultAsync("errors", "*", ("path", "/cluster/ha/status/disarm-ha"), ("status", "403"));
+
+        await rig.RunAsync("shutdown_cluster");
+
+        Assert.Contains("Could not suspend HA", (await rig.FindSequenceAsync())?.Message, StringComparison.Ordinal);
+        Assert.Equal(rig.Before, SimulatedState.Describe(rig.Simulator));
+        Assert.Null(rig.Services.GetRequiredService<PlannedAbsence>().Current);
+    }
+
+    [Fact]
+    public async Task The_start_waits_for_an_HA_manager_that_needs_minutes_after_the_boot()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        await rig.CompleteAsync("shutdown_cluster");
+
+        // The simulator has no manager lock, so the fault withholds the confirmation instead.
+        var fault = await rig.Tools.FaultAsync(
+            "errors",
+            "*",
+            ("path", "/cluster/ha/status/current"),
+            ("status", "403")
+        );
+        await rig.Tools.ApproveAsync("start_cluster", new { });
+        await rig.WaitForStepAsync(PowerSequenceStep.RestoreSettings);
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(150));
+        await rig.Simulator.RemoveFaultAsync(fault, ToolRig.Cancellation);
+
+        await rig.AssertAllComesBackAsync();
+    }
+
+    [Fact]
+    public async Task A_backup_is_aborted_and_a_stopped_VM_that_it_backs_up_stays_stopped()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        SimulatedState.Configure(rig.Simulator, 105, "scsi1", "nfs:200");
+        var node = rig.Simulator.Cluster.Read(cluster => cluster.Guests[105].Node);
+        await rig.Tools.PostToProxmoxAsync($"/nodes/{node}/vzdump", ("vmid", "105"), ("storage", "nfs"));
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(20));
+
+        await rig.CompleteAsync("shutdown_cluster");
+        await rig.CompleteAsync("start_cluster");
+
+        var sequence = await rig.AssertAllComesBackAsync();
+        Assert.Equal([$"Aborted a running backup on {node}."], sequence.ShutdownProblems);
+    }
+
+    [Fact]
+    public async Task A_shutdown_that_the_battery_cut_short_does_not_continue_after_the_boot()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        await rig.SetUpPlanAsync();
+        var hang = await rig.Tools.FaultAsync("guest-hang", "102");
+        await rig.CutPowerAsync(charge: 30);
+        await rig.AdvanceUntilAsync(() => Task.FromResult(!SimulatedState.IsRunning(rig.Simulator, 103)));
+
+        // The NUT server does not answer after the boot, as if it ran in a guest.
+        await rig.Tools.Cluster.RestartAsync(async () =>
+        {
+            SimulatedState.LosePower(rig.Simulator);
+            await rig.Simulator.RemoveFaultAsync(hang, ToolRig.Cancellation);
+            await rig.RestorePowerAsync();
+            await rig.LoseContactAsync();
+            SimulatedState.Boot(rig.Simulator, "pve1", "pve2", "pve3");
+            rig.Tools.Cluster.Server.Time.Advance(TimeSpan.FromMinutes(3));
+        });
+        await rig.WaitForStateAsync(PowerSequenceState.Completed);
+
+        Assert.Empty(SimulatedState.List(rig.Simulator, PowerChange.NodeShutDown));
+        Assert.Equal(rig.Before, SimulatedState.Describe(rig.Simulator));
+    }
+
+    [Fact]
+    public async Task A_power_cut_pauses_a_rolling_update()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        await rig.SetUpPlanAsync();
+        var updates = rig.Services.GetRequiredService<RollingUpdateTracker>();
+        Assert.True(updates.TryBegin(PowerRig.Key));
+
+        await rig.CutPowerAsync(charge: 90);
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(40));
+
+        Assert.True(updates.IsPausing(PowerRig.Key));
+    }
+
+    [Fact]
+    public async Task A_rolling_update_is_refused_during_a_shutdown_or_start()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        Assert.True(rig.Services.GetRequiredService<PowerSequenceTracker>().TryBegin(PowerRig.Key, Guid.NewGuid()));
+
+        await rig.Tools.AssertRefusedAsync("rolling_update", new { }, "a shutdown or start is running");
+    }
+}
