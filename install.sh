@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs or upgrades Jarvis: in a container on a Proxmox VE node, or directly on Debian. See docs/install-proxmox.md.
+# Installs or upgrades Jarvis: in a container on a Proxmox VE node, or directly on Debian. See docs/guide/install.md.
 # Only the last line runs anything, so a download that was cut off does nothing.
 # shellcheck disable=SC2016 # Perl and dpkg-query expand the variables in single quotes.
 
@@ -389,7 +389,7 @@ upgrade() {
   local place=$1 option
   if run dpkg --compare-versions "$version" lt "$installed_version"; then
     fail "Jarvis $installed_version is installed $place. The older $version may not be able to open its data," \
-      "so install.sh does not downgrade. To go back, see docs/recovery.md."
+      "so install.sh does not downgrade. To go back, see docs/guide/recovery.md."
   fi
   if [[ $version == "$installed_version" && $installed_status == installed ]] &&
     on_target systemctl is-active --quiet jarvis.service; then

@@ -126,7 +126,7 @@ if (options.Check)
         .System.GetUtcNow()
         .ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
     await File.WriteAllTextAsync(
-        Path.Combine(Rig.Root, "docs", "performance.md"),
+        Path.Combine(Rig.Root, "docs", "development", "performance.md"),
         report.Page(date),
         cancellation.Token
     );

@@ -40,7 +40,7 @@ internal sealed class Report(IReadOnlyList<Bound> bounds, IReadOnlyList<Figure> 
         return text.ToString();
     }
 
-    /// <summary>Returns <c>docs/performance.md</c>.</summary>
+    /// <summary>Returns <c>docs/development/performance.md</c>.</summary>
     public string Page(string date) =>
         $"""
             # Performance

@@ -14,7 +14,7 @@ public sealed class ConfigurationPageTests
 
     [Fact]
     public void The_page_matches_the_options_classes() =>
-        Golden.Matches("../../docs/configuration.md", ConfigurationPage.Render(Classes));
+        Golden.Matches("../../docs/reference/configuration.md", ConfigurationPage.Render(Classes));
 
     [Fact]
     public void Every_setting_has_a_description() =>

@@ -17,7 +17,7 @@ public sealed class ToolCatalogueTests
 
     [Fact]
     public void The_tools_page_matches_the_catalogue() =>
-        Golden.Matches("../../docs/tools.md", ToolsPage.Render(Catalogue()));
+        Golden.Matches("../../docs/reference/tools.md", ToolsPage.Render(Catalogue()));
 
     [Fact]
     public void The_web_UI_has_the_titles_of_the_server() =>

@@ -19,7 +19,7 @@ import { matchRoute } from './support/routes.ts'
 import { buildTool } from './support/toolFixtures.ts'
 
 // Released URLs: they are in bookmarks and in notifications that were already sent. Add rows; never change or remove
-// one. See docs/compatibility.md.
+// one. See docs/development/compatibility.md.
 const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/approvals/a1', ['a1']],
   ['/audit', []],
@@ -29,6 +29,8 @@ const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/chat', []],
   ['/chat/c1', ['c1']],
   ['/home', []],
+  ['/manual', []],
+  ['/manual/accounts', ['accounts']],
   ['/settings', []],
   ['/settings/account', ['account']],
   ['/setup', []],

@@ -6,7 +6,9 @@ import notCovered from './cluster/not-covered.json'
 const read = (path: string): string => readFileSync(join(import.meta.dirname, path), 'utf8')
 
 it('every tool is either called by the contract suite or listed with the reason why not', () => {
-  const tools = [...read('../../docs/tools.md').matchAll(/^\| `(\w+)` \|/gm)].map(([, name]) => name)
+  const tools = [...read('../../docs/reference/tools.md').matchAll(/^\| `(\w+)` \|/gm)].map(
+    ([, name]) => name,
+  )
   const files = readdirSync(join(import.meta.dirname, 'cluster')).filter((file) =>
     file.endsWith('.contract.ts'),
   )

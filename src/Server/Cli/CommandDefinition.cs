@@ -23,7 +23,7 @@ internal sealed record CommandDefinition(
         + string.Concat(
             Flags
                 .Append(("--config FILE", "a JSON configuration file; overrides JARVIS_CONFIG"))
-                .Append(("--Key=VALUE", "a setting from docs/configuration.md"))
+                .Append(("--Key=VALUE", "a setting from docs/reference/configuration.md"))
                 .Append(("-h, --help", "show this help"))
                 .Select(f => $"  {f.Item1.TrimEnd('='), -30} {f.Item2}\n")
         );

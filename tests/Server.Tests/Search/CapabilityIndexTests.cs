@@ -20,7 +20,7 @@ public sealed partial class CapabilityIndexTests(WordIndexFixture fixture) : ICl
     {
         var pages = ManualReader.ReadAll().Where(page => page.IsIndexed).ToList();
 
-        Assert.Contains(pages, page => page.Id == "notifications");
+        Assert.Contains(pages, page => page.Id == "guide--notifications");
         Assert.Empty(
             from page in pages
             where page.Sections.All(section => section.Examples.Count == 0)
@@ -49,8 +49,8 @@ public sealed partial class CapabilityIndexTests(WordIndexFixture fixture) : ICl
     [InlineData("quiet hours", "/settings/notifications")]
     [InlineData("dark mode", "/settings/appearance")]
     [InlineData("open the audit log", "/audit")]
-    [InlineData("How do I set up SMTP?", "/manual/notifications#add-a-channel")]
-    [InlineData("how can I put this behind nginx", "/manual/network#use-a-reverse-proxy")]
+    [InlineData("How do I set up SMTP?", "/manual/guide--notifications#add-a-channel")]
+    [InlineData("how can I put this behind nginx", "/manual/guide--network#use-a-reverse-proxy")]
     [InlineData("is the front door locked?", "get_lock_status")]
     [InlineData("could you lock the front door", "lock_door")]
     public async Task The_best_match_is(string text, string expected) =>

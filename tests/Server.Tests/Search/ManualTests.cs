@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Monitoring.Runbooks.Custom;
 using Jarvis.Server.Search.Manual;
 
 namespace Jarvis.Server.Tests.Search;
@@ -17,6 +19,8 @@ public sealed partial class ManualTests
 
             ## Add a `server`
             <!-- examples: how do I send mail | smtp -->
+
+            ![The form](../images/mail.png)
 
             Run:
 
@@ -52,7 +56,7 @@ public sealed partial class ManualTests
 
     [Theory]
     [InlineData("a.md", "# A\n<!-- not indexed -->\nText.")]
-    [InlineData("decisions/a.md", "# A\nText.")]
+    [InlineData("development/decisions/a.md", "# A\nText.")]
     public void Pages_for_developers_are_not_indexed(string path, string content) =>
         Assert.False(ManualParser.Parse(path, content).IsIndexed);
 
@@ -68,6 +72,45 @@ public sealed partial class ManualTests
         Assert.NotEmpty(links);
         Assert.Empty(links.Except(targets));
     }
+
+    [Fact]
+    public void Every_former_address_leads_to_one_section()
+    {
+        var sections = ManualReader
+            .ReadAll()
+            .SelectMany(page => page.Sections, (page, section) => new ManualAddress(page.Id, section.Anchor))
+            .ToHashSet();
+        var moves = ManualReader.ReadMoves().ToList();
+
+        Assert.NotEmpty(moves);
+        Assert.Distinct(moves.Select(move => move.From));
+        Assert.Empty(moves.Select(move => move.To).Except(sections));
+        // The redirect would hide a section that has this address again.
+        Assert.Empty(moves.Select(move => move.From).Intersect(sections));
+    }
+
+    [Fact]
+    public void The_example_of_a_runbook_is_valid()
+    {
+        var parser = new RunbookParser(ProductCatalogue.Instance, [], writesPerIncident: 3);
+
+        Assert.Empty(parser.Parse(ReadYamlExample("guide--automation")).Errors);
+    }
+
+    [Fact]
+    public void The_example_of_known_errors_is_valid()
+    {
+        var content = CatalogReader.Read("example.yaml", ReadYamlExample("reference--known-errors"), isCustom: true);
+
+        Assert.Empty(content.Errors);
+        Assert.NotEmpty(content.Entries);
+    }
+
+    private static string ReadYamlExample(string pageId) =>
+        Assert.Single(YamlBlock.Matches(ManualReader.Find(pageId)?.Markdown ?? "")).Groups[1].Value;
+
+    [GeneratedRegex(@"```yaml\n(.+?)```", RegexOptions.Singleline)]
+    private static partial Regex YamlBlock { get; }
 
     [GeneratedRegex(@"\]\(/manual/([^)]+)\)")]
     private static partial Regex Link { get; }

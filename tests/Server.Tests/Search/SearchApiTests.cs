@@ -14,7 +14,7 @@ public sealed class SearchApiTests(SharedServers shared) : IClassFixture<SharedS
     [InlineData("admin", "smtp", "/settings/notifications", true)]
     [InlineData("viewer", "smtp", "/settings/notifications", false)]
     [InlineData("scoped", "smtp", "/settings/notifications", false)]
-    [InlineData("viewer", "smtp", "/manual/notifications#add-a-channel", true)]
+    [InlineData("viewer", "smtp", "/manual/guide--notifications#add-a-channel", true)]
     [InlineData("scoped", "take a snapshot", "create_snapshot", true)]
     [InlineData("viewer", "take a snapshot", "create_snapshot", false)]
     [InlineData("admin", "reboot node", "reboot_node", true)]
@@ -54,6 +54,8 @@ public sealed class SearchApiTests(SharedServers shared) : IClassFixture<SharedS
     [InlineData("/api/search", HttpStatusCode.OK)]
     [InlineData("/api/search?text=a&limit=0", HttpStatusCode.BadRequest)]
     [InlineData("/api/manual", HttpStatusCode.OK)]
+    [InlineData("/api/manual/README", HttpStatusCode.OK)]
+    [InlineData("/api/manual/guide--notifications", HttpStatusCode.OK)]
     [InlineData("/api/manual/notifications", HttpStatusCode.OK)]
     [InlineData("/api/manual/decisions--memory", HttpStatusCode.OK)]
     [InlineData("/api/manual/..--README", HttpStatusCode.NotFound)]
@@ -66,6 +68,21 @@ public sealed class SearchApiTests(SharedServers shared) : IClassFixture<SharedS
 
         Assert.Equal(HttpStatusCode.Unauthorized, anonymous.StatusCode);
         Assert.Equal(expected, response.StatusCode);
+    }
+
+    [Fact]
+    public async Task A_moved_page_returns_its_successor_and_the_links_of_its_sections()
+    {
+        var server = await shared.GetAsync(StartAsync);
+        var access = (await server.SignInAsync()).Access;
+
+        using var response = await server.SendAsync(HttpMethod.Get, "/api/manual/accounts", access);
+
+        var page = await response.Content.ReadFromJsonAsync<JsonElement>(Cancellation);
+        var movedTo = page.GetProperty("movedTo");
+        Assert.Equal("guide--users", page.GetProperty("id").GetString());
+        Assert.Equal("/manual/guide--users", movedTo.GetProperty("").GetString());
+        Assert.Equal("/manual/reference--accounts#sessions", movedTo.GetProperty("sessions").GetString());
     }
 
     private static async Task<TestServer> StartAsync()

@@ -319,7 +319,7 @@ public sealed class FaultTests
     [Fact]
     public void Every_fault_kind_is_documented()
     {
-        var manual = File.ReadAllText(Path.Combine(FindRepositoryRoot(), "docs", "simulator.md"));
+        var manual = File.ReadAllText(Path.Combine(FindRepositoryRoot(), "docs", "development", "simulator.md"));
         Assert.All(FaultKind.All, k => Assert.Contains($"| `{k.Name}` |", manual, StringComparison.Ordinal));
     }
 

@@ -1,6 +1,6 @@
 const WEBSOCKET_FAILED =
   'The server responds, but the WebSocket connection fails. If Jarvis is behind a reverse proxy, the proxy must ' +
-  'forward WebSockets (see docs/network.md). The server log names a refused origin.'
+  'forward WebSockets (see docs/guide/network.md). The server log names a refused origin.'
 
 /** Explains why SignalR could not connect, which it reports only in the message. Null if the server did not respond. */
 export function describeConnectionFailure(error: unknown): string | null {

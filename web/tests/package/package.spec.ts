@@ -8,7 +8,7 @@ import { type NewServer, startPackagedServer } from './packagedServer.ts'
 import { openTargetCluster, readGuest, type TargetCluster } from './targetCluster.ts'
 import { startWebhookReceiver, type WebhookReceiver } from './webhookReceiver.ts'
 
-// docs/testing.md lists the variables that aim this journey at an installed Jarvis and a real cluster.
+// docs/development/testing.md lists the variables that aim this journey at an installed Jarvis and a real cluster.
 const installedLink = process.env.JOURNEY_SETUP_LINK
 const BUILD_TIMEOUT_MS = 2_700_000
 /** Jarvis runs with its default polling, grace periods and notification grouping. */

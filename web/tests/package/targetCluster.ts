@@ -17,7 +17,7 @@ export interface TargetCluster {
 function requireVariable(name: string): string {
   const value = process.env[name]
   if (!value) {
-    throw new Error(`JOURNEY_CLUSTER_URL also needs ${name}; see docs/testing.md.`)
+    throw new Error(`JOURNEY_CLUSTER_URL also needs ${name}; see docs/development/testing.md.`)
   }
   return value
 }

@@ -137,7 +137,7 @@ async function capture(
       await waitForIdle()
     }
     if (name === 'readme') {
-      await page.screenshot({ path: join(ROOT, 'docs/screenshot.png'), animations: 'disabled' })
+      await page.screenshot({ path: join(ROOT, 'docs/images/overview.png'), animations: 'disabled' })
     } else {
       await saveBothSizes(page, name)
     }

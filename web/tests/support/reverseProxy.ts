@@ -11,11 +11,11 @@ export const PROXY_HOST = 'jarvis.example.org'
 
 export type ProxyKind = 'nginx' | 'caddy' | 'traefik'
 
-/** Returns the only code block in that language of docs/network.md. */
+/** Returns the only code block in that language of docs/guide/network.md. */
 export function readNetworkExample(language: string): string {
-  const page = readFileSync(join(root, 'docs/network.md'), 'utf8')
+  const page = readFileSync(join(root, 'docs/guide/network.md'), 'utf8')
   const blocks = [...page.matchAll(new RegExp(`^\`\`\`${language}\\n([^]*?)^\`\`\``, 'gm'))]
-  expect(blocks, `${language} examples in docs/network.md`).toHaveLength(1)
+  expect(blocks, `${language} examples in docs/guide/network.md`).toHaveLength(1)
   return blocks[0]?.[1] ?? ''
 }
 
@@ -85,7 +85,7 @@ const SETUPS: Readonly<Record<ProxyKind, Setup>> = {
   },
 }
 
-/** A real reverse proxy on loopback, configured with its example from docs/network.md. */
+/** A real reverse proxy on loopback, configured with its example from docs/guide/network.md. */
 export class ReverseProxy {
   readonly port: number
   private readonly child: ChildProcess

@@ -62,7 +62,7 @@ internal sealed class GuestInspector(GuestAppShell shell, TargetResolver resolve
             ProxmoxException { Kind: ProxmoxFailure.Forbidden } denied => PermissionDenial
                 .FromRequest(denied, resolver.GetTokenId(handle.Cluster))
                 ?.Message
-                ?? "The API token may not run commands in this VM. See docs/privileges.md.",
+                ?? "The API token may not run commands in this VM. See docs/reference/privileges.md.",
             ProxmoxException failure when Mentions(failure, "guest agent configured") =>
                 "The QEMU guest agent is not enabled. Enable it in the VM's options, and install qemu-guest-agent in the VM.",
             ProxmoxException failure when Mentions(failure, "agent is not running") =>

@@ -62,7 +62,11 @@ internal static class DoctorCommand
     {
         foreach (var error in errors)
         {
-            yield return new(CheckStatus.Fail, $"Settings: {error}", "docs/configuration.md lists the allowed values");
+            yield return new(
+                CheckStatus.Fail,
+                $"Settings: {error}",
+                "docs/reference/configuration.md lists the allowed values"
+            );
         }
 
         foreach (var warning in warnings)

@@ -242,7 +242,7 @@ internal static class FileChecks
             return new(
                 CheckStatus.Fail,
                 $"Database {name}: {damage}",
-                "stop the server and restore a backup: jarvis restore FILE --replace; without one, see docs/recovery.md"
+                "stop the server and restore a backup: jarvis restore FILE --replace; without one, see docs/guide/recovery.md"
             );
         }
 

@@ -32,7 +32,7 @@ internal static class Guardrails
 
     private const string MonitorOnlyReason =
         "The API token is monitor-only, so Jarvis cannot apply fixes. "
-        + "To allow them, run the \"Monitor and manage\" commands in docs/privileges.md on a node.";
+        + "To allow them, run the \"Monitor and manage\" commands in docs/reference/privileges.md on a node.";
 
     internal const int MaxAttempts = 3;
     private static readonly TimeSpan RateLimitWindow = TimeSpan.FromHours(1);

@@ -64,7 +64,7 @@ internal sealed class UnknownSettings(SettingsCatalog catalog)
     {
         var printable = string.Concat(name.Take(200).Select(c => char.IsControl(c) ? '?' : c));
         return suggestion is null
-            ? $"{printable} is not a setting; see docs/configuration.md."
+            ? $"{printable} is not a setting; see docs/reference/configuration.md."
             : $"{printable} is not a setting; did you mean {suggestion}?";
     }
 

@@ -238,7 +238,7 @@ public static class HostingSetup
             SocketException { SocketErrorCode: SocketError.AccessDenied } => (
                 ConfigurationError,
                 $"Cannot listen on Server:Address and Server:Port: {error.Message}. "
-                    + $"Use a port above 1023, or grant CAP_NET_BIND_SERVICE as described in docs/network.md."
+                    + $"Use a port above 1023, or grant CAP_NET_BIND_SERVICE as described in docs/guide/network.md."
             ),
             SocketException => (
                 Unavailable,

@@ -112,7 +112,7 @@ internal static class SecurityHeaders
 
         var ownOrigin = RefusalLog.Sanitize($"{request.Scheme}://{request.Host}");
         return $"The origin {origin} is not allowed, because the request arrived for {ownOrigin}. A reverse proxy "
-            + "must forward the scheme, host and port (see docs/network.md). "
+            + "must forward the scheme, host and port (see docs/guide/network.md). "
             + "To allow another site, add it to Server:AllowedOrigins.";
     }
 

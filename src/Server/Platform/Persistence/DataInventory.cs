@@ -9,6 +9,8 @@ namespace Jarvis.Server.Platform.Persistence;
 internal static class DataInventory
 {
     public const string Name = "inventory";
+
+    // Part of the stored format: a file with another first line is not read. The page has moved; this text must stay.
     private const string Header = "# Files that Jarvis has created in this folder. See docs/recovery.md.";
     private const string Footer = "# End";
     private const int MaxLength = 64 * 1024;

@@ -13,14 +13,14 @@ internal static partial class ManualParser
     private const int MaxPassageLength = 900;
     private const string Fence = "```";
 
-    /// <summary>The folder of the decision records, which are written for developers.</summary>
-    private const string DecisionsFolder = "decisions/";
+    /// <summary>The folder of the pages for contributors, which the search leaves out.</summary>
+    private const string DevelopmentFolder = "development/";
 
     /// <param name="path">The file's path below the manual's folder, with forward slashes.</param>
     /// <param name="content">The file's text.</param>
     public static ManualPage Parse(string path, string content)
     {
-        var isIndexed = !path.StartsWith(DecisionsFolder, StringComparison.Ordinal);
+        var isIndexed = !path.StartsWith(DevelopmentFolder, StringComparison.Ordinal);
         var sections = new List<(string Heading, List<string> Blocks, List<string> Examples)>();
         var blocks = new List<string>();
         foreach (var source in SplitBlocks(content))
@@ -28,6 +28,12 @@ internal static partial class ManualParser
             if (source == "<!-- not indexed -->")
             {
                 isIndexed = false;
+                continue;
+            }
+
+            // The pictures show the dashboard, and are not installed with it.
+            if (source.StartsWith("![", StringComparison.Ordinal))
+            {
                 continue;
             }
 

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Compatibility.Api;
 
-/// <summary>Compares the current public surface with the recorded one. See docs/compatibility.md.</summary>
+/// <summary>Compares the current public surface with the recorded one. See docs/development/compatibility.md.</summary>
 public sealed class ApiCompatibilityTests(ApiServerFixture server) : IClassFixture<ApiServerFixture>
 {
     [Fact]

@@ -40,7 +40,7 @@ internal sealed class SurfaceRecording(string file)
         var breaks = SurfaceComparer.FindBreaks(recorded, current);
         Assert.True(
             breaks.Count == 0,
-            $"Breaking changes to the public API (see docs/compatibility.md):\n{string.Join('\n', breaks)}"
+            $"Breaking changes to the public API (see docs/development/compatibility.md):\n{string.Join('\n', breaks)}"
         );
     }
 }

@@ -10,7 +10,7 @@ internal sealed class ReleasedData(string release)
 {
     public static ReleasedData Baseline { get; } = new("bfa64d9");
 
-    /// <summary>The data format; see docs/compatibility.md.</summary>
+    /// <summary>The data format; see docs/development/compatibility.md.</summary>
     public int Format => ReadExpected()["format"]?.GetValue<int>() ?? 1;
 
     public string BackupArchive => PathOf("backup.tar.gz");

@@ -192,7 +192,7 @@ public sealed class SettingsValidatorTests
         Assert.Equal(
             [
                 "Auth:AcessMinutes is not a setting; did you mean Auth:AccessMinutes?",
-                "Nonsense is not a setting; see docs/configuration.md.",
+                "Nonsense is not a setting; see docs/reference/configuration.md.",
                 "Sever:Port is not a setting; did you mean Server:Port?",
             ],
             unknown

@@ -36,7 +36,7 @@ export const wallPage = appPage('wall', '/wall', () => import('../../features/wa
   layout: 'public',
 })
 
-/** Every page, in the order in which they are preloaded. Released paths must stay: see docs/compatibility.md. */
+/** Every page, in the order in which they are preloaded. Released paths must stay: see docs/development/compatibility.md. */
 export const pages: readonly PageDefinition[] = [
   { id: 'overview', paths: ['/c/$cluster', '/overview'], component: OverviewPage, needsCluster: true },
   clusterPage(

@@ -1,14 +1,18 @@
 import { useQuery } from '@tanstack/react-query'
-import { Link, useLocation } from '@tanstack/react-router'
+import { useLocation } from '@tanstack/react-router'
 import { useEffect, useRef } from 'react'
 import { Page } from '../../components/Page.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { navigate } from '../../lib/navigation.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
 import { api } from '../../lib/request.ts'
 import { buildPath } from '../../lib/urlPath.ts'
 import Markdown from '../chat/messages/Markdown.tsx'
+import { findMovedLink } from './findMovedLink.ts'
 import './manual.css'
 
+/** The table of contents is a page of the manual. */
+const CONTENTS_ID = 'README'
 const breadcrumb = [{ label: 'Manual', to: '/manual' }]
 
 /** The fragment that links to a heading, as on GitHub. */
@@ -19,47 +23,31 @@ const getAnchor = (heading: string) =>
     .replaceAll(' ', '-')
 
 export default function ManualPage({ params }: PageProps) {
-  return params.page ? <Article id={params.page} /> : <Contents />
-}
-
-function Contents() {
-  const query = useQuery({ queryKey: ['manual'], queryFn: () => api.get('/api/manual') })
-  return (
-    <Page title="Manual" description="To search the manual, open the command palette.">
-      <QueryBoundary subject="the manual" query={query} lines={8}>
-        {(pages) => (
-          <ul className="manual-contents">
-            {pages.map(({ id, title }) => (
-              <li key={id}>
-                <Link className="link" to={buildPath('manual', id)}>
-                  {title}
-                </Link>
-              </li>
-            ))}
-          </ul>
-        )}
-      </QueryBoundary>
-    </Page>
-  )
-}
-
-function Article({ id }: { readonly id: string }) {
+  const id = params.page ?? CONTENTS_ID
   const query = useQuery({
     queryKey: ['manual', '', id],
     queryFn: () => api.get('/api/manual/{page}', { path: { page: id } }),
   })
+  const { pathname, hash } = useLocation()
+  // The location changes before the parameters do, and the next page's anchor must not be looked up on this one.
+  const isCurrent = pathname === buildPath('manual', id)
+  const movedLink = isCurrent && query.data ? findMovedLink(query.data.movedTo, hash) : undefined
+  useEffect(() => {
+    if (movedLink) {
+      navigate(movedLink, true)
+    }
+  }, [movedLink])
   return (
-    <Page title={query.data?.title ?? 'Manual'} breadcrumb={breadcrumb}>
+    <Page title={query.data?.title ?? 'Manual'} breadcrumb={id === CONTENTS_ID ? [] : breadcrumb}>
       <QueryBoundary subject="the manual" query={query} lines={8}>
-        {({ markdown }) => <ArticleText key={id} markdown={markdown} />}
+        {({ markdown }) => <ArticleText key={id} markdown={markdown} hash={hash} />}
       </QueryBoundary>
     </Page>
   )
 }
 
-function ArticleText({ markdown }: { readonly markdown: string }) {
+function ArticleText({ markdown, hash }: { readonly markdown: string; readonly hash: string }) {
   const article = useRef<HTMLElement>(null)
-  const hash = useLocation({ select: (location) => location.hash })
   useEffect(() => {
     const headings = [...(article.current?.querySelectorAll('h2, h3, h4') ?? [])]
     headings.find(({ textContent }) => getAnchor(textContent) === hash)?.scrollIntoView()

@@ -3,7 +3,7 @@ import type { WakeAdvice } from '../../contract/rest.gen.ts'
 
 export function WakePanel({ advice }: { readonly advice: WakeAdvice }) {
   return (
-    <Panel title="Who wakes the first node" link={{ label: 'Manual', to: '/manual/power' }}>
+    <Panel title="Who wakes the first node" link={{ label: 'Manual', to: '/manual/guide--power' }}>
       <div className="stack">
         <p>{advice.summary}</p>
         <ol aria-label="Required settings">

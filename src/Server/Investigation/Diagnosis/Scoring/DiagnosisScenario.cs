@@ -2,7 +2,7 @@ using Jarvis.Server.Investigation.Diagnosis.Facts;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Scoring;
 
-/// <summary>The content of a scenario file. docs/diagnosis.md describes the format.</summary>
+/// <summary>The content of a scenario file. docs/development/evaluation.md describes the format.</summary>
 internal sealed record DiagnosisScenario
 {
     public required string Description { get; init; }

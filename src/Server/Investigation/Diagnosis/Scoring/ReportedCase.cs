@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Scoring;
 
-/// <summary>A failure that a user reported, as a JSON file. docs/diagnosis.md describes the format.</summary>
+/// <summary>A failure that a user reported, as a JSON file. docs/development/evaluation.md describes the format.</summary>
 internal sealed record ReportedCase
 {
     public required ReportedQuestion Diagnose { get; init; }

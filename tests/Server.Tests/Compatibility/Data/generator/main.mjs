@@ -39,7 +39,7 @@ import {
 import { createSmartHomeData } from './smartHome.mjs'
 import { startSshServer } from './sshServer.mjs'
 
-/** The data format; see docs/compatibility.md. */
+/** The data format; see docs/development/compatibility.md. */
 const FORMAT = 2
 
 const sha256 = (bytes) => createHash('sha256').update(bytes).digest('hex')
