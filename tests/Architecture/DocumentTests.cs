@@ -1,12 +1,23 @@
 using System.Text.RegularExpressions;
 using Jarvis.Server.Cli;
+using Jarvis.Server.Platform.Configuration;
+using Microsoft.Extensions.Configuration;
 
 namespace Jarvis.Architecture;
 
-/// <summary>Checks that the links, paths, flags and commands in the docs exist.</summary>
+/// <summary>Checks that the links, paths, commands, settings and labels in the docs exist.</summary>
 public sealed partial class DocumentTests
 {
     private static readonly string[] Scripts = ["run.sh", "test.sh", "bench/run.sh"];
+
+    /// <summary>The files that declare the second step of a menu path, by its first step.</summary>
+    private static readonly Dictionary<string, string[]> Menus = new(StringComparer.Ordinal)
+    {
+        ["Settings"] = ["web/src/app/pages/settings/sections.ts", "web/src/app/pages/settings/sectionGroups.ts"],
+        ["Automation"] = ["web/src/features/automation/tabs.ts"],
+        ["Backups"] = ["web/src/features/backups/backupTabs.ts"],
+        ["Updates"] = ["web/src/features/updates/tabs.ts"],
+    };
 
     private static IReadOnlyList<string> Documents =>
         [
@@ -15,6 +26,26 @@ public sealed partial class DocumentTests
                 .Select(Repository.RelativePath)
                 .Order(StringComparer.Ordinal),
             .. Repository.Files("docs", ".md"),
+        ];
+
+    private static IReadOnlyList<string> WebSources =>
+        [
+            .. from file in Repository.Files("web/src", ".ts", ".tsx")
+            where !file.Contains(".test.", StringComparison.Ordinal)
+            where !file.Contains(".gen.", StringComparison.Ordinal)
+            select file,
+        ];
+
+    private static IReadOnlyList<string> ProductSources =>
+        [
+            // The first line of the inventory is a stored format, and keeps the former path of its page.
+            .. Repository.CSharp("src").Where(file => !file.EndsWith("/DataInventory.cs", StringComparison.Ordinal)),
+            .. WebSources,
+            .. Repository.Files("packaging", ".sh"),
+            .. Scripts,
+            "web/index.html",
+            "install.sh",
+            "compose.yaml",
         ];
 
     [Fact]
@@ -29,6 +60,37 @@ public sealed partial class DocumentTests
             where !LinkExists(document, target)
             select $"{document}: {target}"
         );
+
+    [Fact]
+    public void Every_page_that_the_product_names_exists() =>
+        Expect.None(
+            from file in ProductSources
+            from Match path in PagePath.Matches(Repository.Text(file))
+            where !LinkExists("README.md", path.Value)
+            select $"{file}: {path.Value}"
+        );
+
+    [Fact]
+    public void Every_link_from_the_dashboard_into_the_manual_has_a_target() =>
+        Expect.None(
+            from file in WebSources
+            from Match url in ManualUrl.Matches(Repository.Text(file))
+            let page = url.Groups["id"].Value.Replace("--", "/", StringComparison.Ordinal)
+            where !LinkExists("README.md", $"docs/{page}.md{url.Groups["anchor"].Value}")
+            select $"{file}: {url.Value}"
+        );
+
+    [Fact]
+    public void Every_page_is_in_the_table_of_contents()
+    {
+        var contents = Repository.Text("docs/README.md");
+        Expect.None(
+            from page in Repository.Files("docs", ".md")
+            where page != "docs/README.md" && !page.Contains("/decisions/", StringComparison.Ordinal)
+            where !contents.Contains($"({page["docs/".Length..]})", StringComparison.Ordinal)
+            select page
+        );
+    }
 
     [Fact]
     public void Every_path_in_backticks_exists() =>
@@ -54,7 +116,7 @@ public sealed partial class DocumentTests
     [Fact]
     public void Every_run_script_flag_is_in_the_command_reference()
     {
-        var guide = Repository.Text("docs/commands.md");
+        var guide = Repository.Text("docs/reference/commands.md");
         Assert.All(GetFlags("run.sh"), flag => Assert.Contains($"`{flag}", guide, StringComparison.Ordinal));
     }
 
@@ -68,9 +130,7 @@ public sealed partial class DocumentTests
                 .Value.Split(' ', StringSplitOptions.RemoveEmptyEntries)
                 .TakeWhile(w => w != "#")
                 .ToArray()
-            let verb = CliCommands.All.FirstOrDefault(v =>
-                words.Take(v.Name.Split(' ').Length).SequenceEqual(v.Name.Split(' '))
-            )
+            let verb = FindCommand(words)
             let error = words is ["--help"] ? null
             : verb is null ? "no such command"
             : CommandLine
@@ -81,9 +141,20 @@ public sealed partial class DocumentTests
         );
 
     [Fact]
+    public void Every_command_in_a_sentence_exists_with_its_options() =>
+        Expect.None(
+            from document in Documents
+            from Match mention in JarvisMention.Matches(Repository.Text(document))
+            let words = mention.Groups["words"].Value.Split(' ')
+            let command = FindCommand(words)
+            where command is null || !HasOptions(command, mention.Value)
+            select $"{document}: {mention.Value}"
+        );
+
+    [Fact]
     public void Every_command_is_in_the_command_reference()
     {
-        var guide = Repository.Text("docs/commands.md");
+        var guide = Repository.Text("docs/reference/commands.md");
         Assert.All(CliCommands.All.Where(v => v.Name != "serve"), commandDefinition =>
             Assert.Contains($"./jarvis {commandDefinition.Name}", guide, StringComparison.Ordinal)
         );
@@ -94,9 +165,101 @@ public sealed partial class DocumentTests
     public void Every_decision_is_listed_in_the_architecture()
     {
         var page = Repository.Text("ARCHITECTURE.md");
-        Assert.All(Repository.Files("docs/decisions", ".md"), decision =>
+        Assert.All(Repository.Files("docs/development/decisions", ".md"), decision =>
             Assert.Contains($"({decision})", page, StringComparison.Ordinal)
         );
+    }
+
+    [Fact]
+    public void Every_named_setting_exists()
+    {
+        var classes = SettingsClass.Discover(typeof(CliCommands).Assembly);
+        var catalog = new SettingsCatalog(classes);
+        Expect.None(
+            from document in Documents
+            from Match setting in SettingName.Matches(Repository.Text(document))
+            let key = setting.Groups["key"].Value.Replace("__", ":", StringComparison.Ordinal)
+            where catalog.Find(key) is null && !classes.Any(settings => settings.Section == key)
+            select $"{document}: {key}"
+        );
+    }
+
+    [Fact]
+    public void Every_example_of_a_configuration_file_loads()
+    {
+        var examples = (
+            from document in Documents
+            from Match block in JsonBlock.Matches(Repository.Text(document))
+            let json = block.Groups["json"].Value
+            where StartsWithSection.IsMatch(json)
+            select (Document: document, Json: json)
+        ).ToList();
+
+        Assert.NotEmpty(examples);
+        Expect.None(
+            from example in examples
+            from problem in FindConfigurationProblems(example.Json)
+            select $"{example.Document}: {problem}"
+        );
+    }
+
+    [Fact]
+    public void Every_label_in_bold_is_in_the_dashboard()
+    {
+        var source = Whitespace.Replace(string.Concat(WebSources.Select(Repository.Text)), " ");
+        Expect.None(
+            from path in FindMenuPaths()
+            from label in path.Labels
+            where !source.Contains(label.TrimEnd('…'), StringComparison.Ordinal)
+            select $"{path.Document}: {label}"
+        );
+    }
+
+    [Fact]
+    public void Every_menu_path_leads_to_a_section_or_tab() =>
+        Expect.None(
+            from path in FindMenuPaths()
+            where path.Labels.Length > 1 && Menus.ContainsKey(path.Labels[0])
+            let declarations = string.Concat(Menus[path.Labels[0]].Select(Repository.Text))
+            where !declarations.Contains($"title: '{path.Labels[1]}'", StringComparison.Ordinal)
+            select $"{path.Document}: {string.Join(" → ", path.Labels)}"
+        );
+
+    /// <summary>Returns the bold text for users, split at its arrows. Text that ends in punctuation is emphasis.</summary>
+    private static IEnumerable<(string Document, string[] Labels)> FindMenuPaths() =>
+        from document in Repository.Files("docs/guide", ".md").Concat(Repository.Files("docs/reference", ".md"))
+        from Match bold in Bold.Matches(Repository.Text(document))
+        let text = Whitespace.Replace(bold.Groups["text"].Value, " ")
+        where !text.EndsWith('.') && !text.EndsWith(':')
+        select (document, text.Split(" → "));
+
+    private static List<string> FindConfigurationProblems(string json)
+    {
+        var folder = Directory.CreateTempSubdirectory("jarvis-example-");
+        try
+        {
+            File.WriteAllText(Path.Combine(folder.FullName, "appsettings.json"), json);
+            var loader = new ConfigurationLoader(folder.FullName, new Dictionary<string, string>());
+            var loaded = loader.Load([], "Production");
+            var configuration = new ConfigurationBuilder().AddInMemoryCollection(loaded.Values).Build();
+            var validator = new SettingsValidator(configuration, typeof(CliCommands).Assembly);
+            return [.. validator.GetErrors(), .. validator.FindUnknownSettings(loaded.Variables, loaded.Declared)];
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    private static CommandDefinition? FindCommand(string[] words) =>
+        CliCommands.All.FirstOrDefault(command =>
+            words.Take(command.Name.Split(' ').Length).SequenceEqual(command.Name.Split(' '))
+        );
+
+    private static bool HasOptions(CommandDefinition command, string text)
+    {
+        var options = Flag.Matches(command.Help).Select(option => option.Value).ToList();
+        return Flag.Matches(text).All(option => options.Contains(option.Value));
     }
 
     private static bool LinkExists(string document, string target)
@@ -140,8 +303,33 @@ public sealed partial class DocumentTests
     [GeneratedRegex(@"(?<![\w/])(\./)?(?<script>(bench/)?run\.sh|test\.sh)(?<arguments>( +[^ `|]+)*)")]
     private static partial Regex Command { get; }
 
-    [GeneratedRegex(@"^(\./|ExecStart=/opt/jarvis/)jarvis (?<words>.+)$", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^(\./|ExecStart=/opt/jarvis/|[^`\n]* -- )?jarvis (?<words>.+)$", RegexOptions.Multiline)]
     private static partial Regex JarvisLine { get; }
+
+    [GeneratedRegex(@"`(\./)?jarvis (?<words>[a-z][^`\n]*)`")]
+    private static partial Regex JarvisMention { get; }
+
+    [GeneratedRegex(@"(?<![\w/])docs/[\w/-]+\.md(#[\w-]+)?")]
+    private static partial Regex PagePath { get; }
+
+    [GeneratedRegex(@"(?<![\w.])/manual/(?<id>[\w-]+)(?<anchor>#[\w-]+)?")]
+    private static partial Regex ManualUrl { get; }
+
+    [GeneratedRegex(@"(`(?<key>[A-Z][a-z]\w*(:\w+)+)[`=])|(\bJarvis__(?<key>\w+))")]
+    private static partial Regex SettingName { get; }
+
+    [GeneratedRegex(@"```jsonc?\n(?<json>[^`]+)```")]
+    private static partial Regex JsonBlock { get; }
+
+    // Requests and the settings of other programs start with a lower-case key.
+    [GeneratedRegex("^[^\"]*\"[A-Z]")]
+    private static partial Regex StartsWithSection { get; }
+
+    [GeneratedRegex(@"\*\*(?<text>[^*]+)\*\*")]
+    private static partial Regex Bold { get; }
+
+    [GeneratedRegex(@"\s+")]
+    private static partial Regex Whitespace { get; }
 
     [GeneratedRegex("--[a-z][a-z-]*")]
     private static partial Regex Flag { get; }
