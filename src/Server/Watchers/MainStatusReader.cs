@@ -4,7 +4,6 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Problems;
-using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
 
 namespace Jarvis.Server.Watchers;
@@ -17,7 +16,7 @@ internal sealed class MainStatusReader(
     EventLog events,
     NotificationEventConsumer consumer,
     NotificationOutbox outbox,
-    ChannelStore channels,
+    DeliveryHealth delivery,
     TimeProvider time
 )
 {
@@ -25,8 +24,7 @@ internal sealed class MainStatusReader(
     private const string StorageFault = "it cannot store alerts";
     private const string DeliveryFault = "it cannot deliver notifications";
 
-    /// <summary>Work that is overdue by this much has stalled.</summary>
-    private static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxDelay = DeliveryHealth.MaxDelay;
 
     public IReadOnlyList<string> ListUnpolledClusters() =>
         [.. clusters.All.Where(cluster => !cluster.Entry.Paused && !IsPolled(cluster)).Select(cluster => cluster.Key)];
@@ -62,21 +60,8 @@ internal sealed class MainStatusReader(
     private async Task<bool> IsDeliveringAsync(CancellationToken cancellationToken)
     {
         var unprocessed = await events.ReadAfterAsync(consumer.LastProcessedId, 1, cancellationToken);
-        if (unprocessed.Any(row => time.GetUtcNow() - row.At > MaxDelay))
-        {
-            return false;
-        }
-
-        if (await outbox.GetTimeUntilNextAsync(cancellationToken) < -MaxDelay)
-        {
-            return false;
-        }
-
-        // One failing channel is no reason for a takeover while another one works.
-        return await outbox.GetNewestFailureAsync(cancellationToken) is not { } failedSince
-            || (await channels.ReadAsync(cancellationToken)).Any(channel =>
-                channel.LastAttempt is { Accepted: true } attempt && attempt.At >= failedSince
-            );
+        return !unprocessed.Any(row => time.GetUtcNow() - row.At > MaxDelay)
+            && await delivery.IsDeliveringAsync(cancellationToken);
     }
 
     private async Task<IReadOnlyList<MainAlert>> ListAlertsAsync(CancellationToken cancellationToken)

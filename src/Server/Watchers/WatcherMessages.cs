@@ -32,6 +32,10 @@ public sealed record WatcherCheckIn
     [MaxLength(64)]
     public string? AbsenceId { get; init; }
 
+    /// <summary>Why the watcher cannot send alerts: <c>storage</c> or <c>delivery</c>. Null if it knows of no fault.</summary>
+    [MaxLength(32)]
+    public string? Fault { get; init; }
+
     /// <summary>The clusters that the watcher polls, by key: the error of the last poll, or an empty string.</summary>
     [Required, MaxLength(ClusterRegistry.MaxClusters)]
     public required IReadOnlyDictionary<string, string> Clusters { get; init; }

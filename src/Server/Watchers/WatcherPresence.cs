@@ -2,8 +2,13 @@ using System.Collections.Concurrent;
 
 namespace Jarvis.Server.Watchers;
 
-/// <summary>A watcher's latest check-in.</summary>
-internal sealed record WatcherContact(DateTimeOffset At, string? Address, WatcherCheckIn CheckIn);
+/// <summary>A watcher's latest check-in, and since when its check-ins have reported a fault.</summary>
+internal sealed record WatcherContact(
+    DateTimeOffset At,
+    string? Address,
+    WatcherCheckIn CheckIn,
+    DateTimeOffset? FaultSince
+);
 
 /// <summary>Remembers the latest check-in of each watcher since the server started.</summary>
 internal sealed class WatcherPresence(TimeProvider time)
@@ -18,8 +23,12 @@ internal sealed class WatcherPresence(TimeProvider time)
 
     public bool IsOnline(WatcherContact contact) => time.GetUtcNow() - contact.At <= MaxOnlineAge;
 
-    public void Record(Guid id, string? address, WatcherCheckIn checkIn) =>
-        _contacts[id] = new(time.GetUtcNow(), address, checkIn);
+    public void Record(Guid id, string? address, WatcherCheckIn checkIn)
+    {
+        var now = time.GetUtcNow();
+        DateTimeOffset? faultSince = checkIn.Fault is null ? null : Find(id)?.FaultSince ?? now;
+        _contacts[id] = new(now, address, checkIn, faultSince);
+    }
 
     public void Remove(Guid id) => _contacts.TryRemove(id, out _);
 }

@@ -16,15 +16,17 @@ internal sealed class WatcherViewFactory(WatcherStore store, WatcherPresence pre
         var contact = presence.Find(watcher.Id);
         var current = contact is not null && presence.IsOnline(contact) ? contact.CheckIn : null;
         var offlineState = watcher.SilentSince is null ? WatcherState.Waiting : WatcherState.Silent;
+        var onlineState = current?.Fault is null ? WatcherState.Online : WatcherState.Failing;
         return new(
             watcher.Id,
             watcher.Name,
-            current is null ? offlineState : WatcherState.Online,
+            current is null ? offlineState : onlineState,
             watcher.PairedAt,
             contact?.At,
             contact?.Address,
             contact is null ? null : PlainText.Shown(contact.CheckIn.Version, MaxVersionLength),
-            [.. pairing.WatchableClusters.Select(cluster => Describe(cluster, watcher, current))]
+            [.. pairing.WatchableClusters.Select(cluster => Describe(cluster, watcher, current))],
+            current?.Fault is { } fault ? WatcherFault.Describe(fault) : null
         );
     }
 

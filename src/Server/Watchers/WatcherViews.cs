@@ -16,9 +16,12 @@ public enum WatcherState
 
     /// <summary>The watcher has not checked in for ten minutes, which is reported as a problem.</summary>
     Silent,
+
+    /// <summary>The watcher checks in, but cannot send alerts.</summary>
+    Failing,
 }
 
-/// <summary>A paired watcher. <c>lastSeenAt</c>, <c>address</c> and <c>version</c> are null until it checks in after a start of Jarvis.</summary>
+/// <summary>A paired watcher. <c>lastSeenAt</c>, <c>address</c> and <c>version</c> are null until it checks in after a start of Jarvis. <c>fault</c> is why a failing watcher cannot send.</summary>
 public sealed record WatcherView(
     Guid Id,
     string Name,
@@ -27,7 +30,8 @@ public sealed record WatcherView(
     DateTimeOffset? LastSeenAt,
     string? Address,
     string? Version,
-    IReadOnlyList<WatcherClusterView> Clusters
+    IReadOnlyList<WatcherClusterView> Clusters,
+    string? Fault
 );
 
 /// <summary>A cluster as one watcher sees it.</summary>

@@ -17,12 +17,14 @@ internal static class WatchersSetup
             .AddSingleton<WatcherPairingService>()
             .AddSingleton<WatcherViewFactory>()
             .AddSingleton<WatcherSettingsReader>()
+            .AddSingleton<DeliveryHealth>()
             .AddSingleton<MainStatusReader>()
             .AddSingleton<CheckInService>()
             .AddSingleton<PlannedAbsence>()
             .AddHostedService(services => services.GetRequiredService<PlannedAbsence>())
             .AddWorker<MainLocationWorker>()
-            .AddWorker<SilentWatcherMonitor>();
+            .AddWorker<SilentWatcherMonitor>()
+            .AddWorker<FailingWatcherMonitor>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, WatchersJson.Default)
         );

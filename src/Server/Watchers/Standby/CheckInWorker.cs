@@ -10,6 +10,7 @@ internal sealed partial class CheckInWorker(
     SettingsCopy settings,
     WatchedClusters clusters,
     TakeoverCoordinator takeover,
+    WatcherFaultReader faults,
     IHostApplicationLifetime lifetime,
     ILogger<CheckInWorker> log,
     WorkerSupervisor supervisor
@@ -57,6 +58,7 @@ internal sealed partial class CheckInWorker(
             SettingsVersion = settings.Version,
             AbsenceId = states.Current.Absence?.Id,
             Clusters = clusters.DescribePolls(),
+            Fault = await faults.ReadAsync(cancellationToken),
         };
         WatcherCheckInResponse response;
         try

@@ -74,6 +74,8 @@ internal static class StandbySetup
             .AddSingleton<OutageReporter>()
             .AddSingleton<AlertRelay>()
             .AddSingleton<TakeoverCoordinator>()
+            .AddSingleton<DeliveryHealth>()
+            .AddSingleton<WatcherFaultReader>()
             .AddWorker<CheckInWorker>()
             .AddWorker<WatcherReminderWorker>();
         return builder;

@@ -53,6 +53,9 @@ internal sealed class WatchStateStore(WatcherFiles files)
         set;
     }
 
+    /// <summary>Whether the latest write failed. The state is written once a minute, so this also probes the disk.</summary>
+    public bool HasFailedSave { get; private set; }
+
     /// <summary>Saves a changed state. Its times change with every check-in, so they are saved once a minute.</summary>
     public void SaveChanges()
     {
@@ -71,7 +74,10 @@ internal sealed class WatchStateStore(WatcherFiles files)
     {
         if (Differs(Current))
         {
+            // Stays set if the write throws.
+            HasFailedSave = true;
             files.Save(Current);
+            HasFailedSave = false;
             _saved = Current;
         }
     }

@@ -7,6 +7,7 @@ const stateBadges: Readonly<Record<WatcherState, { readonly label: string; reado
   online: { label: 'Online', tone: 'ok' },
   waiting: { label: 'Not connected', tone: 'warn' },
   silent: { label: 'Silent', tone: 'bad' },
+  failing: { label: 'Cannot send', tone: 'bad' },
 }
 
 function describeGap({ name, tokenId, error }: WatcherClusterView): string | null {
@@ -24,12 +25,13 @@ export function WatcherRow({
   readonly onRemove: () => void
 }) {
   const badge = stateBadges[watcher.state]
+  const isConnected = watcher.state === 'online' || watcher.state === 'failing'
   const polled = watcher.clusters.filter((cluster) => cluster.isPolled).map((cluster) => cluster.name)
   const details = [
     watcher.address,
     watcher.version && `Version ${watcher.version}`,
     polled.length > 0 && `Polls ${polled.join(', ')}`,
-    watcher.state !== 'online' && watcher.lastSeenAt && `Last seen ${formatTimestamp(watcher.lastSeenAt)}`,
+    !isConnected && watcher.lastSeenAt && `Last seen ${formatTimestamp(watcher.lastSeenAt)}`,
     `Paired ${formatTimestamp(watcher.pairedAt)}`,
   ]
   const gaps = watcher.clusters.map((cluster) => ({ key: cluster.key, text: describeGap(cluster) }))
@@ -39,6 +41,7 @@ export function WatcherRow({
         <b>{watcher.name}</b>
         <Badge tone={badge.tone}>{badge.label}</Badge>
         <span className="row-description">{details.filter(Boolean).join(' · ')}</span>
+        {watcher.fault && <span className="row-description text-warn">{watcher.fault}</span>}
         {gaps
           .filter(({ text }) => text !== null)
           .map(({ key, text }) => (

@@ -13,6 +13,7 @@ const watcher: WatcherView = {
   lastSeenAt: '2026-01-03T10:00:00Z',
   address: '192.0.2.7',
   version: '0.1.0',
+  fault: null,
   clusters: [
     { key: 'lab', name: 'Lab', tokenId: 'jarvis-watcher@pve!w1', isPolled: true, error: null },
     {
@@ -94,4 +95,14 @@ it('names the clusters that a watcher does not poll, and its tokens before it is
   clickButton('Remove watcher')
 
   expect(await screen.findByText('No watchers')).toBeTruthy()
+})
+
+it('shows why a watcher cannot send instead of showing it as online', async () => {
+  const fault = 'No notification channel accepts its messages.'
+  mockFetch({ 'GET /api/watchers': { status: 200, body: [{ ...watcher, state: 'failing', fault }] } })
+  renderWithProviders(<WatcherSettings />)
+
+  await screen.findByText(fault)
+  expect(screen.getByText('Cannot send')).toBeTruthy()
+  expect(screen.queryByText('Online')).toBeNull()
 })
