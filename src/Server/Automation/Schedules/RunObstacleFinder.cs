@@ -1,4 +1,5 @@
 using Jarvis.Safety;
+using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
@@ -11,6 +12,7 @@ internal sealed class RunObstacleFinder(
     SafetyKernel kernel,
     LiveClusters clusters,
     BackupJobTimetable timetable,
+    PowerSequenceStore sequences,
     TimeProvider time
 )
 {
@@ -28,6 +30,26 @@ internal sealed class RunObstacleFinder(
         && (header.ObservedAt is null || header.UnreachableSince is not null)
             ? new("The cluster is not responding.")
             : null;
+
+    /// <summary>
+    /// Finds a shutdown of the cluster, or of a guest's node, whose start has not ended. A scheduled start would undo
+    /// it, and a backup would lock a guest that must stop.
+    /// </summary>
+    public async Task<RunObstacle?> FindShutdownAsync(
+        string key,
+        ActionGuests? found,
+        CancellationToken cancellationToken
+    )
+    {
+        // After an incomplete start, the rest of the cluster must not wait for a node that may never return.
+        var shutdown = (await sequences.ListAsync(key, cancellationToken)).Find(sequence =>
+            sequence.State is not (PowerSequenceState.Incomplete or PowerSequenceState.Completed)
+            && (sequence.Node is null || found?.Guests.Any(guest => guest.Node == sequence.Node) is true)
+        );
+        return shutdown is null
+            ? null
+            : new($"The start after the shutdown of {shutdown.GetSubject()} has not finished.", IsWork: true);
+    }
 
     /// <summary>Finds work in progress on the guests: an action in Jarvis or a task in Proxmox.</summary>
     public async Task<RunObstacle?> FindWorkAsync(

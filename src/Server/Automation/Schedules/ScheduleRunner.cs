@@ -206,6 +206,11 @@ internal sealed partial class ScheduleRunner(
                 : new($"A scheduled “{ToolTitles.Describe(blocker.Run.Tool)}” comes first.", IsWork: true);
         }
 
+        if (await obstacles.FindShutdownAsync(run.Cluster, found, cancellationToken) is { } shutdown)
+        {
+            return shutdown;
+        }
+
         if (obstacles.FindUnreadCluster(run.Cluster) is { } unread)
         {
             return isLastAttempt ? null : unread;
