@@ -151,7 +151,7 @@ internal static partial class SensorReportParser
             : SensorText.ToNumber(reading?.Groups["watts"].Value, 1, MaxWatts);
     }
 
-    /// <summary>Some controllers report a fan that stands still as "No Reading", like an empty header.</summary>
+    /// <summary>"No Reading" is unknown, not 0 RPM: a controller that is being reset reports it for every fan.</summary>
     private static List<FanSample> ParseIpmiFans(IEnumerable<string> lines)
     {
         var fans =
@@ -162,7 +162,7 @@ internal static partial class SensorReportParser
             select new FanSample(
                 $"ipmi-fan-{number}",
                 SensorText.ToName(match.Groups["name"].Value) ?? $"Fan {number}",
-                match.Groups["rpm"].Success ? SensorText.ToRpm(match.Groups["rpm"].Value) : 0
+                match.Groups["rpm"].Success ? SensorText.ToRpm(match.Groups["rpm"].Value) : null
             );
         return [.. fans.DistinctBy(fan => fan.Id).Take(MaxFans)];
     }

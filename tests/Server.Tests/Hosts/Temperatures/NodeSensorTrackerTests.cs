@@ -151,7 +151,22 @@ public sealed class NodeSensorTrackerTests
             .Ipmi!;
 
         Assert.Null(ipmi.Watts);
-        Assert.Equal(["FAN1 3400", "FAN2 0"], ipmi.Fans.Select(fan => $"{fan.Name} {fan.Rpm}"));
+        Assert.Equal(["FAN1 3400", "FAN2 "], ipmi.Fans.Select(fan => $"{fan.Name} {fan.Rpm}"));
+    }
+
+    [Theory]
+    [InlineData("No Reading", SensorState.Unknown)]
+    [InlineData("0 RPM", SensorState.Stopped)]
+    public void An_IPMI_fan_has_stopped_only_if_that_was_measured(string reading, SensorState state)
+    {
+        Assert.Equal(SensorState.Ok, PollFan("3400 RPM").State);
+
+        Assert.Equal(state, PollFan(reading).State);
+
+        SensorReading PollFan(string value) =>
+            Enumerable.Range(0, 4).Select(_ => Poll($"ipmi-fan FAN1 | 41h | ok | 29.1 | {value}\nipmi ok\n")).ToList()[
+                ^1
+            ];
     }
 
     [Fact]
