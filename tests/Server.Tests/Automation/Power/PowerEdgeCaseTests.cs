@@ -1,5 +1,6 @@
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Automation.RollingUpdates;
+using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Compatibility.Api;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Watchers;
@@ -47,6 +48,44 @@ public sealed class PowerEdgeCaseTests
         Assert.Contains("Could not suspend HA", (await rig.FindSequenceAsync())?.Message, StringComparison.Ordinal);
         Assert.Equal(rig.Before, SimulatedState.Describe(rig.Simulator));
         Assert.Null(rig.Services.GetRequiredService<PlannedAbsence>().Current);
+    }
+
+    [Theory]
+    [InlineData("8", 1)]
+    [InlineData(null, 0)]
+    public async Task The_LRM_of_a_node_with_HA_guests_is_restarted_unless_HA_is_disarmed(string? version, int restarts)
+    {
+        await using var rig = await PowerRig.StartAsync(version: version);
+        var start = rig.Tools.GetNow();
+
+        await rig.CompleteAsync("shutdown_cluster");
+        await rig.CompleteAsync("start_cluster");
+
+        Assert.Empty((await rig.AssertAllComesBackAsync()).ShutdownProblems);
+        var tasks = await rig.Tools.GetTasksAsync("pve1", "srvrestart", start);
+        Assert.Equal(
+            Enumerable.Repeat("pve-ha-lrm", restarts),
+            tasks.Select(task => task.GetProperty("id").GetString()!)
+        );
+        Assert.Empty(await rig.Tools.GetTasksAsync("pve2", "srvrestart", start));
+    }
+
+    [Fact]
+    public async Task A_watchdog_that_cannot_be_released_is_named_and_the_shutdown_continues()
+    {
+        await using var rig = await PowerRig.StartAsync(version: "8");
+        await rig.Tools.FaultAsync(
+            "errors",
+            "*",
+            ("path", "/nodes/pve1/services/pve-ha-lrm/restart"),
+            ("status", "403")
+        );
+
+        await rig.CompleteAsync("shutdown_cluster");
+
+        var problem = Assert.Single((await rig.FindSequenceAsync())!.ShutdownProblems);
+        Assert.StartsWith("Could not release the HA watchdog of pve1", problem, StringComparison.Ordinal);
+        SimulatedState.AssertShutDownInOrder(rig.Simulator);
     }
 
     [Fact]

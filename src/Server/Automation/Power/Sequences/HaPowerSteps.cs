@@ -41,6 +41,37 @@ internal static class HaPowerSteps
         }
     }
 
+    /// <summary>
+    /// Restarts the active LRMs whose resources are all ignored. Such an LRM keeps its watchdog for ten more minutes, and
+    /// a node that powers off stops its guests before its LRM. A guest that is still stopping a minute after quorum is
+    /// lost would therefore get the node reset. A restart closes the watchdog, and the new LRM stays idle.
+    /// </summary>
+    public static async Task ReleaseWatchdogsAsync(PowerSession session, CancellationToken cancellationToken)
+    {
+        // A single node keeps its quorum while it stops, and disarming releases the watchdogs.
+        if (session.Sequence.Node is not null || session.Sequence.Nodes.Count < 2 || session.Sequence.IsHaDisarmed)
+        {
+            return;
+        }
+
+        var rows = await session.Client.GetHaStatusNowAsync(cancellationToken);
+        var nodes = rows.Where(row =>
+                row.Type == "lrm" && row.Status?.Contains("(active", StringComparison.Ordinal) is true
+            )
+            .Select(row => row.Node)
+            .OfType<string>()
+            .Where(node => !rows.Any(row => IsManaged(row) && row.Node == node));
+        await Task.WhenAll(
+            nodes.Select(node =>
+                session.TryAsync($"release the HA watchdog of {node}", () =>
+                    RestartLrmAsync(session, node, cancellationToken)
+                )
+            )
+        );
+    }
+
+    public static bool SupportsDisarming(IReadOnlyList<HaStatusRow> rows) => GetArmedState(rows) is not null;
+
     /// <summary>Records the state of guests that are about to be stopped through HA, which sets it to stopped.</summary>
     public static async Task RecordAsync(PowerSession session, CancellationToken cancellationToken)
     {
@@ -121,6 +152,32 @@ internal static class HaPowerSteps
             Timeout,
             cancellationToken
         );
+    }
+
+    private static async Task RestartLrmAsync(PowerSession session, string node, CancellationToken cancellationToken)
+    {
+        var upid = await session.Client.ControlServiceAsync(
+            node,
+            "pve-ha-lrm",
+            ServiceAction.Restart,
+            cancellationToken
+        );
+        TaskState? task = null;
+        await session.WaitUntilAsync(
+            async () =>
+            {
+                task = await session.Client.GetTaskStateAsync(upid, cancellationToken);
+                return task.Status == "stopped";
+            },
+            Timeout,
+            cancellationToken
+        );
+        if (TaskResult.OutcomeOf(task?.ExitStatus) is not (TaskOutcome.Ok or TaskOutcome.Warnings))
+        {
+            throw new TaskFailedException(
+                task?.ExitStatus ?? $"pve-ha-lrm did not restart within {Timeout.TotalSeconds:0} s"
+            );
+        }
     }
 
     private static Task SaveStatesAsync(PowerSession session, List<HaStatusRow> resources)

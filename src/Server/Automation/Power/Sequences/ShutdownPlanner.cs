@@ -141,6 +141,7 @@ internal sealed class ShutdownPlanner(
             (survey.Guests.Count > 0, "/vms", "VM.PowerMgmt"),
             (survey.Guests.Count > 0, "/vms", "VM.Config.Options"),
             (HasHaGuests(cluster, survey.Nodes.Select(node => node.Name)), "/", "Sys.Console"),
+            (await NeedsLrmRestartAsync(cluster, survey, cancellationToken), "/nodes", "Sys.Modify"),
             (survey.Ceph is { IsNooutSet: false }, "/", "Sys.Modify"),
         ];
         return requirements
@@ -153,6 +154,27 @@ internal sealed class ShutdownPlanner(
         // A privilege on nodes or guests can be granted on single ones, or through a pool.
         bool IsGranted(string path, string privilege) =>
             permissions.Any(entry => (path != "/" || entry.Key == "/") && entry.Value.ContainsKey(privilege));
+    }
+
+    /// <summary>Whether an HA watchdog could reset a node while the node stops a guest that Jarvis needs to the end.</summary>
+    private async Task<bool> NeedsLrmRestartAsync(
+        LiveCluster cluster,
+        ShutdownSurvey survey,
+        CancellationToken cancellationToken
+    )
+    {
+        var nodes = survey.Guests.Where(guest => guest.WasRunning && guest.StopsWithNode).Select(guest => guest.Node);
+        if (survey.Nodes.Count < 2 || !HasHaGuests(cluster, nodes))
+        {
+            return false;
+        }
+
+        var (rows, _) = await OptionalPlanRead.TryAsync(
+            resolver.GetClient(cluster).GetHaStatusNowAsync,
+            CheckTimeout,
+            cancellationToken
+        );
+        return rows is not null && !HaPowerSteps.SupportsDisarming(rows);
     }
 
     private static IEnumerable<string> DescribeOtherGuests(ShutdownSurvey survey, List<string> remaining)

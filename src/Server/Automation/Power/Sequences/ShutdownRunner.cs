@@ -49,6 +49,9 @@ internal sealed class ShutdownRunner(
 
         await session.BeginStepAsync(PowerSequenceStep.SuspendHa, "Suspending HA.", cancellationToken);
         await SuspendHaAsync(session, nodes, cancellationToken);
+        await session.TryAsync("release the HA watchdogs", () =>
+            HaPowerSteps.ReleaseWatchdogsAsync(session, cancellationToken)
+        );
 
         await session.BeginStepAsync(PowerSequenceStep.StopGuests, "Shutting down the guests.", cancellationToken);
         var changed = guests.FindAll(guest => StartAtBootSteps.NeedsChange(guest, all, session.Sequence.Node is null));
