@@ -31,6 +31,9 @@ internal sealed class PowerRig(ToolRig tools, NutRig? nut) : IAsyncDisposable
     /// <summary>The simulator's state when the rig was started.</summary>
     public IReadOnlyList<string> Before { get; private set; } = [];
 
+    /// <summary>The cluster whose sequences the rig reads.</summary>
+    public string ClusterKey { get; init; } = Key;
+
     public string UpsKey { get; private set; } = "";
 
     public IServiceProvider Services => tools.Cluster.Server.Services;
@@ -141,7 +144,9 @@ internal sealed class PowerRig(ToolRig tools, NutRig? nut) : IAsyncDisposable
 
     /// <summary>The newest sequence, or null.</summary>
     public async Task<PowerSequence?> FindSequenceAsync() =>
-        (await Services.GetRequiredService<PowerSequenceStore>().ListAsync(Key, ToolRig.Cancellation)).FirstOrDefault();
+        (
+            await Services.GetRequiredService<PowerSequenceStore>().ListAsync(ClusterKey, ToolRig.Cancellation)
+        ).FirstOrDefault();
 
     public Task WaitForStepAsync(PowerSequenceStep step) =>
         AdvanceUntilAsync(async () => (await FindSequenceAsync())?.Step == step);
@@ -151,7 +156,7 @@ internal sealed class PowerRig(ToolRig tools, NutRig? nut) : IAsyncDisposable
     {
         await AdvanceUntilAsync(async () =>
             (await FindSequenceAsync())?.State == state
-            && !Services.GetRequiredService<PowerSequenceTracker>().IsActive(Key)
+            && !Services.GetRequiredService<PowerSequenceTracker>().IsActive(ClusterKey)
         );
         return (await FindSequenceAsync())!;
     }
