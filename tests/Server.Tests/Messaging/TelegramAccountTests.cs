@@ -30,9 +30,18 @@ public sealed class TelegramAccountTests
         await rig.WaitForButtonsAsync(plan);
         await rig.AskAsync(Admin, "/help", "This chat is linked");
         Assert.Empty(rig.GetRuns());
+        Assert.Equal(["olga"], await ListSuspendedAsync());
 
         await (await SignInAsync(rig, "olga")).AddTotpAsync();
         await rig.AskAsync(Olga, "/help", "This chat is linked");
+        Assert.Empty(await ListSuspendedAsync());
+
+        async Task<List<string>> ListSuspendedAsync() =>
+            [
+                .. from link in (await rig.Lab.SendAsync(HttpMethod.Get, "/api/messenger/links")).EnumerateArray()
+                where link.GetProperty("isSuspended").GetBoolean()
+                select link.GetProperty("user").GetString()!,
+            ];
     }
 
     [Theory]

@@ -41,7 +41,8 @@ internal sealed class LinkService(
                 user.ChatId,
                 user.Link.ChatName,
                 user.Link.LinkedAt,
-                notified.Contains(user.ChatId)
+                notified.Contains(user.ChatId),
+                user.IsSuspended
             ),
         ];
     }

@@ -1,5 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
+import { Badge } from '../../components/Badge.tsx'
 import { EmptyState } from '../../components/EmptyState.tsx'
 import { Panel } from '../../components/Panel.tsx'
 import { QueryBoundary } from '../../components/QueryBoundary.tsx'
@@ -31,9 +32,15 @@ export function LinkList() {
                 <li key={link.user}>
                   <div className="row-main">
                     <b>{link.user}</b>
+                    {link.isSuspended && <Badge tone="warn">Suspended</Badge>}
                     <span className="row-description">
                       {link.chatName} · Chat ID {link.chatId} · Linked {formatTimestamp(link.linkedAt)}
                     </span>
+                    {link.isSuspended && (
+                      <span className="row-description">
+                        Messages and buttons do nothing until the user adds a second factor.
+                      </span>
+                    )}
                     {!link.getsNotifications && (
                       <span className="row-description">No notification channel sends to this chat.</span>
                     )}

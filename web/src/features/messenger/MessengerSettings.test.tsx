@@ -21,6 +21,7 @@ const link = {
   chatName: '@ann',
   linkedAt: '2026-06-01T12:00:00Z',
   getsNotifications: false,
+  isSuspended: false,
 }
 const unlinked = { botName: 'lab_bot', link: null }
 const noBot = { 'GET /api/messenger/link': ok({ botName: null, link: null }) }
@@ -58,6 +59,17 @@ it('shows why no messages arrive instead of saying that the chat is on', async (
   await screen.findByText('Telegram rejected the bot token.')
   await screen.findByText('No notification channel sends to this chat.')
   expect(screen.queryByText(/is on\.$/)).toBeNull()
+})
+
+it('marks only the links that are suspended', async () => {
+  mockFetch({
+    ...noBot,
+    'GET /api/messenger/settings': ok(on),
+    'GET /api/messenger/links': ok([link, { ...link, user: 'bob', isSuspended: true }]),
+  })
+  renderWithProviders(<MessengerSettings />)
+  const row = (await screen.findByText('Suspended')).closest('li')
+  expect(row?.textContent).toMatch(/^bob.*adds a second factor/)
 })
 
 it('shows a one-time code, or the reason why there is none', async () => {
