@@ -187,7 +187,7 @@ test('the Backups page lists guests without a backup first and backs one up', as
   await expect(statuses).toHaveText([...Array(4).fill('No backup'), ...Array(3).fill('Backed up')])
   await checkAccessibility(page, 'backups')
 
-  const row = findRow(page, 'cache')
+  const row = findRow(page, 'cache (103)')
   await row.getByRole('button', { name: 'Back up now' }).click()
   await page
     .getByRole('dialog')
