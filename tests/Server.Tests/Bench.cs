@@ -9,6 +9,9 @@ internal static class Bench
     /// <summary>True under <c>./test.sh --long</c>, which runs the full iteration counts.</summary>
     public static bool Long => Environment.GetEnvironmentVariable("JARVIS_LONG") == "1";
 
+    /// <summary>A command starts several processes, each of which can need minutes on a busy machine.</summary>
+    private static TimeSpan HangTimeout => TimeSpan.FromMinutes(Long ? 60 : 10);
+
     /// <summary>Runs a benchmark command and returns the JSON line that it prints.</summary>
     public static async Task<JsonElement> RunAsync(params string[] args)
     {
@@ -27,7 +30,7 @@ internal static class Bench
             var line = await bench
                 .StandardOutput.ReadLineAsync(cancellationToken)
                 .AsTask()
-                .WaitAsync(TimeSpan.FromSeconds(Long ? 3600 : 120), cancellationToken);
+                .WaitAsync(HangTimeout, cancellationToken);
             return JsonElement.Parse(
                 line ?? throw new InvalidOperationException($"The benchmark failed: {await errors}")
             );
