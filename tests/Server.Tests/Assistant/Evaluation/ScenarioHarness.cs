@@ -200,6 +200,7 @@ internal sealed partial class ScenarioHarness : IAsyncDisposable
         {
             if (IsBusy(await ReadStateAsync()))
             {
+                await Tools.Cluster.Server.Time.WaitUntilIdleAsync();
                 Tools.Cluster.Server.Time.Advance(Second);
             }
         }
