@@ -1,19 +1,17 @@
 using Jarvis.Server.Demo;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Platform.Workers;
-using Jarvis.Server.Ups.Nut;
 
 namespace Jarvis.Server.Ups;
 
-/// <summary>Polls every UPS as often as NUT's own monitor does, and updates the history and the alerts.</summary>
+/// <summary>Polls every UPS as often as NUT's own monitor does, and updates the alerts.</summary>
 internal sealed class UpsMonitor(
     UpsRegistry registry,
-    NutClient client,
+    UpsPoller poller,
     DemoSimulator demo,
     UpsHistoryService history,
     AlertStore alerts,
     AlertReconciler reconciler,
-    TimeProvider time,
     WorkerSupervisor supervisor
 ) : PeriodicWorker(supervisor, "UPS monitoring")
 {
@@ -31,8 +29,7 @@ internal sealed class UpsMonitor(
         await _pollLock.WaitAsync(cancellationToken);
         try
         {
-            await registry.LoadAsync(cancellationToken);
-            await Task.WhenAll(registry.Entries.Select(entry => PollAsync(entry, cancellationToken)));
+            await poller.PollAsync(cancellationToken);
             await UpdateAlertsAsync(cancellationToken);
         }
         finally
@@ -73,37 +70,6 @@ internal sealed class UpsMonitor(
 
         Wake();
     }
-
-    private async Task PollAsync(MonitoredUps entry, CancellationToken cancellationToken)
-    {
-        UpsStatus status;
-        try
-        {
-            var variables = await ReadAsync(entry.Connection, cancellationToken);
-            status = UpsStatusFactory.FromVariables(entry.Status, variables, time.GetUtcNow());
-        }
-        catch (NutException e)
-        {
-            status = UpsStatusFactory.FromError(entry.Status, e.Message, time.GetUtcNow());
-        }
-
-        if (registry.TryRecord(entry, status))
-        {
-            history.Record(status, time.GetUtcNow());
-        }
-    }
-
-    private async Task<IReadOnlyDictionary<string, string>> ReadAsync(
-        UpsConnection connection,
-        CancellationToken cancellationToken
-    ) =>
-        connection.IsDemo
-            ? demo.ReadUps() ?? throw new NutException("The simulated UPS does not respond.")
-            : await client.ReadVariablesAsync(
-                new(connection.Host, connection.Port),
-                connection.UpsName,
-                cancellationToken
-            );
 
     private async Task UpdateAlertsAsync(CancellationToken cancellationToken)
     {

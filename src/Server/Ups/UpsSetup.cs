@@ -22,5 +22,6 @@ internal static class UpsSetup
             .AddSingleton<UpsHistoryService>()
             .AddSingleton<IGaugeSource, UpsGaugeSource>()
             .AddSingleton<ISharedPowerSource, UpsPowerSource>()
+            .AddSingleton<UpsPoller>()
             .AddWorker<UpsMonitor>();
 }

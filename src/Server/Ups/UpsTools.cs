@@ -12,7 +12,7 @@ namespace Jarvis.Server.Ups;
 [RequiresIntegration(Integration.Ups)]
 internal sealed class UpsTools(
     IUpsStatusSource source,
-    UpsMonitor monitor,
+    UpsPoller poller,
     UpsHistoryService history,
     TimeProvider time
 )
@@ -45,7 +45,7 @@ internal sealed class UpsTools(
         await source.LoadAsync(cancellationToken);
         if (source.All.Any(status => status.State is UpsState.Unknown))
         {
-            await monitor.PollAsync(cancellationToken);
+            await poller.PollAsync(cancellationToken);
         }
 
         List<UpsReport> reports = [];
