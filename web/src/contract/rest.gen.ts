@@ -3734,6 +3734,87 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/clusters/{key}/nodes/{node}/sensors": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** A node's temperatures, fans and power, from the last poll. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                    readonly node: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["NodeSensors"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/clusters/{key}/nodes/{node}/sensors/{sensor}/history": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** A sensor's values in the last hours. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly hours?: number | null;
+                };
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                    readonly node: string;
+                    readonly sensor: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["SensorHistory"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/tools": {
         readonly parameters: {
             readonly query?: never;
@@ -5638,6 +5719,220 @@ export interface paths {
         readonly put?: never;
         readonly post?: never;
         readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/power": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Returns a cluster's power plan and its latest shutdowns. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["PowerOverview"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/power/readiness": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Returns the shutdown order, its duration, and who wakes the first node. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["PowerReadiness"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/power/order": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        /** Saves the shutdown order. */
+        readonly put: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["ShutdownSettingsInput"];
+                };
+            };
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/power/plan": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post?: never;
+        /** Deletes the power plan and revokes its approval. */
+        readonly delete: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        readonly options?: never;
+        readonly head?: never;
+        /** Arms the power plan, or sets it to report only. */
+        readonly patch: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["PowerPlanModeRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        readonly trace?: never;
+    };
+    readonly "/api/power/sequences/{id}": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post?: never;
+        /** Closes an unfinished shutdown without restoring anything. */
+        readonly delete: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                };
+                readonly header?: never;
+                readonly path: {
+                    readonly id: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
         readonly options?: never;
         readonly head?: never;
         readonly patch?: never;
@@ -8261,6 +8556,282 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/ups": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists the UPSes with their status. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["UpsList"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        /** Tests the connection, then adds the UPS and starts monitoring it. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["UpsRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description Created */
+                readonly 201: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["UpsStatus"];
+                    };
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/ups/{key}/history": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Returns the charge, runtime, load, power and power cuts of a UPS in the last hours. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly hours?: number | null;
+                };
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["UpsHistory"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/ups/settings": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists the connections to NUT servers. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["UpsConnectionList"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/ups/test": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        /** Lists the UPSes of a NUT server and reads one, without saving anything. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["UpsTestRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["UpsTestResult"];
+                    };
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/ups/{key}": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        /** Replaces the settings of a UPS. A new address is tested first. */
+        readonly put: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["UpsRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["UpsStatus"];
+                    };
+                };
+            };
+        };
+        readonly post?: never;
+        /** Removes a UPS from Jarvis and deletes its history. */
+        readonly delete: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/ups/demo/power": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        /** Cuts or restores the mains power of the demo's simulated UPS. */
+        readonly put: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["DemoPowerRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/incidents/{id}/investigation": {
         readonly parameters: {
             readonly query?: never;
@@ -9010,6 +9581,469 @@ export interface paths {
         };
         readonly post?: never;
         readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/messenger/settings": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Returns the settings of the two-way Telegram chat, and its current error. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["MessengerSettingsView"];
+                    };
+                };
+            };
+        };
+        /** Turns the chat and its RED approvals on or off. Turning either on needs a recent sign-in. */
+        readonly put: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["MessengerSettingsRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["MessengerSettingsView"];
+                    };
+                };
+            };
+        };
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/messenger/links": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists the linked accounts. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": readonly components["schemas"]["MessengerLinkView"][];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/messenger/links/{name}": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post?: never;
+        /** Unlinks a user's account. */
+        readonly delete: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly name: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/messenger/link": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Returns the signed-in user's link. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["MessengerAccountView"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        /** Unlinks the signed-in user's account. */
+        readonly delete: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/messenger/link/code": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        /** Creates a one-time code that links the signed-in user's account. Needs a recent sign-in. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["MessengerLinkCode"];
+                    };
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/watchers": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": readonly components["schemas"]["WatcherView"][];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["WatcherPairingRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["NewWatcherPairing"];
+                    };
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/watchers/authority": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["AuthorityView"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/watchers/pair": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["WatcherPairRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["WatcherPairResponse"];
+                    };
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/watchers/check-in": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["WatcherCheckIn"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["WatcherCheckInResponse"];
+                    };
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/watchers/setup": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["WatcherSetupView"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/watchers/{id}": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly id: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
         readonly options?: never;
         readonly head?: never;
         readonly patch?: never;
@@ -10331,6 +11365,20 @@ export interface components {
              */
             readonly forMinutes?: null | number;
         };
+        /** @description A time during which the main instance may not answer. */
+        readonly AnnouncedAbsence: {
+            /** @description Identifies the announcement. */
+            readonly id: string;
+            /** @description A short phrase, such as "restart". */
+            readonly reason: string;
+            /**
+             * Format: int32
+             * @description The duration, from the main instance's last answer.
+             */
+            readonly seconds: number;
+            /** @description The key of a cluster that goes down too. */
+            readonly cluster: null | string;
+        };
         readonly ApiKeyRequest: {
             readonly name: string;
             readonly role: string;
@@ -11405,6 +12453,10 @@ export interface components {
             readonly dueAt: null | string;
             readonly said: null | string;
         };
+        readonly DemoPowerRequest: {
+            /** @description True cuts the simulated mains power, and false restores it. */
+            readonly cut: boolean;
+        };
         readonly DemoRequest: {
             readonly scenario: string;
         };
@@ -12413,6 +13465,8 @@ export interface components {
         };
         /** @enum {string} */
         readonly InvestigationStepState: "running" | "completed" | "failed" | "refused";
+        /** @enum {string} */
+        readonly JarvisLocation: "outside" | "onNode" | "inGuest";
         /** @description A redacted journal line, with its time in the node's time zone. */
         readonly JournalLine: {
             /** @description The line. It is untrusted text. */
@@ -12488,6 +13542,33 @@ export interface components {
             readonly code?: null | string;
             readonly passkey?: null | components["schemas"]["PasskeyResponse"];
         };
+        /** @description An open alert of the main instance. */
+        readonly MainAlert: {
+            /** @description The cluster's key. */
+            readonly cluster: string;
+            /** @description The kind of alert. */
+            readonly kind: string;
+            /** @description The node, guest or storage, or `cluster`. */
+            readonly target: string;
+            /** @description The current severity. */
+            readonly severity: components["schemas"]["AlertSeverity"];
+            /** @description Whether another alert causes this one, which therefore has no message of its own. */
+            readonly isDependent: boolean;
+            /** @description False while the first message of its problem has not been delivered. */
+            readonly isAnnounced: boolean;
+            /**
+             * Format: date-time
+             * @description The end of a current silence.
+             */
+            readonly silencedUntil: null | string;
+        };
+        /** @description The node or the guest that the main instance runs on. */
+        readonly MainLocation: {
+            readonly cluster: string;
+            readonly node: null | string;
+            /** Format: int32 */
+            readonly guest: null | number;
+        };
         /** @description Makes a maintenance window active for a duration from each occurrence of a schedule. */
         readonly MaintenanceRepeat: {
             readonly schedule: string;
@@ -12525,9 +13606,19 @@ export interface components {
         };
         /** @description A page of the manual. Its links to other pages are paths of the web UI. */
         readonly ManualPageView: {
+            /** @description The page's current ID. */
             readonly id: string;
+            /** @description The first heading. */
             readonly title: string;
+            /** @description The content. */
             readonly markdown: string;
+            /**
+             * @description The current paths in the web UI of the requested page's moved sections, by their former anchors. The empty key is
+             *     present if the whole page has moved.
+             */
+            readonly movedTo: {
+                readonly [key: string]: string;
+            };
         };
         /** @description A resource mapping of the type `usb` or `pci`. It is available if it has a device on the node. */
         readonly MappingOption: {
@@ -12609,6 +13700,64 @@ export interface components {
          * @enum {string}
          */
         readonly MemoryTier: "conversation" | "episodic" | "semantic";
+        /** @description The signed-in user's link. `BotName` is null while the chat is off. */
+        readonly MessengerAccountView: {
+            readonly botName: null | string;
+            readonly link: null | components["schemas"]["MessengerLinkView"];
+        };
+        /** @description A notification channel whose bot can be used for the chat. */
+        readonly MessengerChannelView: {
+            /** Format: int64 */
+            readonly id: number;
+            readonly name: string;
+        };
+        /** @description A one-time code. Open `Url`, or send `/start CODE` to the bot. */
+        readonly MessengerLinkCode: {
+            readonly code: string;
+            /** Format: uri */
+            readonly url: string;
+            /** Format: date-time */
+            readonly expiresAt: string;
+        };
+        /** @description A linked account. */
+        readonly MessengerLinkView: {
+            /** @description The Jarvis account. */
+            readonly user: string;
+            /** @description The user's ID in the chat service. */
+            readonly chatId: string;
+            /** @description The name that the user had in the chat service when linking. */
+            readonly chatName: string;
+            /**
+             * Format: date-time
+             * @description When the link was requested.
+             */
+            readonly linkedAt: string;
+            /** @description Whether a notification channel sends to this chat through the bot. */
+            readonly getsNotifications: boolean;
+            /** @description Whether the link gives no access, because the account lacks a required second factor. */
+            readonly isSuspended: boolean;
+        };
+        /** @description Turns the two-way chat on or off. The chat service can read all of its messages. */
+        readonly MessengerSettingsRequest: {
+            readonly enabled: boolean;
+            /**
+             * Format: int64
+             * @description The notification channel whose bot is used. Required to turn the chat on.
+             */
+            readonly channelId?: null | number;
+            /** @description Whether linked operators can approve RED actions in the chat service. */
+            readonly allowRedApprovals?: boolean;
+        };
+        /** @description The settings of the two-way chat. `Error` is why Jarvis receives no messages. */
+        readonly MessengerSettingsView: {
+            readonly enabled: boolean;
+            /** Format: int64 */
+            readonly channelId: null | number;
+            readonly allowRedApprovals: boolean;
+            readonly botName: null | string;
+            readonly error: null | string;
+            readonly channels: readonly components["schemas"]["MessengerChannelView"][];
+        };
         /** @description The metric history of a target: one array per metric, each as long as `Times` (epoch seconds). */
         readonly MetricsResponse: {
             readonly cluster: string;
@@ -12818,6 +13967,13 @@ export interface components {
             readonly name: string;
             readonly token: string;
         };
+        /** @description A pairing that waits for its watcher. `arguments` follow `jarvis watch pair`, and work once. */
+        readonly NewWatcherPairing: {
+            readonly name: string;
+            readonly arguments: string;
+            /** Format: date-time */
+            readonly expiresAt: string;
+        };
         /** @description A node with its guests, storages and tasks. */
         readonly NodeDetail: {
             readonly cluster: string;
@@ -12852,6 +14008,15 @@ export interface components {
             readonly missing: boolean;
             /** Format: date-time */
             readonly observedAt: string;
+        };
+        /** @description The last poll of a node's sensors. */
+        readonly NodeSensors: {
+            /** @description Empty if there is no current reading. */
+            readonly sensors: readonly components["schemas"]["SensorReading"][];
+            /** @description The UPSes that power the node. */
+            readonly ups: readonly components["schemas"]["SharedPower"][];
+            /** @description Why sensors are missing, and what to do about it. */
+            readonly hints: readonly string[];
         };
         readonly NodeStatus: Hubs.NodeStatus;
         /** @description A rule that sends matching notifications to channels. */
@@ -13535,6 +14700,142 @@ export interface components {
              */
             readonly at: null | string;
         };
+        readonly PowerCut: {
+            /**
+             * Format: date-time
+             * @description When the UPS was first seen on battery.
+             */
+            readonly startedAt: string;
+            /**
+             * Format: date-time
+             * @description When the UPS was first seen with power again. Null until then.
+             */
+            readonly endedAt: null | string;
+        };
+        /** @description A cluster's power plan, and its open and latest shutdowns, newest first. */
+        readonly PowerOverview: {
+            readonly plan: null | components["schemas"]["PowerPlanView"];
+            readonly sequences: readonly components["schemas"]["PowerSequence"][];
+        };
+        /** @enum {string} */
+        readonly PowerPlanMode: "reportOnly" | "armed";
+        readonly PowerPlanModeRequest: {
+            readonly mode: components["schemas"]["PowerPlanMode"];
+        };
+        /** @description When a power plan acts. The first shutdown condition that is met starts the shutdown. */
+        readonly PowerPlanSettings: {
+            readonly ups: string;
+            readonly earlyGuests: null | readonly number[];
+            /**
+             * Format: int32
+             * @default 3
+             */
+            readonly earlyAfterMinutes: number;
+            /**
+             * Format: int32
+             * @default 40
+             */
+            readonly shutdownChargePercent: number;
+            /**
+             * Format: int32
+             * @default 10
+             */
+            readonly shutdownRuntimeMinutes: number;
+            /** Format: int32 */
+            readonly shutdownAfterMinutes: null | number;
+            /**
+             * Format: int32
+             * @default 5
+             */
+            readonly startAfterMinutes: number;
+            /**
+             * Format: int32
+             * @default 60
+             */
+            readonly startChargePercent: number;
+        };
+        /** @description A power plan under its standing approval. */
+        readonly PowerPlanView: {
+            readonly mode: components["schemas"]["PowerPlanMode"];
+            readonly settings: components["schemas"]["PowerPlanSettings"];
+            readonly includeProtected: readonly string[];
+            /** @description The state of the power, and what the plan is waiting for. */
+            readonly status: string;
+            /** @description Why the safety gate would refuse the shutdown now, such as the kill switch. Otherwise null. */
+            readonly refusal: null | string;
+            readonly createdBy: string;
+            readonly approvedBy: string;
+            /** Format: date-time */
+            readonly createdAt: string;
+        };
+        /** @description What a shutdown of the cluster would do now, and what it depends on. */
+        readonly PowerReadiness: {
+            readonly settings: components["schemas"]["ShutdownSettings"];
+            /** @description The online nodes, in the order in which they are powered off. */
+            readonly nodes: readonly components["schemas"]["SequenceNode"][];
+            /** @description Their guests, also the stopped ones, by stage. */
+            readonly guests: readonly components["schemas"]["SequenceGuest"][];
+            readonly protected: readonly components["schemas"]["ProtectedResource"][];
+            /** Format: int32 */
+            readonly expectedSeconds: number;
+            /**
+             * Format: int32
+             * @description The duration if every guest has to be forced off.
+             */
+            readonly maxSeconds: number;
+            readonly wake: components["schemas"]["WakeAdvice"];
+            readonly warnings: readonly string[];
+        };
+        /**
+         * @description A shutdown and the start that undoes it. Each change is saved before it is made, so that any later run can continue
+         *     in either direction.
+         */
+        readonly PowerSequence: {
+            /** Format: uuid */
+            readonly id: string;
+            readonly cluster: string;
+            /** @description The node that is shut down, or null for the whole cluster. */
+            readonly node: null | string;
+            readonly state: components["schemas"]["PowerSequenceState"];
+            readonly step: null | components["schemas"]["PowerSequenceStep"];
+            /** @description Whether a run is working on the sequence. If not, ShuttingDown and Starting mean interrupted. */
+            readonly isRunning: boolean;
+            /** @description Whether the power plan requested the latest shutdown. The plan starts only such sequences. */
+            readonly isAutomatic: boolean;
+            /** @description Whether only the power plan's unimportant guests were stopped so far. */
+            readonly isEarlyStop: boolean;
+            /** @description Whether the message before the shutdown was sent. */
+            readonly isAnnounced: boolean;
+            /** @description The user who requested the latest shutdown. Null for the power plan. */
+            readonly requestedBy: null | string;
+            /** Format: date-time */
+            readonly startedAt: string;
+            /** Format: date-time */
+            readonly updatedAt: string;
+            /**
+             * Format: date-time
+             * @description When the power cut that caused the shutdown began.
+             */
+            readonly outageStartedAt: null | string;
+            /** @description The nodes in the order in which they are powered off. */
+            readonly nodes: readonly components["schemas"]["SequenceNode"][];
+            readonly guests: readonly components["schemas"]["SequenceGuest"][];
+            /** @description Whether Jarvis has disarmed HA and must arm it again. */
+            readonly isHaDisarmed: boolean;
+            /** @description The HA resources whose requested state Jarvis must restore. */
+            readonly haStates: readonly components["schemas"]["SavedHaState"][];
+            readonly ceph: null | components["schemas"]["SavedCephState"];
+            /** @description What went wrong during the shutdown, such as a guest that had to be forced off. */
+            readonly shutdownProblems: readonly string[];
+            /** @description What did not come back in the latest start. */
+            readonly startProblems: readonly string[];
+            /** @description The result of the latest run. */
+            readonly message: null | string;
+        };
+        /** @enum {string} */
+        readonly PowerSequenceState: "shuttingDown" | "paused" | "off" | "starting" | "incomplete" | "completed";
+        /** @enum {string} */
+        readonly PowerSequenceStep: "prepare" | "suspendHa" | "stopGuests" | "setCephFlag" | "powerOff" | "wake" | "waitForCeph" | "startGuests" | "restoreSettings" | "runChecks";
         /** @description An arrival or departure. */
         readonly PresenceRow: {
             readonly person: string;
@@ -13691,6 +14992,15 @@ export interface components {
             readonly tool: string;
             readonly arguments: string;
             readonly inWords: string;
+        };
+        /** @description A protected node or guest that a shutdown affects. */
+        readonly ProtectedResource: {
+            /** @description The entry for `include_protected`, such as `guest/100`. */
+            readonly id: string;
+            /** @description A sentence that names the target. */
+            readonly reason: string;
+            /** @description False for a stopped guest, which does not have to be included now. */
+            readonly isRunning: boolean;
         };
         /** @description The choices for a guest on a node. A list that could not be read is incomplete and named in `Unread`. */
         readonly ProvisioningChoices: {
@@ -14043,6 +15353,17 @@ export interface components {
             readonly coolDownSeconds: number;
             readonly runs: readonly components["schemas"]["RunbookRun"][];
         };
+        /** @description Ceph before the shutdown. `IsNooutChanged` is true while Jarvis must still clear the flag. */
+        readonly SavedCephState: {
+            /** Format: int32 */
+            readonly upOsds: number;
+            readonly isNooutChanged: boolean;
+        };
+        /** @description The requested state of an HA resource before the shutdown. */
+        readonly SavedHaState: {
+            readonly sid: string;
+            readonly state: string;
+        };
         readonly ScheduleList: {
             readonly items: readonly components["schemas"]["ScheduleView"][];
         };
@@ -14177,6 +15498,85 @@ export interface components {
             readonly required: boolean;
             /** @description Whether the user can approve ORANGE calls with a passkey. */
             readonly passkeyApproval: boolean;
+        };
+        /** @description A sensor's averages over time. Null means unknown. */
+        readonly SensorHistory: {
+            readonly times: readonly string[];
+            readonly values: readonly (null | number)[];
+        };
+        /**
+         * @description Fans are measured in RPM, power in watts, and the other kinds in degrees Celsius.
+         * @enum {string}
+         */
+        readonly SensorKind: "cpu" | "nvme" | "disk" | "other" | "fan" | "power";
+        /** @description A hardware sensor of a node. */
+        readonly SensorReading: {
+            /** @description Unique on the node, and stable across reboots. */
+            readonly id: string;
+            /** @description What the sensor measures. */
+            readonly kind: components["schemas"]["SensorKind"];
+            /** @description The display name. */
+            readonly name: string;
+            /**
+             * Format: double
+             * @description Null if the sensor was not read.
+             */
+            readonly value: null | number;
+            readonly state: components["schemas"]["SensorState"];
+            readonly limits: null | components["schemas"]["TemperatureLimits"];
+        };
+        /** @enum {string} */
+        readonly SensorState: "unknown" | "ok" | "noLimit" | "warning" | "critical" | "idle" | "unused" | "stopped";
+        /** @description A guest as it was before a shutdown, and what Jarvis has changed. */
+        readonly SequenceGuest: {
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly name: string;
+            readonly node: string;
+            readonly type: components["schemas"]["GuestType"];
+            /**
+             * Format: int32
+             * @description Stage 1 stops first and starts last. The guests of a stage stop together.
+             */
+            readonly stage: number;
+            readonly wasRunning: boolean;
+            /** @description The storages that the guest provides to the nodes. */
+            readonly servedStorages: readonly string[];
+            readonly servesDns: boolean;
+            /** @description The storages that hold the guest's disks. */
+            readonly storages: readonly string[];
+            readonly runsJarvis: boolean;
+            /** @description Whether Jarvis needs the guest to the end, so that its node stops it. */
+            readonly stopsWithNode: boolean;
+            /**
+             * Format: int32
+             * @description The seconds after which the guest is forced off.
+             */
+            readonly timeoutSeconds: number;
+            /** Format: int32 */
+            readonly startDelaySeconds: number;
+            /** @description The original "Start at boot". Null if the configuration could not be read. */
+            readonly startAtBoot: null | boolean;
+            readonly isStartAtBootChanged: boolean;
+            readonly isStopRequested: boolean;
+            /** @description Whether a finished start has dealt with the guest. A later start leaves it alone. */
+            readonly isRestored: boolean;
+            /** @description Differs for a later guest with the same VMID. */
+            readonly identity: null | string;
+        };
+        /** @description A node of a shutdown. */
+        readonly SequenceNode: {
+            readonly name: string;
+            /** @description The Wake-on-LAN address, which cannot be read from Proxmox once all nodes are off. */
+            readonly mac: null | string;
+            readonly runsJarvis: boolean;
+            /**
+             * Format: date-time
+             * @description Null again once the node is back.
+             */
+            readonly powerOffRequestedAt: null | string;
+            /** @description Whether the node did not come back in the latest start. */
+            readonly isMissing: boolean;
         };
         readonly ServiceCheckChange: {
             /** Format: date-time */
@@ -14409,6 +15809,18 @@ export interface components {
             readonly required: boolean;
         };
         readonly Severity: Hubs.Severity;
+        /** @description The power drawn by a node together with everything else on the same UPS. */
+        readonly SharedPower: {
+            /** @description The name of the UPS. */
+            readonly name: string;
+            /**
+             * Format: double
+             * @description Null if the UPS is unreachable or does not report it.
+             */
+            readonly watts: null | number;
+            /** @description Whether the watts are calculated from the load and the rated power. */
+            readonly estimated: boolean;
+        };
         /** @description A plan as it is shown to the approver. It is built from stored data, and every text is escaped to a single line. */
         readonly ShownPlan: {
             readonly tool: string;
@@ -14430,6 +15842,38 @@ export interface components {
             readonly text: string;
             readonly effect: components["schemas"]["Effect"];
             readonly holds: readonly string[];
+        };
+        /** @description A cluster's settings for every shutdown. */
+        readonly ShutdownSettings: {
+            /** @description The VMIDs of each stage, in the order in which they stop. Null uses the suggested order. */
+            readonly stages: null | readonly (readonly number[])[];
+            /**
+             * Format: int32
+             * @description When a guest without a shutdown timeout in Proxmox is forced off.
+             * @default 120
+             */
+            readonly timeoutSeconds: number;
+            /**
+             * Format: int32
+             * @description The guest that runs Jarvis, for an installation that cannot detect it.
+             */
+            readonly jarvisGuest: null | number;
+        };
+        /** @description A cluster's settings for every shutdown. */
+        readonly ShutdownSettingsInput: {
+            /** @description The VMIDs of each stage, in the order in which they stop. Null uses the suggested order. */
+            readonly stages?: null | readonly (readonly number[])[];
+            /**
+             * Format: int32
+             * @description When a guest without a shutdown timeout in Proxmox is forced off.
+             * @default 120
+             */
+            readonly timeoutSeconds?: number;
+            /**
+             * Format: int32
+             * @description The guest that runs Jarvis, for an installation that cannot detect it.
+             */
+            readonly jarvisGuest?: null | number;
         };
         /** @description The rule for requests that grant or change access that outlives the session. */
         readonly SignInPolicy: {
@@ -14727,6 +16171,20 @@ export interface components {
         };
         readonly TaskState: Hubs.TaskState;
         readonly TaskView: Hubs.TaskView;
+        readonly TemperatureLimits: {
+            /**
+             * Format: double
+             * @description The temperature from which the device is too warm.
+             */
+            readonly warningCelsius: number;
+            /**
+             * Format: double
+             * @description The temperature from which the device can fail.
+             */
+            readonly criticalCelsius: number;
+            /** @description False if the device reports no plausible limit, so that defaults apply. */
+            readonly fromDevice: boolean;
+        };
         /** @description The line-by-line difference between two texts. */
         readonly TextDiff: {
             /** @description The changed lines, each group with up to three lines of context on either side. */
@@ -15088,6 +16546,146 @@ export interface components {
             readonly password?: null | string;
             readonly scope?: null | components["schemas"]["AccessScopeInput"];
         };
+        /** @description A UPS on a NUT server, and the nodes that it powers. */
+        readonly UpsConnection: {
+            /** @description A unique ID that is never reused. */
+            readonly key: string;
+            /** @description The display name. */
+            readonly name: string;
+            /** @description The host name or IP address of the NUT server. */
+            readonly host: string;
+            /**
+             * Format: int32
+             * @description The TCP port of the NUT server.
+             */
+            readonly port: number;
+            /** @description The name of the UPS in NUT's `ups.conf`. */
+            readonly upsName: string;
+            /** @description The key of the cluster that the UPS powers, or null. */
+            readonly cluster: null | string;
+            /** @description The nodes that the UPS powers. Empty means all nodes of the cluster. */
+            readonly nodes: readonly string[];
+        };
+        readonly UpsConnectionList: {
+            readonly items: readonly components["schemas"]["UpsConnection"][];
+        };
+        /** @description Averages over time. Each list is as long as `times`, and null means unknown. */
+        readonly UpsHistory: {
+            readonly times: readonly string[];
+            readonly chargePercent: readonly (null | number)[];
+            readonly runtimeSeconds: readonly (null | number)[];
+            readonly loadPercent: readonly (null | number)[];
+            readonly watts: readonly (null | number)[];
+            readonly powerCuts: readonly components["schemas"]["PowerCut"][];
+        };
+        readonly UpsList: {
+            readonly items: readonly components["schemas"]["UpsStatus"][];
+        };
+        readonly UpsRequest: {
+            /** @description The host name or IP address of the NUT server. */
+            readonly host: string;
+            /**
+             * Format: int32
+             * @description The TCP port of the NUT server.
+             * @default 3493
+             */
+            readonly port?: number;
+            /** @description The name in NUT's `ups.conf`. Optional if the server has one UPS. */
+            readonly upsName?: null | string;
+            /** @description The display name. The default is the name in NUT. */
+            readonly name?: null | string;
+            /** @description The key of the cluster that the UPS powers. */
+            readonly cluster?: null | string;
+            /** @description The nodes that the UPS powers. The default is all nodes of the cluster. */
+            readonly nodes?: null | readonly string[];
+        };
+        /** @enum {string} */
+        readonly UpsState: "unknown" | "online" | "onBattery" | "calibrating" | "off" | "noContact";
+        /** @description The result of the last poll of a UPS. Without contact, all flags are false and all readings are null. */
+        readonly UpsStatus: {
+            readonly key: string;
+            readonly name: string;
+            readonly state: components["schemas"]["UpsState"];
+            /**
+             * Format: date-time
+             * @description When this state was first seen since Jarvis started.
+             */
+            readonly since: string;
+            readonly simulated: boolean;
+            /** @description The key of the cluster that the UPS powers, or null if none is assigned. */
+            readonly cluster: null | string;
+            /** @description The nodes that the UPS powers. Empty means all nodes of the cluster. */
+            readonly nodes: readonly string[];
+            /** Format: date-time */
+            readonly checkedAt: null | string;
+            /** Format: date-time */
+            readonly lastContactAt: null | string;
+            readonly lastKnownState: null | components["schemas"]["UpsState"];
+            /**
+             * Format: date-time
+             * @description When the power cut began. It is kept while contact is lost.
+             */
+            readonly onBatterySince: null | string;
+            /** @description Why there is no contact. */
+            readonly error: null | string;
+            readonly lowBattery: boolean;
+            readonly replaceBattery: boolean;
+            /** @description NUT's primary monitor has ordered its clients to shut down. */
+            readonly forcedShutdown: boolean;
+            readonly overloaded: boolean;
+            /** @description The load is connected directly to mains power, without battery protection. */
+            readonly bypass: boolean;
+            readonly charging: boolean;
+            /** Format: double */
+            readonly chargePercent: null | number;
+            /**
+             * Format: double
+             * @description The UPS's own estimate of how long the battery lasts at the current load.
+             */
+            readonly runtimeSeconds: null | number;
+            /** Format: double */
+            readonly loadPercent: null | number;
+            /**
+             * Format: double
+             * @description The power drawn by everything that is connected to the UPS.
+             */
+            readonly watts: null | number;
+            /** @description Whether the watts are calculated from the load and the rated power. */
+            readonly wattsEstimated: boolean;
+            /** Format: double */
+            readonly inputVolts: null | number;
+            /**
+             * Format: double
+             * @description The charge at which the UPS reports a low battery.
+             */
+            readonly lowChargePercent: null | number;
+            /**
+             * Format: double
+             * @description The runtime at which the UPS reports a low battery.
+             */
+            readonly lowRuntimeSeconds: null | number;
+            /** @description Manufacturer and model. This is untrusted text from the UPS. */
+            readonly model: null | string;
+        };
+        readonly UpsTestRequest: {
+            /** @description The host name or IP address of the NUT server. */
+            readonly host: string;
+            /**
+             * Format: int32
+             * @description The TCP port of the NUT server.
+             * @default 3493
+             */
+            readonly port?: number;
+            /** @description The name in NUT's `ups.conf`. Optional if the server has one UPS. */
+            readonly upsName?: null | string;
+        };
+        readonly UpsTestResult: {
+            /** @description The names of all UPSes on the server. */
+            readonly upsNames: readonly string[];
+            /** @description The UPS that was read. Null if the server has several and the request named none. */
+            readonly upsName: null | string;
+            readonly status: null | components["schemas"]["UpsStatus"];
+        };
         readonly Usage: Hubs.Usage;
         /** @description An account as shown to administrators. */
         readonly UserView: {
@@ -15204,6 +16802,12 @@ export interface components {
             /** Format: int32 */
             readonly vmid: null | number;
         };
+        /** @description Who wakes the first node after a shutdown, and what the firmware and the UPS must be set to. */
+        readonly WakeAdvice: {
+            readonly location: components["schemas"]["JarvisLocation"];
+            readonly summary: string;
+            readonly requirements: readonly string[];
+        };
         readonly WallSignInRequest: {
             readonly token: string;
         };
@@ -15218,6 +16822,157 @@ export interface components {
             readonly usedAt: null | string;
             /** Format: date-time */
             readonly expiresAt: null | string;
+        };
+        readonly WatchableCluster: {
+            readonly key: string;
+            readonly name: string;
+        };
+        /** @description A notification channel with the values of its secret fields, which are null if they cannot be read. */
+        readonly WatcherChannel: {
+            /** Format: int64 */
+            readonly id: number;
+            readonly kind: string;
+            readonly name: string;
+            readonly values: {
+                readonly [key: string]: string;
+            };
+            readonly secrets: null | {
+                readonly [key: string]: string;
+            };
+        };
+        /** @description What a watcher sends every five seconds. */
+        readonly WatcherCheckIn: {
+            /** @description The watcher's release. */
+            readonly version: string;
+            /** @description The version of the watcher's copy of the settings. */
+            readonly settingsVersion?: null | string;
+            /** @description The planned absence that the watcher has stored. */
+            readonly absenceId?: null | string;
+            /** @description Why the watcher cannot send alerts: `storage` or `delivery`. Null if it knows of no fault. */
+            readonly fault?: null | string;
+            /** @description The clusters that the watcher polls, by key: the error of the last poll, or an empty string. */
+            readonly clusters: {
+                readonly [key: string]: string;
+            };
+        };
+        /** @description The state of the main instance. */
+        readonly WatcherCheckInResponse: {
+            /** @description Changes with every start. */
+            readonly instance: string;
+            /** @description Why it cannot store or deliver alerts, such as "it cannot deliver notifications". Null if it can. */
+            readonly fault: null | string;
+            /** @description The keys of the clusters of which it has no current state. */
+            readonly unpolledClusters: readonly string[];
+            /** @description Its open alerts. Null if they cannot be read. */
+            readonly alerts: null | readonly components["schemas"]["MainAlert"][];
+            readonly location: null | components["schemas"]["MainLocation"];
+            readonly absence: null | components["schemas"]["AnnouncedAbsence"];
+            readonly settings: null | components["schemas"]["WatcherSettings"];
+        };
+        /** @description A cluster with its connection settings, and without a token. */
+        readonly WatcherCluster: {
+            /** @description The cluster's key. */
+            readonly key: string;
+            /** @description The display name. */
+            readonly name: string;
+            /** @description How to reach and trust its nodes. */
+            readonly connection: components["schemas"]["WatcherConnection"];
+            /** @description The autonomy rules, of which only "Record only" applies to a watcher. */
+            readonly autonomy: components["schemas"]["AutonomyRules"];
+            /** @description The targets of the storages that are offline by a user's choice. */
+            readonly offlineStorages: readonly string[];
+            /** @description The targets of the storages that fill up by design. */
+            readonly cacheStorages: readonly string[];
+        };
+        /** @description A cluster as one watcher sees it. */
+        readonly WatcherClusterView: {
+            /** @description The cluster's key. */
+            readonly key: string;
+            /** @description The cluster's display name. */
+            readonly name: string;
+            /** @description The watcher's API token. Null if it has none, and so does not poll this cluster. */
+            readonly tokenId: null | string;
+            /** @description Whether the watcher is online, and its last poll succeeded. */
+            readonly isPolled: boolean;
+            /** @description The error of its last poll. */
+            readonly error: null | string;
+        };
+        /** @description The configured and the learned addresses and certificates of a cluster's nodes. */
+        readonly WatcherConnection: {
+            readonly endpoints: readonly string[];
+            readonly learnedEndpoints: readonly string[];
+            readonly fingerprints: readonly string[];
+            readonly learnedFingerprints: readonly string[];
+            readonly caPem: null | string;
+            /** Format: double */
+            readonly cadenceSeconds: number;
+            /** Format: double */
+            readonly timeoutSeconds: number;
+        };
+        /** @description Redeems a pairing code. */
+        readonly WatcherPairRequest: {
+            readonly code: string;
+        };
+        /** @description A new watcher's credential, and its Proxmox API tokens by cluster key. They are returned only once. */
+        readonly WatcherPairResponse: {
+            readonly name: string;
+            readonly credential: string;
+            readonly tokens: {
+                readonly [key: string]: string;
+            };
+        };
+        readonly WatcherPairingRequest: {
+            /** @description The watcher's display name. Pairing under an existing name replaces that watcher. */
+            readonly name: string;
+            /** @description The address at which the watcher reaches Jarvis, such as `https://192.168.1.20:5443`. */
+            readonly address: string;
+            /** @description A Monitor-only API token by cluster key. The watcher polls only these clusters. */
+            readonly tokens: {
+                readonly [key: string]: string;
+            };
+        };
+        /** @description The key pair for browser push. */
+        readonly WatcherPushKeys: {
+            readonly publicKey: string;
+            readonly privateKey: string;
+        };
+        /** @description The settings of which a watcher keeps a copy. `Version` is a hash of the other fields. */
+        readonly WatcherSettings: {
+            readonly version: string;
+            readonly clusters: readonly components["schemas"]["WatcherCluster"][];
+            readonly channels: readonly components["schemas"]["WatcherChannel"][];
+            readonly notifications: components["schemas"]["NotificationSettings"];
+            readonly pushKeys: null | components["schemas"]["WatcherPushKeys"];
+            readonly thresholds: components["schemas"]["MonitorSettings"];
+            readonly windows: readonly components["schemas"]["MaintenanceWindow"][];
+            /** @description The keys of the clusters whose connection settings are unusable. The watcher keeps its copy of them. */
+            readonly unusableClusters: readonly string[];
+        };
+        /** @description What an administrator needs to pair a watcher. */
+        readonly WatcherSetupView: {
+            /** @description The commands that create a Monitor-only token, to run as root on one node of each cluster. */
+            readonly tokenCommands: readonly string[];
+            /** @description The clusters that a watcher can poll. */
+            readonly clusters: readonly components["schemas"]["WatchableCluster"][];
+            /** @description Whether a notification channel exists. Without one, a watcher can send nothing. */
+            readonly hasChannels: boolean;
+        };
+        /** @enum {string} */
+        readonly WatcherState: "online" | "waiting" | "silent" | "failing";
+        /** @description A paired watcher. `lastSeenAt`, `address` and `version` are null until it checks in after a start of Jarvis. `fault` is why a failing watcher cannot send. */
+        readonly WatcherView: {
+            /** Format: uuid */
+            readonly id: string;
+            readonly name: string;
+            readonly state: components["schemas"]["WatcherState"];
+            /** Format: date-time */
+            readonly pairedAt: string;
+            /** Format: date-time */
+            readonly lastSeenAt: null | string;
+            readonly address: null | string;
+            readonly version: null | string;
+            readonly clusters: readonly components["schemas"]["WatcherClusterView"][];
+            readonly fault: null | string;
         };
         /** @description The availability of a node or service while it was measured. Time without data counts neither way. */
         readonly WeeklyAvailability: {
@@ -15398,6 +17153,7 @@ export type AlertPage = components['schemas']['AlertPage'];
 export type AlertSeverity = components['schemas']['AlertSeverity'];
 export type AlertThreshold = components['schemas']['AlertThreshold'];
 export type AlertThresholdInput = components['schemas']['AlertThresholdInput'];
+export type AnnouncedAbsence = components['schemas']['AnnouncedAbsence'];
 export type ApiKeyRequest = components['schemas']['ApiKeyRequest'];
 export type ApiKeyView = components['schemas']['ApiKeyView'];
 export type ApiPathUsage = components['schemas']['ApiPathUsage'];
@@ -15507,6 +17263,7 @@ export type DeletedGuest = components['schemas']['DeletedGuest'];
 export type DeletedGuestList = components['schemas']['DeletedGuestList'];
 export type DeliveryState = components['schemas']['DeliveryState'];
 export type DeliveryView = components['schemas']['DeliveryView'];
+export type DemoPowerRequest = components['schemas']['DemoPowerRequest'];
 export type DemoRequest = components['schemas']['DemoRequest'];
 export type DeniedAction = components['schemas']['DeniedAction'];
 export type DeniedActions = components['schemas']['DeniedActions'];
@@ -15606,6 +17363,7 @@ export type InvestigationResult = components['schemas']['InvestigationResult'];
 export type InvestigationState = components['schemas']['InvestigationState'];
 export type InvestigationStep = components['schemas']['InvestigationStep'];
 export type InvestigationStepState = components['schemas']['InvestigationStepState'];
+export type JarvisLocation = components['schemas']['JarvisLocation'];
 export type JournalLine = components['schemas']['JournalLine'];
 export type JournalPage = components['schemas']['JournalPage'];
 export type JsonElement = components['schemas']['JsonElement'];
@@ -15617,6 +17375,8 @@ export type LastDeliveryAttempt = components['schemas']['LastDeliveryAttempt'];
 export type LockState = components['schemas']['LockState'];
 export type LockView = components['schemas']['LockView'];
 export type LoginRequest = components['schemas']['LoginRequest'];
+export type MainAlert = components['schemas']['MainAlert'];
+export type MainLocation = components['schemas']['MainLocation'];
 export type MaintenanceRepeat = components['schemas']['MaintenanceRepeat'];
 export type MaintenanceWindow = components['schemas']['MaintenanceWindow'];
 export type ManualEntryView = components['schemas']['ManualEntryView'];
@@ -15627,6 +17387,12 @@ export type MediaOption = components['schemas']['MediaOption'];
 export type MemoryEntry = components['schemas']['MemoryEntry'];
 export type MemoryPage = components['schemas']['MemoryPage'];
 export type MemoryTier = components['schemas']['MemoryTier'];
+export type MessengerAccountView = components['schemas']['MessengerAccountView'];
+export type MessengerChannelView = components['schemas']['MessengerChannelView'];
+export type MessengerLinkCode = components['schemas']['MessengerLinkCode'];
+export type MessengerLinkView = components['schemas']['MessengerLinkView'];
+export type MessengerSettingsRequest = components['schemas']['MessengerSettingsRequest'];
+export type MessengerSettingsView = components['schemas']['MessengerSettingsView'];
 export type MetricsResponse = components['schemas']['MetricsResponse'];
 export type MigrationTarget = components['schemas']['MigrationTarget'];
 export type MigrationTargets = components['schemas']['MigrationTargets'];
@@ -15643,8 +17409,10 @@ export type MonitoredCluster = components['schemas']['MonitoredCluster'];
 export type NewApiKey = components['schemas']['NewApiKey'];
 export type NewOAuthClient = components['schemas']['NewOAuthClient'];
 export type NewWallToken = components['schemas']['NewWallToken'];
+export type NewWatcherPairing = components['schemas']['NewWatcherPairing'];
 export type NodeDetail = components['schemas']['NodeDetail'];
 export type NodeResponse = components['schemas']['NodeResponse'];
+export type NodeSensors = components['schemas']['NodeSensors'];
 export type NodeStatus = components['schemas']['NodeStatus'];
 export type NotificationRoute = components['schemas']['NotificationRoute'];
 export type NotificationRouteInput = components['schemas']['NotificationRouteInput'];
@@ -15704,6 +17472,16 @@ export type PlannedFix = components['schemas']['PlannedFix'];
 export type Policy = components['schemas']['Policy'];
 export type PolicyInput = components['schemas']['PolicyInput'];
 export type PolicyView = components['schemas']['PolicyView'];
+export type PowerCut = components['schemas']['PowerCut'];
+export type PowerOverview = components['schemas']['PowerOverview'];
+export type PowerPlanMode = components['schemas']['PowerPlanMode'];
+export type PowerPlanModeRequest = components['schemas']['PowerPlanModeRequest'];
+export type PowerPlanSettings = components['schemas']['PowerPlanSettings'];
+export type PowerPlanView = components['schemas']['PowerPlanView'];
+export type PowerReadiness = components['schemas']['PowerReadiness'];
+export type PowerSequence = components['schemas']['PowerSequence'];
+export type PowerSequenceState = components['schemas']['PowerSequenceState'];
+export type PowerSequenceStep = components['schemas']['PowerSequenceStep'];
 export type PresenceRow = components['schemas']['PresenceRow'];
 export type PresenceSettings = components['schemas']['PresenceSettings'];
 export type PresenceSettingsInput = components['schemas']['PresenceSettingsInput'];
@@ -15718,6 +17496,7 @@ export type ProblemFixState = components['schemas']['ProblemFixState'];
 export type ProblemHistory = components['schemas']['ProblemHistory'];
 export type ProblemPage = components['schemas']['ProblemPage'];
 export type ProposedCall = components['schemas']['ProposedCall'];
+export type ProtectedResource = components['schemas']['ProtectedResource'];
 export type ProvisioningChoices = components['schemas']['ProvisioningChoices'];
 export type ProxmoxLink = components['schemas']['ProxmoxLink'];
 export type ReadBackDeclaration = components['schemas']['ReadBackDeclaration'];
@@ -15760,6 +17539,8 @@ export type RunbookRun = components['schemas']['RunbookRun'];
 export type RunbookStarted = components['schemas']['RunbookStarted'];
 export type RunbookTarget = components['schemas']['RunbookTarget'];
 export type RunbookView = components['schemas']['RunbookView'];
+export type SavedCephState = components['schemas']['SavedCephState'];
+export type SavedHaState = components['schemas']['SavedHaState'];
 export type ScheduleList = components['schemas']['ScheduleList'];
 export type SchedulePreview = components['schemas']['SchedulePreview'];
 export type ScheduleRunList = components['schemas']['ScheduleRunList'];
@@ -15772,6 +17553,12 @@ export type SearchResultView = components['schemas']['SearchResultView'];
 export type SecondFactorPolicyRequest = components['schemas']['SecondFactorPolicyRequest'];
 export type SecondFactorPolicyView = components['schemas']['SecondFactorPolicyView'];
 export type SecondFactorsView = components['schemas']['SecondFactorsView'];
+export type SensorHistory = components['schemas']['SensorHistory'];
+export type SensorKind = components['schemas']['SensorKind'];
+export type SensorReading = components['schemas']['SensorReading'];
+export type SensorState = components['schemas']['SensorState'];
+export type SequenceGuest = components['schemas']['SequenceGuest'];
+export type SequenceNode = components['schemas']['SequenceNode'];
 export type ServiceCheckChange = components['schemas']['ServiceCheckChange'];
 export type ServiceCheckHistory = components['schemas']['ServiceCheckHistory'];
 export type ServiceCheckHour = components['schemas']['ServiceCheckHour'];
@@ -15786,8 +17573,11 @@ export type SettingsPage = components['schemas']['SettingsPage'];
 export type SetupState = components['schemas']['SetupState'];
 export type SetupStepView = components['schemas']['SetupStepView'];
 export type Severity = components['schemas']['Severity'];
+export type SharedPower = components['schemas']['SharedPower'];
 export type ShownPlan = components['schemas']['ShownPlan'];
 export type ShownTarget = components['schemas']['ShownTarget'];
+export type ShutdownSettings = components['schemas']['ShutdownSettings'];
+export type ShutdownSettingsInput = components['schemas']['ShutdownSettingsInput'];
 export type SignInPolicy = components['schemas']['SignInPolicy'];
 export type SignInResponse = components['schemas']['SignInResponse'];
 export type SilenceRequest = components['schemas']['SilenceRequest'];
@@ -15820,6 +17610,7 @@ export type TaskExplanation = components['schemas']['TaskExplanation'];
 export type TaskLog = components['schemas']['TaskLog'];
 export type TaskState = components['schemas']['TaskState'];
 export type TaskView = components['schemas']['TaskView'];
+export type TemperatureLimits = components['schemas']['TemperatureLimits'];
 export type TextDiff = components['schemas']['TextDiff'];
 export type ThermostatView = components['schemas']['ThermostatView'];
 export type ThinkingMode = components['schemas']['ThinkingMode'];
@@ -15858,6 +17649,15 @@ export type UnreadGuest = components['schemas']['UnreadGuest'];
 export type UnreadOption = components['schemas']['UnreadOption'];
 export type UnreadableStorage = components['schemas']['UnreadableStorage'];
 export type UpdateUserRequest = components['schemas']['UpdateUserRequest'];
+export type UpsConnection = components['schemas']['UpsConnection'];
+export type UpsConnectionList = components['schemas']['UpsConnectionList'];
+export type UpsHistory = components['schemas']['UpsHistory'];
+export type UpsList = components['schemas']['UpsList'];
+export type UpsRequest = components['schemas']['UpsRequest'];
+export type UpsState = components['schemas']['UpsState'];
+export type UpsStatus = components['schemas']['UpsStatus'];
+export type UpsTestRequest = components['schemas']['UpsTestRequest'];
+export type UpsTestResult = components['schemas']['UpsTestResult'];
 export type Usage = components['schemas']['Usage'];
 export type UserView = components['schemas']['UserView'];
 export type Verification = components['schemas']['Verification'];
@@ -15869,8 +17669,24 @@ export type VoicePart = components['schemas']['VoicePart'];
 export type VoiceView = components['schemas']['VoiceView'];
 export type VolumePage = components['schemas']['VolumePage'];
 export type VolumeView = components['schemas']['VolumeView'];
+export type WakeAdvice = components['schemas']['WakeAdvice'];
 export type WallSignInRequest = components['schemas']['WallSignInRequest'];
 export type WallTokenView = components['schemas']['WallTokenView'];
+export type WatchableCluster = components['schemas']['WatchableCluster'];
+export type WatcherChannel = components['schemas']['WatcherChannel'];
+export type WatcherCheckIn = components['schemas']['WatcherCheckIn'];
+export type WatcherCheckInResponse = components['schemas']['WatcherCheckInResponse'];
+export type WatcherCluster = components['schemas']['WatcherCluster'];
+export type WatcherClusterView = components['schemas']['WatcherClusterView'];
+export type WatcherConnection = components['schemas']['WatcherConnection'];
+export type WatcherPairRequest = components['schemas']['WatcherPairRequest'];
+export type WatcherPairResponse = components['schemas']['WatcherPairResponse'];
+export type WatcherPairingRequest = components['schemas']['WatcherPairingRequest'];
+export type WatcherPushKeys = components['schemas']['WatcherPushKeys'];
+export type WatcherSettings = components['schemas']['WatcherSettings'];
+export type WatcherSetupView = components['schemas']['WatcherSetupView'];
+export type WatcherState = components['schemas']['WatcherState'];
+export type WatcherView = components['schemas']['WatcherView'];
 export type WeeklyAvailability = components['schemas']['WeeklyAvailability'];
 export type WeeklyBackups = components['schemas']['WeeklyBackups'];
 export type WeeklyClusterReport = components['schemas']['WeeklyClusterReport'];
