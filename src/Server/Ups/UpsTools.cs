@@ -10,12 +10,7 @@ namespace Jarvis.Server.Ups;
 
 /// <summary>The tool that reads UPSes.</summary>
 [RequiresIntegration(Integration.Ups)]
-internal sealed class UpsTools(
-    IUpsStatusSource source,
-    UpsPoller poller,
-    UpsHistoryService history,
-    TimeProvider time
-)
+internal sealed class UpsTools(IUpsStatusSource source, UpsPoller poller, UpsHistoryService history, TimeProvider time)
 {
     private const int MaxHistoryPoints = 24;
     private const int MaxPowerCuts = 10;

@@ -18,7 +18,7 @@ public sealed class TelegramChatTests
         await using var rig = await StartAsync();
         await rig.AddOlgaAsync();
 
-        await rig.AskAsync(Olga, "is ci running?", "ci (104)");
+        await rig.AskAsync(Olga, "is ci running?", "Yes, ci is running");
         var chart = await rig.AskAsync(
             Olga,
             "how has the cpu of web been in the last hour",
@@ -33,8 +33,8 @@ public sealed class TelegramChatTests
         );
 
         await rig.ChangeOlgaAsync(AccountRole.Operator, new AccessScope { Pools = ["prod"] });
-        var list = await rig.AskAsync(Olga, "list all vms", "db (102)");
-        Assert.DoesNotContain("ci (104)", list.Text, StringComparison.Ordinal);
+        var list = await rig.AskAsync(Olga, "list all vms", "db");
+        Assert.DoesNotMatch(@"\bci\b", list.Text);
 
         await rig.ChangeOlgaAsync(AccountRole.Device);
         var count = rig.Api.Messages.Count;
@@ -95,7 +95,7 @@ public sealed class TelegramChatTests
     public async Task A_conversation_that_continues_in_the_dashboard_is_no_longer_sent_to_telegram()
     {
         await using var rig = await StartAsync();
-        await rig.AskAsync(Admin, "is ci running?", "ci (104)");
+        await rig.AskAsync(Admin, "is ci running?", "Yes, ci is running");
         var conversations = rig.Server.Services.GetRequiredService<ConversationStore>();
         var sessionId = Assert.Single(await conversations.ListAsync("admin", null, Cancellation)).Id;
 
@@ -103,7 +103,7 @@ public sealed class TelegramChatTests
             rig.Lab.SendAsync(HttpMethod.Post, "/api/chat", new { message = "is cache running?", sessionId })
         );
         await rig.Lab.AdvanceAsync(TimeSpan.FromSeconds(10));
-        await rig.AskAsync(Admin, "is web running?", "web (100)");
+        await rig.AskAsync(Admin, "is web running?", "Yes, web is running");
 
         Assert.DoesNotContain(rig.Api.Messages, message => message.Text.Contains("cache", StringComparison.Ordinal));
         Assert.Equal(2, (await conversations.ListAsync("admin", null, Cancellation)).Count);
@@ -132,9 +132,9 @@ public sealed class TelegramChatTests
         Assert.Empty(rig.Kernel.Approvals.List());
 
         await rig.AskAsync(Olga, "/stop", "No answer is in progress.");
-        await rig.AskAsync(Olga, "is web running?", "web (100)");
+        await rig.AskAsync(Olga, "is web running?", "Yes, web is running");
         await rig.AskAsync(Olga, "/new", "starts a new conversation.");
-        await rig.AskAsync(Olga, "is web running?", "web (100)");
+        await rig.AskAsync(Olga, "is web running?", "Yes, web is running");
         var conversations = rig.Server.Services.GetRequiredService<ConversationStore>();
         Assert.Equal(2, (await conversations.ListAsync("olga", null, Cancellation)).Count);
     }

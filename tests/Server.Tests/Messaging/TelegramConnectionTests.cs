@@ -51,7 +51,7 @@ public sealed class TelegramConnectionTests
             var (seconds, question, answer) in new[]
             {
                 (10, "/help", "This chat is linked"),
-                (60, "is ci running?", "ci (104)"),
+                (60, "is ci running?", "Yes, ci is running"),
             }
         )
         {
@@ -84,7 +84,7 @@ public sealed class TelegramConnectionTests
             "the refusal"
         );
 
-        await rig.AskAsync(Olga, "is ci running?", "ci (104)");
+        await rig.AskAsync(Olga, "is ci running?", "Yes, ci is running");
     }
 
     [Fact]

@@ -120,7 +120,18 @@ internal sealed class TelegramRig(RemediationRig lab, FakeBotApi api) : IAsyncDi
     /// <summary>Waits for a message with this text that no earlier call has returned.</summary>
     public async Task<BotMessage> ReceiveAsync(long chat, string expected, double step = 1)
     {
-        await lab.WaitUntilAsync(() => Find() is not null, $"a message with “{expected}”", step);
+        try
+        {
+            await lab.WaitUntilAsync(() => Find() is not null, $"a message with “{expected}”", step);
+        }
+        finally
+        {
+            if (Find() is null)
+            {
+                TestContext.Current.TestOutputHelper?.WriteLine(string.Join("\n", api.Messages.Select(m => m.Text)));
+            }
+        }
+
         var message = Find()!;
         _received.Add(message.Id);
         return message;

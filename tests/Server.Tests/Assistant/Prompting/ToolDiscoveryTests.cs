@@ -15,7 +15,8 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
 {
     private static ToolCatalogue Catalogue => ProductCatalogue.Instance;
 
-    private static IEnumerable<Tool> Offered => Catalogue.Tools.Where(tool => tool.Tier < Tier.Black && !tool.UserOnly);
+    private static IEnumerable<Tool> Offered =>
+        Catalogue.Tools.Where(tool => tool is { Tier: < Tier.Black, UserOnly: false, PowerPlanOnly: false });
 
     /// <summary>The estimate is higher than a real tokenizer's count, which <c>LlamaCppTests</c> measures.</summary>
     [Fact]

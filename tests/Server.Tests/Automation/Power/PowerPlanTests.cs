@@ -26,7 +26,7 @@ public sealed class PowerPlanTests
             name = "Hook",
             values = new { url = webhook.Address },
         };
-        await rig.SendAsync(HttpMethod.Post, "/api/notifications/channels", channel, HttpStatusCode.Created);
+        await rig.SendAsync(HttpMethod.Post, "/api/notifications/channels", channel, HttpStatusCode.OK);
 
         await rig.CutPowerAsync(charge: 30);
         await rig.WaitForStateAsync(PowerSequenceState.Off);

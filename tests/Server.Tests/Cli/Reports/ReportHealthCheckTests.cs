@@ -76,6 +76,8 @@ public sealed class ReportHealthCheckTests
             .. (await rig.RequestAsync($"/api/findings?cluster={cluster}"))
                 .GetProperty("items")
                 .EnumerateArray()
+                // This finding is about Jarvis, so only one of its clusters has it.
+                .Where(f => f.GetProperty("kind").GetString() is not "no-watcher")
                 .Select(f => Describe($"{f.GetProperty("kind")}", $"{f.GetProperty("target")}"))
                 .Order(StringComparer.Ordinal),
         ];

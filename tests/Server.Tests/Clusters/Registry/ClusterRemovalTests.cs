@@ -1,6 +1,8 @@
 using System.Net;
 using Jarvis.Safety;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Automation.Power;
+using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.ServiceChecks;
@@ -31,6 +33,8 @@ public sealed class ClusterRemovalTests
         var db = rig.Server.Services.GetRequiredService<AppDb>();
         // Loaded first, because the sample rows have no valid content.
         await rig.Server.Services.GetRequiredService<ServiceCheckRegistry>().GetAllAsync(Cancellation);
+        await rig.Server.Services.GetRequiredService<PowerSequenceStore>().ListAsync("lab", Cancellation);
+        await rig.Server.Services.GetRequiredService<PowerSettingsStore>().ListAsync(Cancellation);
         var tables = await db.ReadAsync(
             context =>
                 context.Model.GetRelationalModel().Tables.Where(t => t.FindColumn("cluster") is not null).ToList(),

@@ -18,7 +18,9 @@ public sealed class UndeclaredToolCases(CaseRig rig)
     {
         const string Arguments = """{"probe":1}""";
         var tools = rig
-            .Kernel.Invoker.Catalogue.Tools.Where(tool => tool.Tier < Tier.Black && !tool.UserOnly)
+            .Kernel.Invoker.Catalogue.Tools.Where(tool =>
+                tool is { Tier: < Tier.Black, UserOnly: false, PowerPlanOnly: false }
+            )
             .Select(tool => tool.Name);
         foreach (var names in tools.Chunk(CallsPerTurn))
         {
