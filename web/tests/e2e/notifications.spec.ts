@@ -56,7 +56,7 @@ test('adds and tests a channel, and an e-mail link opens the approval after sign
   await press(page, 'Test Home mail')
   await expect(page.getByRole('status').filter({ hasText: 'Response:' })).toBeVisible()
   await expect
-    .poll(() => mail.messages.map(({ subject }) => subject))
+    .poll(() => mail.messages.map(({ subject }) => subject).filter((subject) => subject.includes('Test')))
     .toEqual(['[Jarvis] Test notification for Home mail'])
 
   await field(page, 'Grouping delay (seconds)').fill('0')
@@ -69,9 +69,10 @@ test('adds and tests a channel, and an e-mail link opens the approval after sign
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click()
 
   await server.api('/api/tools/execute', { tool: 'stop_vm', args: { guest: 104 } })
-  await expect.poll(() => mail.messages.length).toBe(2)
-  expect(mail.messages[1]?.subject).toContain('Approval needed')
-  const link = /https?:\S+\/approvals\/\S+/.exec(mail.messages[1]?.text ?? '')?.[0] ?? ''
+  // Depending on the time of day, the daily digest arrives too.
+  const findRequests = () => mail.messages.filter(({ subject }) => subject.includes('Approval needed'))
+  await expect.poll(findRequests).toHaveLength(1)
+  const link = /https?:\S+\/approvals\/\S+/.exec(findRequests()[0]?.text ?? '')?.[0] ?? ''
   await press(page, 'Refresh')
   await expect(page.getByRole('list', { name: 'Messages' }).getByText('Approval needed')).toBeVisible()
   await checkAccessibility(page, 'delivery log')
