@@ -28,12 +28,24 @@ public sealed class InclusionTests : IDisposable
     [InlineData(Shutdown, """{"include_protected":["node/pve1"]}""")]
     [InlineData("reboot_cluster", PowerPlanTools.Included)]
     [InlineData("purge_guest", """{"guest":100,"include_protected":["guest/100"]}""")]
-    [InlineData("create_schedule", """{"tool":"shutdown_cluster","args":{"include_protected":["guest/100"]}}""")]
     public async Task H04_nothing_else_lifts_the_protection(string tool, string arguments)
     {
         await _rig.SetKeyword();
 
         await _rig.AssertRefused("DENY_PROTECTED", tool, arguments, Rig.Anna, PowerPlanTools.CreateRestTurn());
+    }
+
+    [Fact]
+    public async Task H04_a_schedule_cannot_include_a_protected_target()
+    {
+        const string Arguments = """{"tool":"shutdown_cluster","args":{"include_protected":["guest/100"]}}""";
+        await _rig.SetKeyword();
+
+        var outcome = await _rig.Invoke("create_schedule", Arguments, Rig.Anna, PowerPlanTools.CreateRestTurn());
+
+        Assert.Equal("DENY_PROTECTED", Rig.Code(Assert.IsType<ToolOutcome.Refused>(outcome)));
+        Assert.Equal(Tier.Orange, Assert.Single(_rig.Kernel.Audit.Of(outcome.AuditId)).Tier);
+        Assert.Empty(_tools.Runs);
     }
 
     [Fact]
