@@ -67,7 +67,7 @@ test('turns on the chat, links an account with a code, and unlinks it', async ({
   await expect(page.getByRole('button', { name: 'Test Phone' })).toBeVisible()
 
   await page.goto(`${server.url}/settings/telegram`)
-  await page.getByText('Chat with linked users in Telegram').click()
+  await page.getByRole('switch', { name: 'Chat with linked users in Telegram' }).click()
   await press('Save settings')
   await expect(page.getByText('The chat with @lab_bot is on.')).toBeVisible()
   await checkAccessibility(page, 'Telegram settings')

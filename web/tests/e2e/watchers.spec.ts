@@ -7,7 +7,7 @@ let lab: Simulator
 let server: Server
 
 test.beforeAll(async () => {
-  lab = await startWithDocumentedToken(['monitor 9'], '--scenario', 'three-nodes')
+  lab = await startWithDocumentedToken(['monitor 7 8 9'], '--scenario', 'three-nodes')
   server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }])
 })
 
