@@ -286,7 +286,7 @@ internal sealed class PowerPlanWorker(
         return outage;
     }
 
-    private Task SaveAsync(LiveCluster cluster, PowerOutage? outage) =>
+    private Task<PowerSettings> SaveAsync(LiveCluster cluster, PowerOutage? outage) =>
         settingsStore.UpdateAsync(cluster.Key, settings =>
             settings with
             {
