@@ -3,6 +3,8 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
@@ -52,13 +54,15 @@ internal sealed class TestServer : IAsyncDisposable
     /// <param name="now">The start time of the clock.</param>
     /// <param name="configure">Overrides services after everything else is registered.</param>
     /// <param name="time">A shared clock, or null for a new one.</param>
+    /// <param name="sharesClockWithDemo">Whether the demo of <c>Demo:Scenario</c> runs on the fake clock.</param>
     public static async Task<TestServer> StartAsync(
         (string Key, string Value)[]? settings = null,
         string? data = null,
         string? password = Password,
         DateTimeOffset? now = null,
         Action<WebApplicationBuilder>? configure = null,
-        TestClock? time = null
+        TestClock? time = null,
+        bool sharesClockWithDemo = false
     )
     {
         QuickRun.SkipServerTest();
@@ -83,7 +87,15 @@ internal sealed class TestServer : IAsyncDisposable
         args.AddRange((settings ?? []).Select(s => $"--{s.Key}={s.Value}"));
         using var startupOutput = new StringWriter();
         var (log, consoleOutput) = (new LogLines(), new CapturingTextWriter());
-        var app = await Product.BuildAsync([.. args], startupOutput, builder =>
+        AppDbContext.StartWarmUp();
+        var appBuilder = HostingSetup.CreateBuilder([.. args]);
+        if (sharesClockWithDemo)
+        {
+            // The demo of Demo:Scenario starts before the services are replaced, and would run in real time.
+            appBuilder.Services.AddSingleton<TimeProvider>(time);
+        }
+
+        var app = await Product.BuildAsync(appBuilder, startupOutput, builder =>
         {
             builder.Logging.AddProvider(log);
             builder.Services.Replace(ServiceDescriptor.Singleton<TimeProvider>(time));

@@ -53,11 +53,13 @@ internal sealed class ClusterRig : IAsyncDisposable
     /// <param name="extraSettings">Additional server settings.</param>
     /// <param name="configure">Overrides the server's services.</param>
     /// <param name="scenario">Selects another scenario than three-nodes.</param>
+    /// <param name="sharesClockWithDemo">Whether the demo of <c>Demo:Scenario</c> runs on the fake clock.</param>
     public static async Task<ClusterRig> StartAsync(
         int[] seeds,
         (string Key, string Value)[] extraSettings,
         Action<WebApplicationBuilder>? configure = null,
-        SimulatorOptions? scenario = null
+        SimulatorOptions? scenario = null,
+        bool sharesClockWithDemo = false
     )
     {
         var folder = new TestFolder();
@@ -96,7 +98,8 @@ internal sealed class ClusterRig : IAsyncDisposable
                 [.. settings, .. extraSettings],
                 data: folder.File("data"),
                 time: clock,
-                configure: configure
+                configure: configure,
+                sharesClockWithDemo: sharesClockWithDemo
             );
         var server = await serverFactory();
         var rig = new ClusterRig

@@ -36,7 +36,8 @@ public sealed class DemoPowerCutTests
                 ("Wake:Nodes:0:Address", "127.0.0.1"),
                 ("Wake:Nodes:0:Port", $"{TestPorts.Next()}"),
             ],
-            TestServices.RemoveMonitor
+            TestServices.RemoveMonitor,
+            sharesClockWithDemo: true
         );
         await using var rig = new PowerRig(new() { Cluster = cluster }, null) { ClusterKey = DemoSimulator.Key };
         var demo = rig.Services.GetRequiredService<DemoSimulator>();

@@ -17,7 +17,8 @@ public sealed class DemoSensorTests
     {
         await using var rig = await ClusterRig.StartAsync(
             [],
-            [("Demo:Scenario", "homelab"), ("Demo:AdminPort", "0"), ("Auth:AccessMinutes", "60")]
+            [("Demo:Scenario", "homelab"), ("Demo:AdminPort", "0"), ("Auth:AccessMinutes", "60")],
+            sharesClockWithDemo: true
         );
         var (cluster, tools) = (rig.Clusters.Only!, new ToolRig { Cluster = rig });
         var alerts = rig.Server.Services.GetRequiredService<AlertStore>();
