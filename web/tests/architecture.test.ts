@@ -28,7 +28,17 @@ const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
 /** A feature imports only features that are listed before it. Code that combines many features belongs in `app`. */
 const FEATURE_LAYERS = {
   core: ['appearance', 'auth', 'events', 'clusters', 'safety', 'actions'],
-  settings: ['messenger', 'accounts', 'api-keys', 'oauth', 'memory', 'models', 'notifications', 'ssh', 'watchers'],
+  settings: [
+    'messenger',
+    'accounts',
+    'api-keys',
+    'oauth',
+    'memory',
+    'models',
+    'notifications',
+    'ssh',
+    'watchers',
+  ],
   panels: [
     'activity',
     'changes',
