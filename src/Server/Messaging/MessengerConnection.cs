@@ -65,7 +65,7 @@ internal sealed class MessengerConnection(
             return new(null, DescribeUnreadableToken(channel));
         }
 
-        // A channel can be edited without a recent sign-in, and whoever runs its server can act as any linked user.
+        // A channel can be edited without a recent sign-in, and its server's operator can act as any linked user.
         if (messenger.GetBotKey(values) != settings.BotKey)
         {
             return new(

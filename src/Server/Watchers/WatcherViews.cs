@@ -21,7 +21,10 @@ public enum WatcherState
     Failing,
 }
 
-/// <summary>A paired watcher. <c>lastSeenAt</c>, <c>address</c> and <c>version</c> are null until it checks in after a start of Jarvis. <c>fault</c> is why a failing watcher cannot send.</summary>
+/// <summary>
+/// A paired watcher. <c>lastSeenAt</c>, <c>address</c> and <c>version</c> are null until it checks in after a start of
+/// Jarvis. <c>fault</c> is why a failing watcher cannot send.
+/// </summary>
 public sealed record WatcherView(
     Guid Id,
     string Name,

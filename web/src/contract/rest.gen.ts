@@ -16959,7 +16959,10 @@ export interface components {
         };
         /** @enum {string} */
         readonly WatcherState: "online" | "waiting" | "silent" | "failing";
-        /** @description A paired watcher. `lastSeenAt`, `address` and `version` are null until it checks in after a start of Jarvis. `fault` is why a failing watcher cannot send. */
+        /**
+         * @description A paired watcher. `lastSeenAt`, `address` and `version` are null until it checks in after a start of
+         *     Jarvis. `fault` is why a failing watcher cannot send.
+         */
         readonly WatcherView: {
             /** Format: uuid */
             readonly id: string;
