@@ -2,7 +2,7 @@ import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 
 import { formatDate, formatTime } from '../lib/format.ts'
 import { insertGaps } from '../lib/series.ts'
 import { TimeSeriesTable } from './TimeSeriesTable.tsx'
-import { type ChartHandle, createChart, type TimeSeries } from './uplotChart.ts'
+import { type AxisUnit, type ChartHandle, createChart, type TimeSeries } from './uplotChart.ts'
 import './time-series-chart.css'
 
 interface Props {
@@ -16,6 +16,7 @@ interface Props {
   readonly series: readonly TimeSeries[]
   readonly format: (value: number | null) => string
   readonly yMax?: number
+  readonly unit?: AxisUnit
   readonly syncKey: string
   /** A new value redraws the chart in the current theme. */
   readonly themeKey: string
@@ -38,7 +39,17 @@ const KEY_STEPS: Readonly<Record<string, number>> = {
 }
 
 /** A chart with a crosshair that follows the mouse or the arrow keys, and a table as its text alternative. */
-export function TimeSeriesChart({ label, format, yMax, syncKey, themeKey, step, endTime, ...props }: Props) {
+export function TimeSeriesChart({
+  label,
+  format,
+  yMax,
+  unit,
+  syncKey,
+  themeKey,
+  step,
+  endTime,
+  ...props
+}: Props) {
   const id = useId()
   const host = useRef<HTMLDivElement>(null)
   const chart = useRef<ChartHandle>(null)
@@ -66,6 +77,7 @@ export function TimeSeriesChart({ label, format, yMax, syncKey, themeKey, step, 
       series: lines,
       format,
       yMax,
+      unit,
       syncKey,
       onCursor: setCursorIndex,
     })
@@ -74,7 +86,7 @@ export function TimeSeriesChart({ label, format, yMax, syncKey, themeKey, step, 
       chart.current = null
       created.destroy()
     }
-  }, [names, format, yMax, syncKey, themeKey])
+  }, [names, format, yMax, unit, syncKey, themeKey])
   useEffect(() => chart.current?.setData(times, lines), [times, lines])
 
   // The newest sample with a value. If it is old, its time is shown instead of "latest".

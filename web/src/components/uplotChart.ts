@@ -15,6 +15,8 @@ interface ChartOptions {
   readonly format: (value: number | null) => string
   /** The top of the scale. Default: the largest value. */
   readonly yMax: number | undefined
+  /** Default: a fraction if `yMax` is 1, and otherwise bytes. */
+  readonly unit: AxisUnit | undefined
   /** Charts with the same key move their crosshairs together. */
   readonly syncKey: string
   readonly onCursor: (index: number | null) => void
@@ -29,9 +31,15 @@ export interface ChartHandle {
 const TONE_TOKENS = { accent: '--accent', plain: '--text', good: '--green', info: '--cyan' } as const
 const SECONDS_PER_DAY = 86_400
 const HEIGHT = 170
-// Tick steps: round fractions for percentages, and powers of two for bytes.
-const FRACTION_STEPS = [0.05, 0.1, 0.25, 0.5, 1]
-const BYTE_STEPS = Array.from({ length: 60 }, (_, power) => 2 ** power)
+
+/** The distances between the ticks of the value axis that look round in each unit. */
+const AXIS_STEPS = {
+  fraction: [0.05, 0.1, 0.25, 0.5, 1],
+  bytes: Array.from({ length: 60 }, (_, power) => 2 ** power),
+  number: [1, 10, 100, 1_000, 10_000].flatMap((factor) => [factor, 2 * factor, 5 * factor]),
+  seconds: [1, 5, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 21_600, 43_200, SECONDS_PER_DAY],
+}
+export type AxisUnit = keyof typeof AXIS_STEPS
 
 const toAlignedData = (times: readonly number[], lines: readonly TimeSeries[]) =>
   [[...times], ...lines.map((line) => [...line.values])] as uPlot.AlignedData
@@ -43,7 +51,7 @@ const formatTick = (seconds: number, step: number) => {
 }
 
 function toUplotOptions(
-  { series: lines, format, yMax, syncKey, onCursor }: ChartOptions,
+  { series: lines, format, yMax, unit, syncKey, onCursor }: ChartOptions,
   width: number,
 ): uPlot.Options {
   const axis = {
@@ -78,7 +86,7 @@ function toUplotOptions(
         ...axis,
         size: 74,
         space: 26,
-        incrs: yMax === 1 ? FRACTION_STEPS : BYTE_STEPS,
+        incrs: AXIS_STEPS[unit ?? (yMax === 1 ? 'fraction' : 'bytes')],
         values: (_, splits) => splits.map((value) => format(value)),
       },
     ],

@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import { EmptyState } from '../../components/EmptyState.tsx'
 import { TimeSeriesChart } from '../../components/TimeSeriesChart.tsx'
+import type { AxisUnit } from '../../components/uplotChart.ts'
 import { useThemeKey } from '../appearance/theme.ts'
 import './metric-history.css'
 
@@ -15,6 +16,8 @@ export interface GaugeChart {
   /** Must keep its identity, because a new function redraws the chart. */
   readonly format: (value: number | null) => string
   readonly yMax?: number
+  /** Default: a plain number. */
+  readonly unit?: AxisUnit
 }
 
 interface Props {
@@ -47,6 +50,7 @@ export function GaugeCharts({ syncKey, times, charts }: Props) {
       {chartsWithData.map((chart) => (
         <TimeSeriesChart
           key={chart.label}
+          unit="number"
           {...chart}
           times={seconds}
           step={second - first}

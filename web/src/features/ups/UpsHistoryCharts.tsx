@@ -39,7 +39,7 @@ function Charts({ upsKey, history }: { readonly upsKey: string; readonly history
   const charts = useMemo(
     () => [
       { label: 'Charge', values: history.chargePercent, format: formatWholePercent, yMax: 100 },
-      { label: 'Runtime', values: history.runtimeSeconds, format: formatDuration },
+      { label: 'Runtime', values: history.runtimeSeconds, format: formatDuration, unit: 'seconds' as const },
       { label: 'Load', values: history.loadPercent, format: formatWholePercent },
       { label: 'Power', values: history.watts, format: formatWatts },
     ],
