@@ -89,6 +89,24 @@ public sealed class PowerEdgeCaseTests
     }
 
     [Fact]
+    public async Task A_node_that_stops_responding_before_its_power_off_is_not_reported_as_off()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        var run = await rig.Tools.ApproveAsync("shutdown_cluster", new { });
+        await rig.WaitForStepAsync(PowerSequenceStep.StopGuests);
+
+        await rig.Tools.FaultAsync("errors", "*", ("path", "/nodes/pve1/status"), ("status", "595"));
+        var result = await rig.Tools.WaitForRunAsync(run, TimeSpan.FromSeconds(2));
+
+        Assert.Equal("notConfirmed", result.GetProperty("verification").GetProperty("state").GetString());
+        Assert.EndsWith(
+            "but pve1 did not confirm the power-off and may be on.",
+            (await rig.FindSequenceAsync())?.Message,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task The_start_waits_for_an_HA_manager_that_needs_minutes_after_the_boot()
     {
         await using var rig = await PowerRig.StartAsync();

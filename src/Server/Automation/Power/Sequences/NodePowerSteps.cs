@@ -20,7 +20,8 @@ internal sealed class NodePowerSteps(NodeWaker waker)
     /// Sends all requests without waiting in between. A node whose HA watchdog is still active resets itself a minute
     /// after quorum is lost, so the last nodes must already be shutting down by then.
     /// </summary>
-    public static async Task PowerOffAsync(
+    /// <returns>The nodes that did not confirm the request.</returns>
+    public static async Task<List<string>> PowerOffAsync(
         PowerSession session,
         IReadOnlyList<SequenceNode> nodes,
         CancellationToken cancellationToken
@@ -34,6 +35,7 @@ internal sealed class NodePowerSteps(NodeWaker waker)
         );
         var connected = rows?.FirstOrDefault(row => row is { Type: "node", Local: true })?.Name;
         var ordered = nodes.OrderBy(node => node.RunsJarvis).ThenBy(node => node.Name == connected).ToList();
+        var unconfirmed = ordered.ConvertAll(node => node.Name);
         foreach (var node in ordered)
         {
             await session.SaveNodeAsync(node with { PowerOffRequestedAt = session.Now });
@@ -43,10 +45,16 @@ internal sealed class NodePowerSteps(NodeWaker waker)
                 await session.SaveAsync(s => s with { State = PowerSequenceState.Off });
             }
 
-            await session.TryAsync($"power off {node.Name}", () =>
-                RequestPowerOffAsync(session, node, cancellationToken)
-            );
+            await session.TryAsync($"power off {node.Name}", async () =>
+            {
+                if (await RequestPowerOffAsync(session, node, cancellationToken))
+                {
+                    unconfirmed.Remove(node.Name);
+                }
+            });
         }
+
+        return unconfirmed;
     }
 
     /// <summary>Returns the nodes that still answer after the timeout.</summary>
@@ -141,7 +149,8 @@ internal sealed class NodePowerSteps(NodeWaker waker)
         }
     }
 
-    private static async Task RequestPowerOffAsync(
+    /// <summary>Returns false if the request was sent but not answered.</summary>
+    private static async Task<bool> RequestPowerOffAsync(
         PowerSession session,
         SequenceNode node,
         CancellationToken cancellationToken
@@ -150,10 +159,12 @@ internal sealed class NodePowerSteps(NodeWaker waker)
         try
         {
             await session.Client.ShutDownNodeAsync(node.Name, cancellationToken);
+            return true;
         }
         catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.OutcomeUnknown)
         {
             // The node can be gone before its response arrives.
+            return false;
         }
     }
 

@@ -182,8 +182,8 @@ internal sealed class ShutdownRunner(
         await session.BeginStepAsync(PowerSequenceStep.PowerOff, "Powering off the nodes.", cancellationToken);
         var names = NameList.Format([.. nodes.Select(node => node.Name)], 8);
         await session.SaveAsync(s => s with { Message = $"Requested the power-off of {names}." });
-        await NodePowerSteps.PowerOffAsync(session, nodes, cancellationToken);
-        if (nodes.Exists(node => node.RunsJarvis))
+        var unconfirmed = await NodePowerSteps.PowerOffAsync(session, nodes, cancellationToken);
+        if (nodes.Exists(node => node.RunsJarvis && !unconfirmed.Contains(node.Name)))
         {
             session.Run.Report(Verification.Unverifiable("Jarvis stops with its node"));
             return;
@@ -195,6 +195,16 @@ internal sealed class ShutdownRunner(
                 $"still on after {NodePowerSteps.PowerOffTimeout.TotalMinutes:0} minutes: {string.Join(", ", answering)}";
             session.Run.Report(Verification.Contradicted(detail));
             throw new TaskFailedException($"Not every node has powered off. These are {detail}.");
+        }
+
+        if (unconfirmed.Count > 0)
+        {
+            // Without a confirmed request, a node that is off looks the same as a lost connection.
+            var silent = NameList.Format(unconfirmed, 8);
+            var message = $"No response from {names}, but {silent} did not confirm the power-off and may be on.";
+            session.Run.Report(Verification.NotConfirmed($"{silent} did not confirm the power-off"));
+            await session.SaveAsync(s => s with { Message = message });
+            return;
         }
 
         session.Run.Report(Verification.Verified($"no response from {names}"));
