@@ -40,6 +40,7 @@ internal sealed class ActionHistory(
         "run_power_plan",
         "shutdown_cluster",
         "shutdown_node",
+        "start_cluster",
         "upgrade_node",
         "wake_node",
     ];
@@ -48,7 +49,7 @@ internal sealed class ActionHistory(
     private readonly ConcurrentDictionary<string, ActionRecord?> _olderRecords = new(StringComparer.Ordinal);
 
     public static bool RestartsNode(ActionRecord action, string? node) =>
-        ToolsThatRestartNodes.Contains(action.Tool) && action.Nodes.Contains(node);
+        ToolsThatRestartNodes.Contains(action.Tool) && (action.Nodes.Contains(node) || IsClusterStart(action));
 
     /// <summary>Returns the running actions and those that ended in the period, newest first.</summary>
     /// <exception cref="EventLogUnavailableException">The event log cannot be read.</exception>
@@ -89,13 +90,17 @@ internal sealed class ActionHistory(
         return (cluster, task) =>
         {
             var isOwnToken = IsOwnToken(cluster, task.User);
-            return byTask[task.ToString()].FirstOrDefault(record => (record.Cluster ?? cluster) == cluster)
-                ?? records.Find(record => record.Cluster == cluster && Caused(record, task, isOwnToken));
+            return byTask[task.ToString()].FirstOrDefault(record => record.MayBeIn(cluster))
+                ?? records.Find(record => record.MayBeIn(cluster) && Caused(record, task, isOwnToken));
         };
     }
 
     public bool IsOwnToken(string cluster, string user) =>
         clusters.Find(cluster) is { } liveCluster && lookups.GetTokenId(liveCluster) == user;
+
+    /// <summary>A start has no targets of its own: it undoes whatever the shutdown did.</summary>
+    private static bool IsClusterStart(ActionRecord action) =>
+        action is { Tool: "start_cluster" or "run_power_plan", Nodes.Count: 0, Guests.Count: 0 };
 
     /// <summary>Decides for a task that the run did not report, such as a safety snapshot or the start after a reboot.</summary>
     private static bool Caused(ActionRecord action, Upid task, bool isOwnToken)

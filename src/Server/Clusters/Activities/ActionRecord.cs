@@ -40,6 +40,9 @@ internal sealed record ActionRecord
             || Storages.Contains(resource.StorageParts?.Name);
     }
 
+    /// <summary>A call without targets need not name the cluster if there is only one.</summary>
+    public bool MayBeIn(string? cluster) => (Cluster ?? cluster) == cluster;
+
     public bool WasRunningAt(DateTimeOffset at, TimeSpan before, TimeSpan after) =>
         at >= StartedAt - before && (EndedAt is null || at <= EndedAt + after);
 

@@ -115,7 +115,7 @@ internal sealed class ActivityGrouper(
         var change = row.Event;
         if (NodeRestartEvents.Contains(change.Type))
         {
-            return action.Cluster == change.Cluster
+            return action.MayBeIn(change.Cluster)
                 && action.WasRunningAt(row.At, TimeSpan.Zero, ObservedTask.MaxObservationDelay)
                 && ActionHistory.RestartsNode(action, change.Node);
         }
