@@ -48,6 +48,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
             .. await HaSteps.CheckAsync(world),
             .. await PowerSteps.CheckAsync(world),
             .. await AppSteps.CheckAsync(world, _texts),
+            .. TelegramSteps.Check(world, problems, _texts),
             .. await CheckTextsAsync(problems, messages),
         ];
     }

@@ -91,6 +91,19 @@ public sealed class ConsistencyTests
         await PlayAsync(world, seed: 1, stepCount: 1, _ => PowerSteps.ShutDownAndStartNodeAsync);
     }
 
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_button_in_Telegram_has_the_same_effect_as_one_in_the_dashboard()
+    {
+        Func<ConsistencyWorld, Task<string?>>[] steps =
+        [
+            TelegramSteps.AcknowledgeCrashAsync,
+            TelegramSteps.ApproveFixAsync,
+        ];
+        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
+        await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);
+    }
+
     private static async Task PlayAsync(
         ConsistencyWorld world,
         int seed,

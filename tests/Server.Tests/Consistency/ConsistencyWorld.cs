@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Tests.Gate;
+using Jarvis.Server.Tests.Messaging;
 using Jarvis.Server.Tests.Monitoring;
 using Jarvis.Server.Tests.Notifications;
 using Jarvis.Simulator.Nut;
@@ -24,6 +25,7 @@ internal sealed class ConsistencyWorld(
 
     private readonly Dictionary<string, (string Token, DateTimeOffset At)> _sessions = [];
     private NutHost? _nut;
+    private TelegramRig? _telegram;
 
     public RemediationRig Rig => rig;
 
@@ -43,6 +45,9 @@ internal sealed class ConsistencyWorld(
     public HashSet<string> Silenced { get; } = new(StringComparer.Ordinal);
 
     public TenantState Tenant { get; } = new();
+
+    /// <summary>The messages that the Telegram bot has sent, as their users see them now.</summary>
+    public IReadOnlyList<BotMessage> TelegramMessages => _telegram?.Api.Messages ?? [];
 
     public static async Task<ConsistencyWorld> StartAsync(int seed)
     {
@@ -170,6 +175,20 @@ internal sealed class ConsistencyWorld(
         return $"ups/{(await ListAsync("/api/ups"))[0].GetText("key")}";
     }
 
+    /// <summary>On first use, links the administrator and the user with a scope. Each gets a channel.</summary>
+    public async Task<TelegramRig> ConnectTelegramAsync()
+    {
+        if (_telegram is null)
+        {
+            _telegram = await TelegramRig.ConnectAsync(rig, allowRedApprovals: true);
+            await _telegram.LinkAsync(ScopedUser, TelegramSteps.ScopedChat);
+            var channel = TelegramRig.CreateChannel(_telegram.Api.Address, chat: TelegramSteps.ScopedChat);
+            await SendAsync(HttpMethod.Post, "/api/notifications/channels", channel);
+        }
+
+        return _telegram;
+    }
+
     public async ValueTask DisposeAsync()
     {
         if (_nut is not null)
@@ -177,7 +196,15 @@ internal sealed class ConsistencyWorld(
             await _nut.DisposeAsync();
         }
 
-        await rig.DisposeAsync();
+        if (_telegram is null)
+        {
+            await rig.DisposeAsync();
+        }
+        else
+        {
+            await _telegram.DisposeAsync();
+        }
+
         await webhook.DisposeAsync();
         await backupServer.DisposeAsync();
     }

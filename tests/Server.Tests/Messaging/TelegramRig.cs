@@ -38,28 +38,37 @@ internal sealed class TelegramRig(RemediationRig lab, FakeBotApi api) : IAsyncDi
     public static async Task<TelegramRig> StartAsync(bool allowRedApprovals = true)
     {
         var lab = await RemediationRig.StartAsync(level: 2, settings: [("Auth:AccessMinutes", "60")]);
-        var rig = new TelegramRig(lab, await FakeBotApi.StartAsync(lab.Cluster.Server.Time));
-        var view = await lab.SendAsync(HttpMethod.Post, "/api/notifications/channels", CreateChannel(rig.Api.Address));
-        rig.ChannelId = view.GetProperty("channels")[0].GetProperty("id").GetInt64();
         await lab.SendAsync(
             HttpMethod.Put,
             "/api/notifications/settings",
             new { address = "https://jarvis.example", groupSeconds = 0 }
         );
+        return await ConnectAsync(lab, allowRedApprovals);
+    }
+
+    /// <summary>Adds Telegram to a running server. Disposing the result also disposes <paramref name="lab"/>.</summary>
+    public static async Task<TelegramRig> ConnectAsync(RemediationRig lab, bool allowRedApprovals)
+    {
+        var rig = new TelegramRig(lab, await FakeBotApi.StartAsync(lab.Cluster.Server.Time));
+        var view = await lab.SendAsync(HttpMethod.Post, "/api/notifications/channels", CreateChannel(rig.Api.Address));
+        var channel = view.GetProperty("channels").EnumerateArray().Single(IsTelegram);
+        rig.ChannelId = channel.GetProperty("id").GetInt64();
         await rig.SaveSettingsAsync(enabled: true, allowRedApprovals);
         await rig.LinkAsync("admin", Admin);
         return rig;
+
+        static bool IsTelegram(JsonElement item) => item.GetProperty("kind").GetString() is "telegram";
     }
 
-    public static object CreateChannel(string server, string token = FakeBotApi.Token) =>
+    public static object CreateChannel(string server, string token = FakeBotApi.Token, long chat = Admin) =>
         new
         {
             kind = "telegram",
-            name = "Phone",
+            name = chat == Admin ? "Phone" : $"Phone {chat}",
             values = new
             {
                 token,
-                chat = $"{Admin}",
+                chat = $"{chat}",
                 server,
             },
         };
