@@ -11,7 +11,9 @@ internal static partial class MessengerText
         string.Join('\n', lines.Where(line => !string.IsNullOrWhiteSpace(line)));
 
     /// <summary>Removes the Markdown syntax that is hard to read as plain text. Code blocks keep their content.</summary>
-    public static string FromMarkdown(string markdown)
+    /// <param name="markdown">The text of an answer.</param>
+    /// <param name="dashboard">The address for links to dashboard pages. Without it, only their text remains.</param>
+    public static string FromMarkdown(string markdown, Uri? dashboard)
     {
         List<string> lines = [];
         var isCode = false;
@@ -27,7 +29,8 @@ internal static partial class MessengerText
             }
             else if (!TableRule.IsMatch(line))
             {
-                lines.Add(Link.Replace(Emphasis.Replace(FlattenTableRow(line), "${text}"), "${text} (${url})"));
+                var plain = Emphasis.Replace(FlattenTableRow(line), "${text}");
+                lines.Add(Link.Replace(plain, link => FormatLink(link, dashboard)));
             }
         }
 
@@ -57,6 +60,19 @@ internal static partial class MessengerText
         }
 
         return parts;
+    }
+
+    private static string FormatLink(Match link, Uri? dashboard)
+    {
+        var text = link.Groups["text"].Value;
+        var url = link.Groups["url"].Value;
+        if (!url.StartsWith('/'))
+        {
+            return $"{text} ({url})";
+        }
+
+        // Telegram would show a bare path as a bot command.
+        return dashboard is null ? text : $"{text} ({dashboard.GetLeftPart(UriPartial.Authority)}{url})";
     }
 
     private static string FlattenTableRow(string line) =>

@@ -1,4 +1,5 @@
 using Jarvis.Server.Messaging;
+using Jarvis.Server.Messaging.Buttons;
 
 namespace Jarvis.Server.Tests.Messaging;
 
@@ -11,7 +12,26 @@ public sealed class MessengerTextTests
     [InlineData("```sh\nls **a**\n```", "ls **a**")]
     [InlineData("a\u202eb\n|", "ab\n|")]
     public void Markdown_becomes_plain_text_that_hides_nothing(string markdown, string expected) =>
-        Assert.Equal(expected, MessengerText.FromMarkdown(markdown));
+        Assert.Equal(expected, MessengerText.FromMarkdown(markdown, dashboard: null));
+
+    [Fact]
+    public void A_link_to_a_dashboard_page_gets_the_address_or_is_left_out()
+    {
+        const string markdown = "Open [Backups](/backups).";
+
+        Assert.Equal(
+            "Open Backups (https://jarvis.example:5443/backups).",
+            MessengerText.FromMarkdown(markdown, new("https://jarvis.example:5443"))
+        );
+        Assert.Equal("Open Backups.", MessengerText.FromMarkdown(markdown, dashboard: null));
+    }
+
+    [Theory]
+    [InlineData("get_journal of node pve1 of lab", "Get journal (node pve1 of lab)")]
+    [InlineData("web_search", "Web search")]
+    [InlineData("the conversation so far", "the conversation so far")]
+    public void A_plan_names_its_untrusted_sources_without_tool_names(string source, string expected) =>
+        Assert.Equal(expected, PlanText.DescribeSource(source));
 
     [Theory]
     [InlineData("one two\nthree", new[] { "one two", "three" })]

@@ -26,6 +26,8 @@ public sealed class TelegramChatTests
         );
         Assert.Equal("PNG"u8.ToArray(), chart.Photo![1..4]);
 
+        await rig.AskAsync(Olga, "delete spare", $"(https://jarvis.example/c/{rig.Lab.Lab}/guest/105/delete)");
+
         await rig.ChangeOlgaAsync(AccountRole.Viewer);
         await rig.AskAsync(Olga, "start spare", "operator role");
         Assert.Contains(rig.Kernel.Audit.Read(), row =>
@@ -123,6 +125,9 @@ public sealed class TelegramChatTests
         await rig.ChangeOlgaAsync(AccountRole.Operator, new AccessScope { Pools = ["prod"] });
         var problem = await rig.AskAsync(Olga, "/problems", "db (102)");
         Assert.Equal(["Acknowledge", "Silence for 8 hours"], problem.Buttons.Keys);
+        var clusterName = rig.Lab.Cluster.Clusters.Find(rig.Lab.Lab)!.Entry.Name;
+        Assert.Contains($"Cluster: {clusterName}", problem.Text, StringComparison.Ordinal);
+        await rig.AskAsync(Admin, "what is wrong?", "Send /problems to review a proposed fix.");
         rig.Api.Press(
             Olga,
             problem.Id,

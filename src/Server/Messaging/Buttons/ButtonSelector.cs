@@ -72,9 +72,8 @@ internal sealed class ButtonSelector(
             yield break;
         }
 
-        // A fix runs as its runbook, which has no scope, so a user with a scope cannot approve it.
         if (
-            user.Scope is null
+            user.CanReviewFixes
             && fixes.List().FirstOrDefault(fix => fix.IncidentId == problem.IncidentId) is { } proposed
         )
         {

@@ -35,7 +35,7 @@ internal static class PlanText
             .. plan.Targets.Select(DescribeTarget),
             DestructiveActions.Includes(plan) ? "Warning: This action deletes or discards data." : null,
             .. plan.Warnings.Select(warning => $"Warning: {warning}"),
-            Label("Warning: Requested after reading untrusted text from", string.Join(", ", plan.AskedAfterReading)),
+            Label("Requested after reading:", string.Join(", ", plan.AskedAfterReading.Select(DescribeSource))),
             Label("Higher risk because", plan.RaisedBecause),
             Label("Duration:", plan.Duration),
             Label("Undo:", plan.Undo),
@@ -58,6 +58,21 @@ internal static class PlanText
             ToolOutcome.Failed => $"Failed: {title}. See Activity in the dashboard for the error.",
             _ => $"Result unknown: {title}. Jarvis does not repeat the action. Check its target in the dashboard.",
         };
+    }
+
+    /// <summary>Replaces the tool's name in a source of untrusted text, such as <c>get_journal of pve1</c>.</summary>
+    public static string DescribeSource(string source)
+    {
+        var parts = source.Split(" of ", 2);
+        var words = parts[0].Split('_');
+        var isTool = words.Length > 1 && Array.TrueForAll(words, word => word.All(char.IsAsciiLetterLower));
+        if (!isTool)
+        {
+            return source;
+        }
+
+        var title = ToolTitles.Describe(parts[0]);
+        return parts.Length == 1 ? title : $"{title} ({parts[1]})";
     }
 
     // For a tool without a plan, the gate's summary is the tool's name and description.

@@ -1,4 +1,5 @@
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Messaging.Links;
 using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Platform.Http;
@@ -9,6 +10,7 @@ namespace Jarvis.Server.Messaging.Buttons;
 internal sealed class PromptSender(
     PromptStore prompts,
     ButtonSelector selector,
+    LiveClusters clusters,
     OutputSignal outputSignal,
     SafetyKernel kernel
 )
@@ -41,7 +43,7 @@ internal sealed class PromptSender(
         var text = MessengerText.JoinLines(
             $"{problem.Level}: {problem.Summary}",
             problem.Cause is { } cause ? $"Cause: {cause}" : null,
-            problem.Cluster is { } cluster ? $"Cluster: {cluster}" : null,
+            problem.Cluster is { } key ? $"Cluster: {clusters.Find(key)?.Entry.Name ?? key}" : null,
             problem.Fix is { State: ProblemFixState.Manual, Advice.Length: > 0 }
                 ? $"What to do: {problem.Fix.Advice}"
                 : null

@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.Gate;
 using Jarvis.Server.Messaging.Buttons;
 using Jarvis.Server.Messaging.Links;
 using Jarvis.Server.Platform.Http;
@@ -14,6 +15,7 @@ internal sealed partial class ConversationRelay(
     ConversationStore conversations,
     MetricChartFactory charts,
     PromptSender prompts,
+    ProposedFixSource fixes,
     ActionHistoryRecorder actionHistory,
     SafetyKernel kernel,
     ILogger<ConversationRelay> log
@@ -82,7 +84,7 @@ internal sealed partial class ConversationRelay(
     {
         try
         {
-            await bot.SendAsync(user.ChatId, Format(bot, line), cancellationToken);
+            await bot.SendAsync(user.ChatId, Format(bot, user, line), cancellationToken);
             foreach (var call in line.Tools.Where(MetricChartFactory.HasChart).Take(MaxCharts))
             {
                 await SendChartAsync(bot, user, call, cancellationToken);
@@ -123,9 +125,10 @@ internal sealed partial class ConversationRelay(
         }
     }
 
-    private string Format(MessengerBot bot, ChatLine line)
+    private string Format(MessengerBot bot, LinkedUser user, ChatLine line)
     {
-        var parts = MessengerText.Split(MessengerText.FromMarkdown(kernel.Redacted(line.Text)), MaxAnswerLength);
+        var text = MessengerText.FromMarkdown(kernel.Redacted(line.Text), bot.Address);
+        var parts = MessengerText.Split(text, MaxAnswerLength);
         var details = line.Details;
         return MessengerText.JoinLines([
             parts.Count > 0 ? parts[0] : null,
@@ -134,8 +137,15 @@ internal sealed partial class ConversationRelay(
             details?.Unproven is null ? null : "Warning: This answer claims an action that Jarvis has no record of.",
             .. (details?.Proposals ?? []).Select(proposal => DescribeProposal(bot, proposal)),
             .. (details?.Choices ?? []).Select(choice => DescribeChoice(bot, choice)),
+            NeedsFixHint(user, line) ? "Send /problems to review a proposed fix." : null,
         ]);
     }
+
+    /// <summary>An answer about problems can say that a fix awaits approval, but has no button for it.</summary>
+    private bool NeedsFixHint(LinkedUser user, ChatLine line) =>
+        user.CanReviewFixes
+        && line.Tools.Any(call => call.Name is "get_problems" or "get_incidents")
+        && fixes.List().Count > 0;
 
     private string DescribeProposal(MessengerBot bot, ChatProposal proposal) =>
         proposal.DialogTitle is { } title

@@ -14,6 +14,9 @@ internal sealed record LinkedUser(MessengerLinkEntity Link, Guid AccountId, Role
 
     public bool IsOperator => Role >= Role.Operator && !IsSuspended;
 
+    /// <summary>A fix runs as its runbook, which has no scope, so a user with a scope cannot approve it.</summary>
+    public bool CanReviewFixes => IsOperator && Scope is null;
+
     /// <summary>Creates the caller for the assistant, which acts on this user's messages.</summary>
     public Caller.Model CreateModelCaller() =>
         new()
