@@ -42,7 +42,9 @@ export function LinkList() {
                       </span>
                     )}
                     {!link.getsNotifications && (
-                      <span className="row-description">No notification channel sends to this chat.</span>
+                      <span className="row-description">
+                        No notification channel sends to this chat. A channel ignores a user’s scope.
+                      </span>
                     )}
                   </div>
                   <RowButton

@@ -57,7 +57,7 @@ it('shows why no messages arrive instead of saying that the chat is on', async (
   })
   renderWithProviders(<MessengerSettings />)
   await screen.findByText('Telegram rejected the bot token.')
-  await screen.findByText('No notification channel sends to this chat.')
+  await screen.findByText(/^No notification channel sends to this chat\..*scope/)
   expect(screen.queryByText(/is on\.$/)).toBeNull()
 })
 
@@ -87,6 +87,7 @@ it('shows a one-time code, or the reason why there is none', async () => {
   fireEvent.click(screen.getByRole('button', { name: 'Link Telegram' }))
   await screen.findByText('/start ABC')
   expect(screen.getByRole('link').getAttribute('href')).toBe('https://t.me/lab_bot?start=ABC')
+  expect(screen.getByRole('link').className).toBe('link')
 })
 
 it('unlinks an account also while the chat is off', async () => {

@@ -46,7 +46,7 @@ function LinkCode({ code, botName }: { readonly code: MessengerLinkCode; readonl
   return (
     <>
       <p role="status">
-        <a href={code.url} target="_blank" rel="noreferrer">
+        <a className="link" href={code.url} target="_blank" rel="noreferrer">
           Open @{botName} in Telegram
         </a>{' '}
         and press Start, or send it this message. The code works once, until {formatShortTime(code.expiresAt)}
