@@ -8,7 +8,7 @@ namespace Jarvis.Server.Watchers;
 internal sealed class MissingWatcherScan(WatcherStore store, Heartbeat heartbeat, LiveClusters clusters)
     : IHealthScanStep
 {
-    private const string Kind = "no-watcher";
+    public const string Kind = "no-watcher";
 
     public Task RunAsync(HealthScan scan, CancellationToken cancellationToken)
     {

@@ -1,6 +1,7 @@
 using System.Net.Http.Headers;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Tls;
@@ -37,7 +38,7 @@ internal static class WatchersApi
         admin.MapDelete("/{id:guid}", Remove).ProducesProblem(404);
 
         api.MapGet(WatchProtocol.AuthorityPath, GetAuthority).AllowAnonymous().ProducesProblem(404);
-        api.MapPost(WatchProtocol.PairPath, Pair).AllowAnonymous().ProducesProblem(403);
+        api.MapPost(WatchProtocol.PairPath, PairAsync).AllowAnonymous().ProducesProblem(403);
         api.MapPost(WatchProtocol.CheckInPath, CheckInAsync).AllowAnonymous().ProducesProblem(403);
     }
 
@@ -84,19 +85,26 @@ internal static class WatchersApi
                 .NotFound("WATCHER_AUTHORITY", "This server does not use its built-in CA. Pair without --fingerprint.")
                 .ToProblem();
 
-    private static Results<Ok<WatcherPairResponse>, ProblemHttpResult> Pair(
+    private static async Task<Results<Ok<WatcherPairResponse>, ProblemHttpResult>> PairAsync(
         WatcherPairRequest request,
         HttpContext context,
-        WatcherPairingService pairing
-    ) =>
-        pairing.Pair(request.Code, context.Connection.RemoteIpAddress?.ToString()) is { } response
-            ? TypedResults.Ok(response)
-            : ApiError
+        WatcherPairingService pairing,
+        FindingCleanup findings
+    )
+    {
+        if (pairing.Pair(request.Code, context.Connection.RemoteIpAddress?.ToString()) is not { } response)
+        {
+            return ApiError
                 .Forbidden(
                     "WATCHER_CODE",
                     "The pairing code is wrong, used or expired. Create a new command under Settings → Watchers."
                 )
                 .ToProblem();
+        }
+
+        await findings.TryResolveAsync(MissingWatcherScan.Kind);
+        return TypedResults.Ok(response);
+    }
 
     private static async Task<Results<Ok<WatcherCheckInResponse>, ProblemHttpResult>> CheckInAsync(
         WatcherCheckIn request,

@@ -202,6 +202,20 @@ public sealed class WatcherPairingTests
         }
     }
 
+    [Fact]
+    public async Task Pairing_closes_the_recommendation_at_once()
+    {
+        await using var rig = await ClusterRig.StartAsync(1);
+        var scans = rig.Server.Services.GetRequiredService<HealthScanWorker>();
+        await scans.ScanAsync(requested: true, Cancellation);
+        Assert.Contains(scans.Findings.Open, finding => finding.Kind == "no-watcher");
+
+        var code = await CreateCodeAsync(rig.Server);
+        using var paired = await rig.Server.SendAsync(HttpMethod.Post, "/api/watchers/pair", new { code });
+
+        Assert.DoesNotContain(scans.Findings.Open, finding => finding.Kind == "no-watcher");
+    }
+
     private static async Task<string> CreateCodeAsync(TestServer server)
     {
         using var response = await server.SendAsync(

@@ -97,17 +97,20 @@ internal sealed class ActivityFeed(
         return actors;
     }
 
-    /// <summary>An alert and the incident that it opened have the same summary, so only the incident is listed.</summary>
+    /// <summary>An alert and its incident open and change with the same summary, so only the incident is listed.</summary>
     private static IEnumerable<EventRow> HideDuplicateAlerts(IReadOnlyList<EventRow> rows)
     {
-        var opened = rows.Select(row => row.Event)
-            .Where(e => e.Type is "incident.opened")
-            .Select(e => (e.Cluster, e.Target, e.Summary))
-            .ToHashSet();
+        var all = rows.Select(row => row.Event).Select(e => (e.Type, e.Cluster, e.Target, e.Summary)).ToHashSet();
         return rows.Where(row =>
-            row.Event.Type is not "alert.raised"
-            || !opened.Contains((row.Event.Cluster, row.Event.Target, row.Event.Summary))
+            row.Event.Type switch
+            {
+                "alert.raised" => !HasTwin(row.Event, "incident.opened"),
+                "alert.changed" => !HasTwin(row.Event, "incident.changed"),
+                _ => true,
+            }
         );
+
+        bool HasTwin(NewEvent e, string type) => all.Contains((type, e.Cluster, e.Target, e.Summary));
     }
 
     private static bool IsOnPage(RecordedAction action, EventQuery query, EventPage page)

@@ -27,6 +27,9 @@ internal sealed partial class ActivityRowFactory(
     [GeneratedRegex(@" by \S+![\w.-]+(?=\.$)")]
     private static partial Regex ByToken { get; }
 
+    [GeneratedRegex(@"(?<= by )(?<kind>person|model):")]
+    private static partial Regex ActorPrefix { get; }
+
     [GeneratedRegex(@"(?:task )?UPID:\S+:")]
     private static partial Regex TaskId { get; }
 
@@ -145,6 +148,7 @@ internal sealed partial class ActivityRowFactory(
             At = rows[0].At,
             Severity = first.Severity,
             Text = first.Summary,
+            Note = FindProblemSummary(first),
             User = first.Actor,
             Cluster = first.Cluster,
         };
@@ -180,6 +184,14 @@ internal sealed partial class ActivityRowFactory(
         };
     }
 
+    /// <summary>"admin acknowledged the problem" is written for the problem's own history, and does not say which.</summary>
+    private static string? FindProblemSummary(NewEvent change) =>
+        change is { Type: "incident.changed" or "alert.changed", Actor: not null, Data.ValueKind: JsonValueKind.Object }
+        && change.Data.Value.TryGetProperty("summary", out var summary)
+        && summary.GetString() != change.Summary
+            ? summary.GetString()
+            : null;
+
     private Approval? FindApproval(string? id)
     {
         try
@@ -196,6 +208,7 @@ internal sealed partial class ActivityRowFactory(
     private static string Reword(string text)
     {
         text = TaskId.Replace(GuestWithType.Replace(text, "(${vmid})"), "the Proxmox task");
+        text = ActorPrefix.Replace(text, match => match.Groups["kind"].Value is "model" ? "the assistant of " : "");
         return ToolName.Replace(text, match =>
             ActionTemplates.ByTool.ContainsKey(match.Value) ? $"“{ToolTitles.Describe(match.Value)}”" : match.Value
         );

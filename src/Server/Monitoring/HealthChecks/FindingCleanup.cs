@@ -4,7 +4,7 @@ using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
-/// <summary>Closes the findings of a removed cluster or guest.</summary>
+/// <summary>Closes the findings of a removed cluster or guest, and those that a setting has fixed.</summary>
 internal sealed class FindingCleanup(HealthScanWorker scans) : IClusterData
 {
     public string? Description => null;
@@ -18,6 +18,23 @@ internal sealed class FindingCleanup(HealthScanWorker scans) : IClusterData
         catch (EventStoreUnavailableException)
         {
             // The monitor's periodic cleanup closes them later.
+        }
+    }
+
+    /// <summary>Closes the findings of a kind without waiting for the next health check.</summary>
+    public async Task TryResolveAsync(string kind)
+    {
+        try
+        {
+            await scans.Findings.TryCatchUpAsync(CancellationToken.None);
+            foreach (var finding in scans.Findings.Open.Where(finding => finding.Kind == kind).ToList())
+            {
+                await scans.ResolveAsync(finding, CancellationToken.None);
+            }
+        }
+        catch (EventStoreUnavailableException)
+        {
+            // The next health check closes them.
         }
     }
 
