@@ -81,7 +81,7 @@ test('shuts down a node and offers to start it', async ({ page }) => {
   await signIn(page, server.url, '/c/lab/power')
 
   await shutdowns.getByRole('button', { name: 'Shut down…' }).click()
-  await expect(dialog).toContainText('5 running guests and 3 nodes')
+  await expect(dialog).toContainText('Shut down Lab: 5 running guests and 3 nodes')
   await checkAccessibility(page, 'shut down the cluster')
   await dialog.getByLabel('Nodes', { exact: true }).selectOption('pve3')
   await expect(dialog).toContainText('Shut down pve3 and its 1 running guest.')

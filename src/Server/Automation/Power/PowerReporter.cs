@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using Jarvis.Server.Automation.Power.Plans;
 using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Platform.Formatting;
@@ -65,7 +66,7 @@ internal sealed class PowerReporter(
                 "power.shutting-down",
                 severity,
                 sequence.Cluster,
-                $"Shutting down {sequence.GetSubject()}{cause}. {outlook}"
+                $"Shutting down {sequence.GetSubject(session.Cluster)}{cause}. {outlook}"
             );
             await WaitForDeliveryAsync(await events.AppendAsync(message, cancellationToken), cancellationToken);
         }
@@ -75,19 +76,19 @@ internal sealed class PowerReporter(
         }
     }
 
-    public static string Summarize(PowerSequence sequence, DateTimeOffset now)
+    public static string Summarize(LiveCluster cluster, PowerSequence sequence, DateTimeOffset now)
     {
         var duration = UpsText.FormatDuration((now - (sequence.OutageStartedAt ?? sequence.StartedAt)).TotalSeconds);
         var origin = sequence.IsAutomatic ? "the power failed" : "the shutdown began";
         if (sequence.StartProblems.Count > 0)
         {
-            return $"Not everything in {sequence.GetSubject()} is back, {duration} after {origin}.";
+            return $"Not everything in {sequence.GetSubject(cluster)} is back, {duration} after {origin}.";
         }
 
         var guests = Plural.Format(sequence.Guests.Count(guest => guest.WasRunning), "guest");
         return sequence.IsEarlyStop
-            ? $"Restarted {guests} of {sequence.Cluster}, {duration} after {origin}. The cluster stayed on."
-            : $"{sequence.GetSubject()} is running again with {guests}, {duration} after {origin}.";
+            ? $"Restarted {guests} of {cluster.Entry.Name}, {duration} after {origin}. The cluster stayed on."
+            : $"{sequence.GetSubject(cluster)} is running again with {guests}, {duration} after {origin}.";
     }
 
     public void PublishSummary(PowerSequence sequence)
@@ -125,26 +126,28 @@ internal sealed class PowerReporter(
             )
         );
 
-    public void PublishWouldShutDown(string cluster, string reason) =>
+    public void PublishWouldShutDown(LiveCluster cluster, string reason) =>
         events.TryPost(
             CreateEvent(
                 "power.would-shut-down",
                 Severity.Critical,
-                cluster,
-                $"The power plan would shut down {cluster} now, because {reason}. It only reports, so nothing is shut down. "
+                cluster.Key,
+                $"The power plan would shut down {cluster.Entry.Name} now, because {reason}. "
+                    + "It only reports, so nothing is shut down. "
                     + "Arm it on the Power page, or shut down the cluster yourself."
             )
         );
 
     /// <summary>Closes an outage in which the plan only reported. Any other ends with the summary of its start.</summary>
-    public void PublishOutageEnd(string cluster, PowerOutage outage, DateTimeOffset now)
+    public void PublishOutageEnd(LiveCluster cluster, PowerOutage outage, DateTimeOffset now)
     {
         if (outage.IsShutdownReported)
         {
             var duration = UpsText.FormatDuration((now - outage.StartedAt).TotalSeconds);
             var summary =
-                $"The power is back after {duration}. The power plan would start {cluster} again once the battery has recovered.";
-            events.TryPost(CreateEvent(SummaryEvent, Severity.Info, cluster, summary));
+                $"The power is back after {duration}. "
+                + $"The power plan would start {cluster.Entry.Name} again once the battery has recovered.";
+            events.TryPost(CreateEvent(SummaryEvent, Severity.Info, cluster.Key, summary));
         }
     }
 

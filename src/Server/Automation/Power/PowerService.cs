@@ -118,7 +118,7 @@ internal sealed class PowerService(
         }
 
         await store.UpdateAsync(cluster.Key, current => current with { Shutdown = settings });
-        reporter.PublishChange(cluster.Key, user, $"Changed the shutdown order of {cluster.Key}.");
+        reporter.PublishChange(cluster.Key, user, $"Changed the shutdown order of {cluster.Entry.Name}.");
         return null;
     }
 
@@ -148,8 +148,8 @@ internal sealed class PowerService(
 
         var summary =
             mode is PowerPlanMode.Armed
-                ? $"Armed the power plan of {cluster.Key}."
-                : $"Set the power plan of {cluster.Key} to report only.";
+                ? $"Armed the power plan of {cluster.Entry.Name}."
+                : $"Set the power plan of {cluster.Entry.Name} to report only.";
         reporter.PublishChange(cluster.Key, user, summary);
         return null;
     }
@@ -164,7 +164,7 @@ internal sealed class PowerService(
 
         await store.UpdateAsync(cluster.Key, current => current with { Plan = null, Outage = null });
         await PausePlanAsync(cluster, "the power plan was deleted", cancellationToken);
-        reporter.PublishChange(cluster.Key, user, $"Deleted the power plan of {cluster.Key}.");
+        reporter.PublishChange(cluster.Key, user, $"Deleted the power plan of {cluster.Entry.Name}.");
         return null;
     }
 
@@ -199,7 +199,7 @@ internal sealed class PowerService(
             }
 
             var summary =
-                $"Discarded the record of the shutdown of {sequence.GetSubject()} without restoring anything.";
+                $"Discarded the record of the shutdown of {sequence.GetSubject(cluster)} without restoring anything.";
             await sequences.SaveAsync(sequence with { State = PowerSequenceState.Completed, Message = summary });
             reporter.PublishChange(cluster.Key, user, summary);
             return null;
@@ -235,7 +235,7 @@ internal sealed class PowerService(
 
         return vmids
             .Where(vmid => cluster.Current.Guest(vmid) is null)
-            .Select(vmid => $"{cluster.Key} has no guest {vmid}.")
+            .Select(vmid => $"{cluster.Entry.Name} has no guest {vmid}.")
             .FirstOrDefault();
     }
 

@@ -48,7 +48,7 @@ internal sealed class UnfinishedShutdownCheck(PowerSequenceStore store, PowerDow
 
     private static string? Describe(LiveCluster cluster, PowerSequence sequence)
     {
-        var subject = sequence.GetSubject();
+        var subject = sequence.GetSubject(cluster);
         var hasOnlineNode = sequence.Nodes.Any(node => cluster.Current.Node(node.Name)?.Status is NodeStatus.Online);
         return sequence.State switch
         {

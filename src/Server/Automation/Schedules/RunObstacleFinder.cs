@@ -46,9 +46,9 @@ internal sealed class RunObstacleFinder(
             sequence.State is not (PowerSequenceState.Incomplete or PowerSequenceState.Completed)
             && (sequence.Node is null || found?.Guests.Any(guest => guest.Node == sequence.Node) is true)
         );
-        return shutdown is null
+        return shutdown is null || clusters.Find(key) is not { } cluster
             ? null
-            : new($"The start after the shutdown of {shutdown.GetSubject()} has not finished.", IsWork: true);
+            : new($"The start after the shutdown of {shutdown.GetSubject(cluster)} has not finished.", IsWork: true);
     }
 
     /// <summary>Finds work in progress on the guests: an action in Jarvis or a task in Proxmox.</summary>

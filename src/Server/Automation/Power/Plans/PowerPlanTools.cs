@@ -70,7 +70,8 @@ internal sealed class PowerPlanTools(
                 },
             }
         );
-        reporter.PublishChange(liveCluster.Key, run.Caller.Person, $"Set up the power plan of {liveCluster.Key}.");
+        var summary = $"Set up the power plan of {liveCluster.Entry.Name}.";
+        reporter.PublishChange(liveCluster.Key, run.Caller.Person, summary);
         await run.VerifyAsync(async token =>
             (await store.GetAsync(liveCluster.Key, token)).Plan?.Approval.Arguments == approval.Arguments
                 ? Verification.Verified("the power plan is stored")
@@ -145,7 +146,7 @@ internal sealed class PowerPlanTools(
         if (ups.Cluster != liveCluster.Key)
         {
             throw new WrongStateException(
-                $"{ups.Name} does not power {liveCluster.Key}. Change that under Settings → UPS.",
+                $"{ups.Name} does not power {liveCluster.Entry.Name}. Change that under Settings → UPS.",
                 "settings"
             );
         }
@@ -204,7 +205,8 @@ internal sealed class PowerPlanTools(
         if (step is PowerPlanStep.Start)
         {
             var sequence = await GetOwnSequenceAsync(liveCluster, cancellationToken);
-            return ShutdownPlanText.CreateStartPlan(sequence, PowerSequenceRunner.GetNodesToWake(sequence));
+            var nodesToWake = PowerSequenceRunner.GetNodesToWake(sequence);
+            return ShutdownPlanText.CreateStartPlan(liveCluster, sequence, nodesToWake);
         }
 
         var nodes = ShutdownPlanner.GetRunningNodes(liveCluster);
@@ -212,7 +214,7 @@ internal sealed class PowerPlanTools(
         {
             return new()
             {
-                Summary = $"Shut down {liveCluster.Key}, and start it again when the power is back.",
+                Summary = $"Shut down {liveCluster.Entry.Name}, and start it again when the power is back.",
                 Touches = ShutdownPlanner.GetTargets(liveCluster, nodes),
             };
         }
@@ -235,13 +237,13 @@ internal sealed class PowerPlanTools(
     private async Task<PowerSequence> GetOwnSequenceAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
         await sequences.FindOpenAsync(cluster.Key, null, cancellationToken) is { IsAutomatic: true } sequence
             ? sequence
-            : throw new WrongStateException($"The power plan has not shut down {cluster.Key}.");
+            : throw new WrongStateException($"The power plan has not shut down {cluster.Entry.Name}.");
 
     private static string GetEarlyGuest(LiveCluster cluster, ShutdownSurvey survey, int vmid)
     {
         if (cluster.Current.Guest(vmid) is not { Missing: false, Template: false } guest)
         {
-            throw new WrongStateException($"{cluster.Key} has no guest {vmid}.", "settings");
+            throw new WrongStateException($"{cluster.Entry.Name} has no guest {vmid}.", "settings");
         }
 
         return survey.Guests.Any(other => other.Vmid == vmid && (other.StopsWithNode || other.ServedStorages.Count > 0))

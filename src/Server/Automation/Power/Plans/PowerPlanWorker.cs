@@ -108,7 +108,7 @@ internal sealed class PowerPlanWorker(
             && sequence is { IsAutomatic: true, State: not PowerSequenceState.Incomplete };
         if (outage is not null && PowerPlanPolicy.HasMains(ups) && !hasWork)
         {
-            reporter.PublishOutageEnd(cluster.Key, outage, now);
+            reporter.PublishOutageEnd(cluster, outage, now);
             outage = null;
         }
 
@@ -249,7 +249,7 @@ internal sealed class PowerPlanWorker(
         }
 
         var action = step is PowerPlanStep.Start ? "start" : "shut down";
-        var message = $"The power plan cannot {action} {cluster.Key}. {refusal}";
+        var message = $"The power plan cannot {action} {cluster.Entry.Name}. {refusal}";
         if (message != outage.ReportedRefusal)
         {
             reporter.PublishRefusal(cluster.Key, message);
@@ -279,7 +279,7 @@ internal sealed class PowerPlanWorker(
 
         if (step is PowerPlanStep.ShutDown && outage is { IsShutdownReported: false, ShutdownReason: { } reason })
         {
-            reporter.PublishWouldShutDown(cluster.Key, reason);
+            reporter.PublishWouldShutDown(cluster, reason);
             return outage with { IsShutdownReported = true };
         }
 

@@ -127,7 +127,7 @@ internal sealed class ClusterPowerTools(
         var liveCluster = planner.GetCluster(cluster);
         planner.RequireIdle(liveCluster);
         var sequence = await FindSequenceAsync(liveCluster, node, cancellationToken);
-        return ShutdownPlanText.CreateStartPlan(sequence, PowerSequenceRunner.GetNodesToWake(sequence));
+        return ShutdownPlanText.CreateStartPlan(liveCluster, sequence, PowerSequenceRunner.GetNodesToWake(sequence));
     }
 
     private async Task<PowerSequence> FindSequenceAsync(
@@ -160,8 +160,9 @@ internal sealed class ClusterPowerTools(
         {
             throw new WrongStateException(
                 isUnreachable
-                    ? $"Cannot start {cluster.Key}: Jarvis did not shut it down and does not know its nodes. Power them on."
-                    : $"{cluster.Key} is already running."
+                    ? $"Cannot start {cluster.Entry.Name}: Jarvis did not shut it down and does not know its nodes. "
+                        + "Power them on."
+                    : $"{cluster.Entry.Name} is already running."
             );
         }
 

@@ -64,8 +64,8 @@ public sealed record PowerSequence
 
     internal bool IsOpen() => State is not PowerSequenceState.Completed;
 
-    /// <summary>The cluster's key or the node's name.</summary>
-    internal string GetSubject() => Node ?? Cluster;
+    /// <summary>The name of the node, or of the cluster.</summary>
+    internal string GetSubject(LiveCluster cluster) => Node ?? cluster.Entry.Name;
 }
 
 /// <summary>A node of a shutdown.</summary>

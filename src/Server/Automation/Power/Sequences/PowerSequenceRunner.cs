@@ -147,7 +147,7 @@ internal sealed class PowerSequenceRunner(
     {
         if (!services.Tracker.TryBegin(cluster.Key, sequence.Id))
         {
-            throw new WrongStateException($"A shutdown or start is already running in {cluster.Key}.");
+            throw new WrongStateException($"A shutdown or start is already running in {cluster.Entry.Name}.");
         }
 
         var session = new PowerSession(cluster, run, sequence, services);
@@ -176,7 +176,7 @@ internal sealed class PowerSequenceRunner(
         catch (Exception e)
         {
             var message = services.Guard.Redact(
-                $"The {activity} of {sequence.GetSubject()} did not finish. {DescribeCause(run, e)}"
+                $"The {activity} of {sequence.GetSubject(cluster)} did not finish. {DescribeCause(run, e)}"
             );
             await TrySaveMessageAsync(session, message);
             reporter.PublishFailure(session.Sequence, message, run.Caller is Caller.PowerPlan);

@@ -22,7 +22,7 @@ internal sealed class ShutdownAbsence(PlannedAbsence absence)
 
         _announced = sequence;
         await absence.AnnounceAsync(
-            $"shutdown of {sequence.GetSubject()}{(sequence.IsAutomatic ? " in a power cut" : "")}",
+            $"shutdown of {sequence.GetSubject(session.Cluster)}{(sequence.IsAutomatic ? " in a power cut" : "")}",
             Duration,
             isWholeCluster ? sequence.Cluster : null,
             cancellationToken

@@ -95,7 +95,7 @@ internal static class ShutdownPlanText
         }
     }
 
-    public static Plan CreateStartPlan(PowerSequence sequence, IReadOnlyList<SequenceNode> nodes)
+    public static Plan CreateStartPlan(LiveCluster cluster, PowerSequence sequence, IReadOnlyList<SequenceNode> nodes)
     {
         var guests = sequence.Guests.Where(guest => guest is { WasRunning: true, IsRestored: false }).ToList();
         var stages = ShutdownOrder.GetStages(guests);
@@ -113,7 +113,8 @@ internal static class ShutdownPlanText
         return new()
         {
             Summary =
-                $"Start {sequence.GetSubject()}: {Plural.Format(nodes.Count, "node")} and {Plural.Format(guests.Count, "guest")}.",
+                $"Start {sequence.GetSubject(cluster)}: {Plural.Format(nodes.Count, "node")} "
+                + $"and {Plural.Format(guests.Count, "guest")}.",
             Changes =
             [
                 .. nodes.Select(node => new Change(node.Name, null, "wake if it is off")),

@@ -33,7 +33,7 @@ internal sealed class ShutdownPlanner(
     {
         if (tracker.IsActive(cluster.Key))
         {
-            throw new WrongStateException($"A shutdown or start is already running in {cluster.Key}.");
+            throw new WrongStateException($"A shutdown or start is already running in {cluster.Entry.Name}.");
         }
     }
 
@@ -47,7 +47,7 @@ internal sealed class ShutdownPlanner(
                     .Current.View.Nodes.Where(n => !n.Missing && n.Status is not NodeStatus.Offline)
                     .Select(n => n.Name),
             ]
-            : throw new WrongStateException($"Cannot shut down {cluster.Key}: the cluster is unreachable.");
+            : throw new WrongStateException($"Cannot shut down {cluster.Entry.Name}: the cluster is unreachable.");
 
     public static List<PlannedTarget> GetTargets(LiveCluster cluster, IEnumerable<string> nodes) =>
         [.. nodes.Select(node => new PlannedTarget(new(Kind.Node, node, cluster.Key), Effect.Interrupts))];
@@ -68,20 +68,20 @@ internal sealed class ShutdownPlanner(
         RequireIdle(cluster);
         if (rollingUpdates.IsActive(cluster.Key))
         {
-            throw new WrongStateException($"A rolling update is running in {cluster.Key}. Pause it first.");
+            throw new WrongStateException($"A rolling update is running in {cluster.Entry.Name}. Pause it first.");
         }
 
         var running = GetRunningNodes(cluster);
         var nodes = node is null ? running : running.FindAll(name => name == node);
         if (nodes.Count == 0)
         {
-            throw new WrongStateException($"{node ?? cluster.Key} is not online.");
+            throw new WrongStateException($"{node ?? cluster.Entry.Name} is not online.");
         }
 
         var survey = await surveyor.ReadAsync(cluster, nodes, OptionalPlanRead.Timeout, cancellationToken);
         if (await FindMissingPrivilegeAsync(cluster, survey, cancellationToken) is { } denial)
         {
-            throw new WrongStateException($"Cannot shut down {node ?? cluster.Key}. {denial}");
+            throw new WrongStateException($"Cannot shut down {node ?? cluster.Entry.Name}. {denial}");
         }
 
         var remaining = running.Except(nodes).ToList();
@@ -95,7 +95,7 @@ internal sealed class ShutdownPlanner(
         var plan = new Plan
         {
             Summary = node is null
-                ? $"Shut down {cluster.Key}: {guestCount} and {Plural.Format(nodes.Count, "node")}."
+                ? $"Shut down {cluster.Entry.Name}: {guestCount} and {Plural.Format(nodes.Count, "node")}."
                 : $"Shut down {node} and its {guestCount}.",
             Changes = [.. ShutdownPlanText.GetShutdownChanges(survey, hasHa)],
             Touches = GetTargets(cluster, nodes),

@@ -108,7 +108,7 @@ internal sealed class StartRunner(
             sequence is { IsHaDisarmed: false, HaStates.Count: 0, Ceph: null or { IsNooutChanged: false } }
             && sequence.Guests.All(guest => guest.IsRestored)
             && !sequence.Nodes.Any(node => node.IsMissing);
-        var message = PowerReporter.Summarize(sequence, session.Now);
+        var message = PowerReporter.Summarize(session.Cluster, sequence, session.Now);
         await session.SaveAsync(s =>
             s with
             {
