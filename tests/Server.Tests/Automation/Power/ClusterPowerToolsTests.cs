@@ -41,6 +41,19 @@ public sealed class ClusterPowerToolsTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_stopped_guest_with_start_at_boot_stays_stopped_when_its_node_returns()
+    {
+        await using var rig = await PowerRig.StartAsync();
+
+        await rig.CompleteAsync("shutdown_node", new { node = "pve3" });
+        await rig.CompleteAsync("start_cluster", new { node = "pve3" });
+
+        await rig.AssertAllComesBackAsync();
+        Assert.Equal(["104"], SimulatedState.List(rig.Simulator, PowerChange.GuestStarted));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_shutdown_that_costs_the_other_nodes_their_quorum_is_refused()
     {
         await using var rig = await PowerRig.StartAsync();

@@ -61,7 +61,9 @@ internal static class ShutdownPlanText
         );
         if (held > 0)
         {
-            yield return $"\"Start at boot\" will be off for {Plural.Format(held, "guest")} until Jarvis has started the cluster again.";
+            var subject = isWholeCluster ? "cluster" : "node";
+            yield return $"\"Start at boot\" will be off for {Plural.Format(held, "guest")} "
+                + $"until Jarvis has started the {subject} again.";
         }
 
         foreach (var warning in GetSetupWarnings(cluster, survey))

@@ -8,11 +8,20 @@ namespace Jarvis.Server.Automation.Power.Sequences;
 /// </summary>
 internal static class StartAtBootSteps
 {
-    /// <summary>Whether the shutdown inverts the guest's option. The guest that runs Jarvis needs it turned on.</summary>
-    public static bool NeedsChange(SequenceGuest guest, IReadOnlyList<SequenceGuest> all, bool isWholeCluster) =>
-        guest.StopsWithNode
-            ? guest is { WasRunning: true, StartAtBoot: false }
-            : isWholeCluster && guest.StartAtBoot is true && !ShutdownOrder.IsEssential(guest, all);
+    /// <summary>
+    /// Whether the shutdown inverts the guest's option. The guest that runs Jarvis needs it turned on. A single node may
+    /// start the guests that were running by itself, but not those that were stopped.
+    /// </summary>
+    public static bool NeedsChange(SequenceGuest guest, IReadOnlyList<SequenceGuest> all, bool isWholeCluster)
+    {
+        if (guest.StopsWithNode)
+        {
+            return guest is { WasRunning: true, StartAtBoot: false };
+        }
+
+        var mustWait = !guest.WasRunning || (isWholeCluster && !ShutdownOrder.IsEssential(guest, all));
+        return mustWait && guest.StartAtBoot is true;
+    }
 
     public static async Task ChangeAsync(
         PowerSession session,
