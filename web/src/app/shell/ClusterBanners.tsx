@@ -1,9 +1,12 @@
+import { Link } from '@tanstack/react-router'
 import { CommandSnippet } from '../../components/CommandSnippet.tsx'
 import { Popover } from '../../components/Popover.tsx'
 import { useLiveStatus } from '../../features/clusters/liveStatus.ts'
 import { useClusterStore, useLastUpdateStore } from '../../features/clusters/store.ts'
+import { useClusterShutdown } from '../../features/power/api.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
 import { formatDuration, formatTimestamp, secondsSince } from '../../lib/format.ts'
+import { scopedPath } from '../../lib/paths.ts'
 import { Banner } from './Banner.tsx'
 import { ExpandableError } from './ExpandableError.tsx'
 
@@ -35,8 +38,25 @@ export function ClusterStatusBanner(props: Props) {
 function UnreachableBanner({ cluster, prefix }: Props) {
   const header = useClusterStore(({ clusters }) => clusters[cluster]?.header)
   const now = useClockStore((state) => Math.floor(state.now / 10_000) * 10_000)
+  const shutdown = useClusterShutdown(cluster)
   if (!header?.blindSince) {
     return null
+  }
+  if (shutdown) {
+    const path = scopedPath(cluster, 'power')
+    return (
+      <Banner
+        tone="warn"
+        title={`${prefix}Cluster shut down by ${shutdown.requestedBy ?? 'the power plan'}.`}
+        action={
+          <Link className="btn btn-small" to={path} href={path}>
+            Open Power page
+          </Link>
+        }
+      >
+        No response since {formatTimestamp(header.blindSince)}. Showing the last known state.
+      </Banner>
+    )
   }
   const duration = formatDuration(secondsSince(header.blindSince, now))
   return (

@@ -1,18 +1,33 @@
 import { useQuery } from '@tanstack/react-query'
-import type { PowerPlanMode, ShutdownSettings } from '../../contract/rest.gen.ts'
+import type { PowerPlanMode, PowerSequence, ShutdownSettings } from '../../contract/rest.gen.ts'
 import { api } from '../../lib/request.ts'
+import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 
 const REFRESH_INTERVAL_MS = 3000
 
 /** The server reads every guest's configuration for this request. */
 const READINESS_TIMEOUT_MS = 30_000
 
-export const usePowerOverview = (cluster: string) =>
+export const usePowerOverview = (cluster: string, enabled = true) =>
   useQuery({
     queryKey: ['power', cluster],
     queryFn: () => api.get('/api/power', { query: { cluster } }),
     refetchInterval: REFRESH_INTERVAL_MS,
+    enabled,
   })
+
+/** The shutdown that has powered off the whole cluster, until its nodes are awake again. */
+export function useClusterShutdown(cluster: string): PowerSequence | undefined {
+  const isViewer = useHasRole('viewer')
+  const isScoped = useIsScopedUser()
+  return usePowerOverview(cluster, isViewer && !isScoped).data?.sequences.find(
+    ({ node, state, nodes }) =>
+      node === null &&
+      state !== 'completed' &&
+      state !== 'incomplete' &&
+      nodes.some(({ powerOffRequestedAt }) => powerOffRequestedAt),
+  )
+}
 
 /** `planCreatedAt` is part of the key, because the warnings depend on the power plan. */
 export const usePowerReadiness = (cluster: string, planCreatedAt: string | undefined, enabled: boolean) =>
