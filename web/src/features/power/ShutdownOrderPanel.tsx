@@ -22,6 +22,11 @@ function describeGuest(guest: SequenceGuest): string {
 
 const describeGuests = (guests: readonly SequenceGuest[]) => guests.map(describeGuest).join(', ')
 
+function describeStage(guests: readonly SequenceGuest[]): string {
+  const stopping = guests.filter(({ wasRunning, stopsWithNode }) => wasRunning && !stopsWithNode)
+  return stopping.length === 0 ? 'Nothing to shut down' : describeGuests(stopping)
+}
+
 interface Props {
   readonly cluster: string
   readonly readiness: PowerReadiness
@@ -30,9 +35,9 @@ interface Props {
 export function ShutdownOrderPanel({ cluster, readiness }: Props) {
   const isAdmin = useHasRole('admin')
   const [isEditing, setEditing] = useState(false)
-  const running = readiness.guests.filter(({ wasRunning }) => wasRunning)
-  const stages = groupByStage(running.filter(({ stopsWithNode }) => !stopsWithNode))
-  const last = running.filter(({ stopsWithNode }) => stopsWithNode)
+  // Stages without running guests are listed too, so that the numbers match those of the dialog.
+  const stages = groupByStage(readiness.guests)
+  const last = readiness.guests.filter(({ wasRunning, stopsWithNode }) => wasRunning && stopsWithNode)
 
   return (
     <Panel
@@ -56,7 +61,7 @@ export function ShutdownOrderPanel({ cluster, readiness }: Props) {
         </p>
         <DescriptionList
           rows={[
-            ...stages.map((stage, index) => [`Stage ${index + 1}`, describeGuests(stage)] as const),
+            ...stages.map((stage, index) => [`Stage ${index + 1}`, describeStage(stage)] as const),
             ['Nodes', readiness.nodes.map(({ name }) => name).join(', ')],
             ...(last.length > 0 ? [['Stopped by their node', describeGuests(last)] as const] : []),
           ]}

@@ -26,9 +26,9 @@ internal static class ShutdownPlanText
             yield return new("HA", "active", "suspended until the start");
         }
 
-        foreach (var (index, stage) in ShutdownOrder.GetStopStages(survey.Guests).Index())
+        foreach (var stage in ShutdownOrder.GetStopStages(survey.Guests))
         {
-            yield return new($"Stage {index + 1}", null, $"shut down {FormatGuests(stage)}");
+            yield return new($"Stage {stage[0].Stage}", null, $"shut down {FormatGuests(stage)}");
         }
 
         if (survey.Ceph is { IsNooutSet: false })

@@ -1,0 +1,22 @@
+import { cleanup, fireEvent, screen } from '@testing-library/react'
+import { afterEach, expect, it } from 'vitest'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
+import type { PowerReadiness } from '../../contract/rest.gen.ts'
+import { useSessionStore } from '../auth/store.ts'
+import { ShutdownOrderPanel } from './ShutdownOrderPanel.tsx'
+
+afterEach(cleanup)
+
+it('numbers the stages as the dialog does, also after a stage of stopped guests', async () => {
+  const guests = [
+    { vmid: 100, name: 'spare', stage: 1, wasRunning: false, servedStorages: [] },
+    { vmid: 101, name: 'db', stage: 2, wasRunning: true, servedStorages: [] },
+  ]
+  const readiness = { guests, nodes: [], warnings: [], settings: {}, expectedSeconds: 60, maxSeconds: 60 }
+  useSessionStore.setState({ role: 'admin' })
+  renderWithProviders(<ShutdownOrderPanel cluster="lab" readiness={readiness as unknown as PowerReadiness} />)
+
+  expect((await screen.findByText('db (101)')).previousElementSibling?.textContent).toBe('Stage 2')
+  fireEvent.click(screen.getByRole('button', { name: 'Edit order…' }))
+  expect((await screen.findByLabelText<HTMLSelectElement>('db (101)')).value).toBe('2')
+})
