@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Detection;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Operations.Nodes;
@@ -12,9 +13,13 @@ internal sealed class WakeTools(
     TargetResolver resolver,
     ProxmoxTaskRunner taskRunner,
     NodeWaker waker,
+    IPlannedDowntimeSource plannedDowntime,
     TimeProvider time
 )
 {
+    private const string RestoreHint =
+        ", but its guests, HA and Ceph are restored only when you click Start on the Power page";
+
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 
     [Tool(
@@ -47,6 +52,7 @@ internal sealed class WakeTools(
     {
         var (liveCluster, _) = resolver.GetNode(node, cluster);
         var client = resolver.GetClient(liveCluster);
+        var downtime = await plannedDowntime.FindAsync(liveCluster, cancellationToken);
         var sentAt = time.GetUtcNow();
         var (mac, sentBy) = await waker.SendAsync(liveCluster, node.Value, null, cancellationToken);
         run.Progress($"Sent the Wake-on-LAN packet for {node} ({mac}) from {sentBy}.");
@@ -86,7 +92,8 @@ internal sealed class WakeTools(
             );
         }
 
-        run.Report(Verification.Verified($"{node} is online"));
+        var nextStep = downtime?.Nodes.Contains(node.Value) is true ? RestoreHint : "";
+        run.Report(Verification.Verified($"{node} is online{nextStep}"));
         await taskRunner.RefreshClusterAsync(liveCluster, client);
         return new(node.Value, mac, sentBy, IsOnline: true, Math.Round((time.GetUtcNow() - sentAt).TotalSeconds));
     }

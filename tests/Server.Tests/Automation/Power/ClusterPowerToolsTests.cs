@@ -54,6 +54,19 @@ public sealed class ClusterPowerToolsTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Waking_a_node_that_Jarvis_shut_down_says_that_the_start_is_still_needed()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        await rig.CompleteAsync("shutdown_node", new { node = "pve3" });
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(3));
+
+        var answer = await rig.Tools.RunAsync("wake_node", new { node = "pve3" });
+
+        Assert.Contains("click Start on the Power page", answer.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_shutdown_that_costs_the_other_nodes_their_quorum_is_refused()
     {
         await using var rig = await PowerRig.StartAsync();
