@@ -8,7 +8,7 @@ import type { PageProps } from '../../lib/pageProps.ts'
 import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
 import { useScopedClusters } from '../clusters/useScopedClusters.ts'
-import { UpsPanel } from '../ups/UpsPanel.tsx'
+import { UpsHistoryPanels, UpsPanel } from '../ups/UpsPanel.tsx'
 import { usePowerOverview, usePowerReadiness } from './api.ts'
 import { PowerPlanPanel } from './PowerPlanPanel.tsx'
 import { SequencesPanel } from './SequencesPanel.tsx'
@@ -47,6 +47,7 @@ export default function PowerPage({ cluster: scope }: PageProps) {
     >
       <UpsPanel cluster={scope} />
       {cluster && <ClusterPower key={cluster.key} cluster={cluster} />}
+      <UpsHistoryPanels cluster={scope} />
     </Page>
   )
 }

@@ -15,6 +15,7 @@ import { useHasRole } from '../auth/store.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
 import { discardSequence } from './api.ts'
 import { ShutdownDialog } from './ShutdownDialog.tsx'
+import './power.css'
 
 /** The states of a sequence on which no run is working. */
 const states: Readonly<Record<PowerSequenceState, readonly [label: string, tone: BadgeTone]>> = {
@@ -184,7 +185,7 @@ function Details({ sequence }: { readonly sequence: PowerSequence }) {
     <>
       {sequence.message && <p>{sequence.message}</p>}
       {problems.length > 0 && (
-        <ul aria-label="Problems">
+        <ul className="power-list" aria-label="Problems">
           {problems.map((problem) => (
             <li key={problem}>{problem}</li>
           ))}

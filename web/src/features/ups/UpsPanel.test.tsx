@@ -4,7 +4,7 @@ import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import type { UpsStatus } from '../../contract/rest.gen.ts'
 import { useSessionStore } from '../auth/store.ts'
-import { UpsPanel } from './UpsPanel.tsx'
+import { UpsHistoryPanels, UpsPanel } from './UpsPanel.tsx'
 
 const AT = '2026-06-01T12:00:00Z'
 
@@ -50,7 +50,6 @@ afterEach(() => {
 
 it('shows lost contact as its own state, without readings', async () => {
   mockFetch({
-    ...history,
     'GET /api/ups': listOf({ state: 'noContact', lastKnownState: 'onBattery', error: 'No current data.' }),
   })
   renderWithProviders(<UpsPanel cluster="" />)
@@ -62,7 +61,6 @@ it('shows lost contact as its own state, without readings', async () => {
 
 it('starts a power cut in the demo', async () => {
   const requests = mockFetch({
-    ...history,
     'GET /api/ups': [
       listOf({ simulated: true }),
       listOf({ simulated: true, state: 'onBattery', onBatterySince: AT, lowBattery: true }),
@@ -74,6 +72,13 @@ it('starts a power cut in the demo', async () => {
   expect(await screen.findByRole('button', { name: 'Restore power' })).toBeTruthy()
   expect(screen.getByText('Low battery')).toBeTruthy()
   expect(requests.find(({ method }) => method === 'PUT')?.body).toEqual({ cut: true })
+})
+
+it('shows the history in a panel of its own', async () => {
+  mockFetch({ ...history, 'GET /api/ups': listOf({}) })
+  renderWithProviders(<UpsHistoryPanels cluster="lab" />)
+  expect(await screen.findByText('No power cuts recorded in this time range')).toBeTruthy()
+  expect(screen.getByRole('region', { name: 'History of Rack UPS' })).toBeTruthy()
 })
 
 it('leaves out the UPS of another cluster', async () => {

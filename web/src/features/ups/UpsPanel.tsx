@@ -1,5 +1,6 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
+import type { ReactNode } from 'react'
 import { Badge } from '../../components/Badge.tsx'
 import { DescriptionList } from '../../components/DescriptionList.tsx'
 import { EmptyState } from '../../components/EmptyState.tsx'
@@ -15,6 +16,9 @@ import { UpsHistoryCharts } from './UpsHistoryCharts.tsx'
 import { formatWholePercent, listWarnings, UPS_SETTINGS_PATH, UPS_STATES } from './upsDisplay.ts'
 
 /** The UPSes of a cluster and those without one, or all of them if `cluster` is empty. */
+const filterByCluster = (upses: readonly UpsStatus[], cluster: string) =>
+  upses.filter((ups) => cluster === '' || ups.cluster === null || ups.cluster === cluster)
+
 export function UpsPanel({ cluster }: { readonly cluster: string }) {
   const query = useUpsList()
   const isScoped = useIsScopedUser()
@@ -24,7 +28,7 @@ export function UpsPanel({ cluster }: { readonly cluster: string }) {
   return (
     <QueryBoundary subject="the UPS status" query={query}>
       {({ items }) => {
-        const shown = items.filter((ups) => cluster === '' || ups.cluster === null || ups.cluster === cluster)
+        const shown = filterByCluster(items, cluster)
         return shown.length === 0 ? (
           <NoUps />
         ) : (
@@ -33,6 +37,16 @@ export function UpsPanel({ cluster }: { readonly cluster: string }) {
       }}
     </QueryBoundary>
   )
+}
+
+export function UpsHistoryPanels({ cluster }: { readonly cluster: string }) {
+  return filterByCluster(useUpsList().data?.items ?? [], cluster).map((ups) => (
+    <Panel key={ups.key} title={`History of ${ups.name}`}>
+      <div className="stack">
+        <UpsHistoryCharts ups={ups} />
+      </div>
+    </Panel>
+  ))
 }
 
 function NoUps() {
@@ -55,8 +69,15 @@ function NoUps() {
   )
 }
 
-/** `isCurrent` is false while Jarvis itself is unreachable, as it can be during a power cut. */
-export function UpsCard({ ups, isCurrent }: { readonly ups: UpsStatus; readonly isCurrent: boolean }) {
+interface UpsCardProps {
+  readonly ups: UpsStatus
+
+  /** False while Jarvis itself is unreachable, as it can be during a power cut. */
+  readonly isCurrent: boolean
+  readonly children?: ReactNode
+}
+
+export function UpsCard({ ups, isCurrent, children }: UpsCardProps) {
   const { label, tone } = UPS_STATES[ups.state]
   const badges = (
     <div className="inline" role="status">
@@ -74,7 +95,7 @@ export function UpsCard({ ups, isCurrent }: { readonly ups: UpsStatus; readonly 
         {badges}
         {ups.state === 'noContact' ? <LostContact ups={ups} /> : <Readings ups={ups} />}
         {ups.simulated && <DemoControls ups={ups} />}
-        <UpsHistoryCharts ups={ups} />
+        {children}
       </div>
     </Panel>
   )

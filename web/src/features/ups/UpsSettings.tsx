@@ -7,6 +7,7 @@ import { RemoveDialog } from '../../components/RemoveDialog.tsx'
 import type { UpsConnection } from '../../contract/rest.gen.ts'
 import { getUpsConnections, removeUps, testUps, UPS_QUERY_KEY, useUpsList } from './api.ts'
 import { UpsDialog } from './UpsDialog.tsx'
+import { UpsHistoryCharts } from './UpsHistoryCharts.tsx'
 import { UpsCard } from './UpsPanel.tsx'
 import { describeTest, listWarnings, UPS_STATES } from './upsDisplay.ts'
 
@@ -67,7 +68,9 @@ export default function UpsSettings() {
         </div>
       </Panel>
       {statuses.data?.items.map((ups) => (
-        <UpsCard key={ups.key} ups={ups} isCurrent={!statuses.isError} />
+        <UpsCard key={ups.key} ups={ups} isCurrent={!statuses.isError}>
+          <UpsHistoryCharts ups={ups} />
+        </UpsCard>
       ))}
       {editing && (
         <UpsDialog saved={editing === 'new' ? undefined : editing} onClose={() => setEditing(null)} />
