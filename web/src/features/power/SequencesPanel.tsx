@@ -152,6 +152,7 @@ function StartButton({
 }) {
   const request = {
     title: `Start ${node ?? name}`,
+    confirmLabel: node ? 'Start node' : 'Start cluster',
     tool: 'start_cluster',
     args: { node: node ?? undefined, cluster },
   }
