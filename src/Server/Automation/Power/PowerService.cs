@@ -134,6 +134,9 @@ internal sealed class PowerService(
             current with
             {
                 Plan = current.Plan is { } plan ? plan with { Mode = mode } : null,
+
+                // An early stop that was only reported is still due once the plan is armed.
+                Outage = current.Outage is { } outage ? outage with { IsEarlyStopDone = false } : null,
             }
         );
         if (saved.Plan is null)

@@ -72,6 +72,28 @@ public sealed class PowerPlanTests
         Assert.Single(await rig.ListEventsAsync("power.would-shut-down"));
     }
 
+    [Theory]
+    [InlineData(90, PowerSequenceState.Paused)]
+    [InlineData(30, PowerSequenceState.Off)]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_plan_that_is_armed_during_a_cut_does_what_it_reported_and_sends_one_summary(
+        int charge,
+        PowerSequenceState expected
+    )
+    {
+        await using var rig = await PowerRig.StartAsync();
+        await rig.SetUpPlanAsync(isArmed: false);
+        await rig.CutPowerAsync(charge);
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(2));
+
+        await rig.SendAsync(HttpMethod.Patch, "/api/power/plan", new { mode = "armed" }, HttpStatusCode.NoContent);
+        await rig.WaitForStateAsync(expected);
+        await rig.RestorePowerAsync();
+
+        await rig.AssertAllComesBackAsync();
+        Assert.Single(await rig.ListEventsAsync("power.summary"));
+    }
+
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task The_kill_switch_stops_the_plan_and_says_so_once()

@@ -108,7 +108,11 @@ internal sealed class PowerPlanWorker(
             && sequence is { IsAutomatic: true, State: not PowerSequenceState.Incomplete };
         if (outage is not null && PowerPlanPolicy.HasMains(ups) && !hasWork)
         {
-            reporter.PublishOutageEnd(cluster, outage, now);
+            if (plan.Mode is PowerPlanMode.ReportOnly)
+            {
+                reporter.PublishOutageEnd(cluster, outage, now);
+            }
+
             outage = null;
         }
 
