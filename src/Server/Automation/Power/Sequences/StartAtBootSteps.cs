@@ -9,8 +9,8 @@ namespace Jarvis.Server.Automation.Power.Sequences;
 internal static class StartAtBootSteps
 {
     /// <summary>
-    /// Whether the shutdown inverts the guest's option. The guest that runs Jarvis needs it turned on. A single node may
-    /// start the guests that were running by itself, but not those that were stopped.
+    /// Whether the shutdown inverts the guest's option. The guest that runs Jarvis needs it turned on. A single node
+    /// may start the guests that were running by itself, but not those that were stopped.
     /// </summary>
     public static bool NeedsChange(SequenceGuest guest, IReadOnlyList<SequenceGuest> all, bool isWholeCluster)
     {
