@@ -88,7 +88,10 @@ public sealed class ConsistencyTests
     {
         await using var world = await ConsistencyWorld.StartAsync(seed: 1);
 
-        await PlayAsync(world, seed: 1, stepCount: 1, _ => PowerSteps.ShutDownAndStartNodeAsync);
+        // Long enough for the replication job to this node to fail.
+        var downtime = TimeSpan.FromMinutes(22);
+
+        await PlayAsync(world, seed: 1, stepCount: 1, _ => w => PowerSteps.ShutDownAndStartNodeAsync(w, downtime));
     }
 
     [Fact]

@@ -9,7 +9,10 @@ namespace Jarvis.Server.Tests.Consistency;
 internal static class PowerSteps
 {
     /// <summary>Does both halves, because the other steps need every node. Neither half may raise an alert.</summary>
-    public static async Task<string?> ShutDownAndStartNodeAsync(ConsistencyWorld world)
+    public static Task<string?> ShutDownAndStartNodeAsync(ConsistencyWorld world) =>
+        ShutDownAndStartNodeAsync(world, TimeSpan.FromMinutes(3));
+
+    public static async Task<string?> ShutDownAndStartNodeAsync(ConsistencyWorld world, TimeSpan downtime)
     {
         if (world.Faults.Count > 0)
         {
@@ -26,7 +29,7 @@ internal static class PowerSteps
             return null;
         }
 
-        await world.Rig.AdvanceAsync(TimeSpan.FromMinutes(3), 3);
+        await world.Rig.AdvanceAsync(downtime, 3);
         Assert.True(await TryRunAsync(world, "start_cluster"));
         return "a user shuts down pve3 and starts it again";
     }

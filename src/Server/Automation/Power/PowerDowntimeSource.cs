@@ -70,6 +70,28 @@ internal sealed class PowerDowntimeSource(
         return new(isWholeCluster, nodes, guests);
     }
 
+    public async Task<bool> WasOffAsync(
+        LiveCluster cluster,
+        string node,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    )
+    {
+        var isOff = (await FindAsync(cluster, cancellationToken))?.Nodes.Contains(node) is true;
+        try
+        {
+            return (await sequences.ListAsync(cluster.Key, cancellationToken)).Exists(sequence =>
+                at >= sequence.StartedAt
+                && (at <= sequence.UpdatedAt || (isOff && sequence.IsOpen()))
+                && sequence.Nodes.Any(other => other.Name == node)
+            );
+        }
+        catch (DbException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Whether a run works on the sequence or just did, or the armed power plan is going to.</summary>
     public async Task<bool> IsAttendedAsync(PowerSequence sequence, CancellationToken cancellationToken)
     {

@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Clusters.Tools;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
 
 namespace Jarvis.Server.Monitoring.Checks;
@@ -23,7 +24,14 @@ internal sealed record OrphanedDisk(string Volume, int Vmid, long Bytes);
 internal sealed record ExistingSnapshot(string Name, DateTimeOffset At);
 
 /// <summary>A failing replication job and its target node.</summary>
-internal sealed record FailingReplication(string Job, int? Vmid, string? To, int Failures, string? Error);
+internal sealed record FailingReplication(
+    string Job,
+    int? Vmid,
+    string? To,
+    int Failures,
+    string? Error,
+    DateTimeOffset? LastTry
+);
 
 /// <summary>
 /// Reads health data from nodes, within the polling budget. A null result always means that the data could not be read.
@@ -193,7 +201,8 @@ internal sealed partial class HealthDataReader(
                             j.Guest,
                             j.Target,
                             j.FailCount ?? 1,
-                            j.Error?.Trim()
+                            j.Error?.Trim(),
+                            UnixTime.FromSeconds(j.LastTry)
                         )),
                 ],
             cancellationToken

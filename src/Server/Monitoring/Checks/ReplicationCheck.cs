@@ -15,6 +15,7 @@ internal sealed class ReplicationCheck(
     BackgroundReader reader,
     ErrorCatalog catalog,
     ErrorExplainer explainer,
+    IPlannedDowntimeSource plannedDowntime,
     TimeProvider time
 ) : NodeAlertCheck(time)
 {
@@ -50,12 +51,27 @@ internal sealed class ReplicationCheck(
         List<AlertCondition> conditions = [];
         foreach (var job in failing)
         {
+            if (await FailedDuringShutdownAsync(context, job, cancellationToken))
+            {
+                continue;
+            }
+
             var explanation = await ExplainAsync(context.Cluster, node, job, cancellationToken);
             conditions.Add(CreateCondition(context.Cluster, node, job, explanation));
         }
 
         return conditions;
     }
+
+    /// <summary>Such a job stays failed until Proxmox retries it. An alert from before the shutdown stays open.</summary>
+    private async Task<bool> FailedDuringShutdownAsync(
+        AlertCheckContext context,
+        FailingReplication job,
+        CancellationToken cancellationToken
+    ) =>
+        job is { To: { } target, LastTry: { } at }
+        && !context.Previous.Any(condition => ResourceRef.Parse(condition.Target).Vmid == job.Vmid)
+        && await plannedDowntime.WasOffAsync(context.Cluster, target, at, cancellationToken);
 
     /// <summary>The job's error is often only an exit code, and its log has the cause.</summary>
     private async Task<ErrorExplanation?> ExplainAsync(

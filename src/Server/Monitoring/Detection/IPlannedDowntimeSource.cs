@@ -19,4 +19,7 @@ internal interface IPlannedDowntimeSource
 {
     /// <summary>Returns null if nothing is off on purpose, or if that cannot be read.</summary>
     Task<PlannedDowntime?> FindAsync(LiveCluster cluster, CancellationToken cancellationToken);
+
+    /// <summary>Whether the node was off on purpose at that time, or on its way down or up.</summary>
+    Task<bool> WasOffAsync(LiveCluster cluster, string node, DateTimeOffset at, CancellationToken cancellationToken);
 }

@@ -49,5 +49,12 @@ internal sealed class CopiedClusterRules(WatcherFiles files, LiveClusters cluste
     public Task<PlannedDowntime?> FindAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
         Task.FromResult<PlannedDowntime?>(null);
 
+    public Task<bool> WasOffAsync(
+        LiveCluster cluster,
+        string node,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    ) => Task.FromResult(false);
+
     private WatcherCluster? Find(string key) => Current.Clusters.FirstOrDefault(cluster => cluster.Key == key);
 }
