@@ -23,7 +23,10 @@ public sealed record EventQuery
     public Source? Source { get; init; }
     public string? Cluster { get; init; }
 
-    /// <summary>When filtering by cluster, also matches events that belong to no cluster, such as sign-ins.</summary>
+    /// <summary>
+    /// When filtering by cluster, also matches events that belong to no cluster, such as sign-ins. That includes the
+    /// events of UPSes and backup servers, whose keys start with an underscore.
+    /// </summary>
     public bool IncludeServerEvents { get; init; }
     public string? Node { get; init; }
     public string? Target { get; init; }

@@ -89,7 +89,7 @@ internal sealed class EventReader(SqliteFile file)
         {
             where.Add(
                 query.IncludeServerEvents
-                    ? $"(cluster = {AddParameter(cluster)} OR cluster IS NULL)"
+                    ? $"(cluster = {AddParameter(cluster)} OR cluster IS NULL OR cluster GLOB '_*')"
                     : $"cluster = {AddParameter(cluster)}"
             );
         }

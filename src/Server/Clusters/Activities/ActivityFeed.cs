@@ -60,7 +60,7 @@ internal sealed class ActivityFeed(
             .DistinctBy(group => group.Cause.Id)
             .OrderByDescending(group => group.Rows.Count == 0 ? long.MaxValue : group.Rows[0].Id)
             .Select(group => rowFactory.Create(group.Cause, group.Rows, audience))
-            .Where(row => query.Cluster is null || (row.Cluster ?? query.Cluster) == query.Cluster)
+            .Where(row => query.Cluster is null || row.Cluster is null or ['_', ..] || row.Cluster == query.Cluster)
             .Where(row => row.Severity >= (query.MinSeverity ?? Severity.Info))
             .OrderByDescending(row => row.At);
         return new([.. rows], page.Next);

@@ -23,6 +23,7 @@ internal sealed class ActivityGrouper(
 
     private static readonly string[] NodeRestartEvents =
     [
+        "guest.ha",
         "guest.restarted",
         "guest.started",
         "guest.stopped",
@@ -113,16 +114,16 @@ internal sealed class ActivityGrouper(
     private static bool Explains(ActionRecord action, EventRow row)
     {
         var change = row.Event;
+        if (IsEdit(action, row))
+        {
+            return true;
+        }
+
         if (NodeRestartEvents.Contains(change.Type))
         {
             return action.MayBeIn(change.Cluster)
                 && action.WasRunningAt(row.At, TimeSpan.Zero, ObservedTask.MaxObservationDelay)
                 && ActionHistory.RestartsNode(action, change.Node);
-        }
-
-        if (IsEdit(action, row))
-        {
-            return true;
         }
 
         if (!action.WasRunningAt(row.At, FeatureDelay, FeatureDelay))

@@ -44,6 +44,15 @@ public sealed class PowerPlanTests
             title => Assert.StartsWith("lab1 is running again with 5 guests", title, StringComparison.Ordinal)
         );
         Assert.Contains("Rack UPS", titles[0], StringComparison.Ordinal);
+        var activity = await rig.SendAsync(
+            HttpMethod.Get,
+            "/api/activity?cluster=lab1&general=true&limit=1000",
+            null,
+            HttpStatusCode.OK
+        );
+        Assert.Contains(activity.GetProperty("items").EnumerateArray(), row =>
+            row.GetProperty("text").GetString() == titles[0]
+        );
         await rig.Tools.AssertDeniedAsync(
             HttpStatusCode.Forbidden,
             "DENY_ROLE",

@@ -156,9 +156,8 @@ public sealed class ProblemScenarioTests
         var history = (await rig.SendAsync(HttpMethod.Get, $"/api/problems/{id}")).GetProperty("events").ListStrings();
         Assert.Single(history, "admin acknowledged the problem: New power supply ordered");
         var activity = (await rig.SendAsync(HttpMethod.Get, "/api/activity?target=node/pve3")).GetProperty("items");
-        var row = Assert.Single(
-            activity.EnumerateArray(),
-            row => row.GetText("text") == "admin acknowledged the problem: New power supply ordered"
+        var row = Assert.Single(activity.EnumerateArray(), row =>
+            row.GetText("text") == "admin acknowledged the problem: New power supply ordered"
         );
         Assert.Equal(incident.Summary, row.GetText("note"));
         var unsilenced = await rig.SendAsync(
