@@ -422,8 +422,11 @@ upgrade() {
 # Debian
 
 install_on_debian() {
-  local has_data=false
-  ((${#container_options[@]} == 0)) || usage_error "${container_options[0]} applies only to a Proxmox VE node."
+  local has_data=false option
+  # The manual gives one command, with --mode, for nodes and for Debian.
+  for option in "${container_options[@]}"; do
+    [[ $option == --mode ]] || usage_error "$option applies only to a Proxmox VE node."
+  done
   require_commands apt-get dpkg-query systemctl journalctl
   on_target test -d /run/systemd/system || fail "systemd is not running, and the Jarvis package needs it."
   prepare_package
@@ -445,6 +448,9 @@ install_on_debian() {
   fi
   if $has_data; then
     echo "  - Keep the existing files in /var/lib/jarvis and /etc/jarvis."
+  fi
+  if ((${#container_options[@]} > 0)); then
+    echo "  - Ignore --mode. You choose the access level in the setup wizard."
   fi
   confirm
 

@@ -99,6 +99,15 @@ public sealed class InstallScriptTests
     }
 
     [Fact]
+    public async Task On_Debian_the_mode_is_ignored_and_the_options_of_a_container_are_refused()
+    {
+        using var machine = new InstallerSandbox(Debian);
+
+        AssertContains("--ctid applies only to a Proxmox VE node.", await machine.RunAsync(2, "--yes --ctid 105"));
+        AssertContains("Ignore --mode.", await machine.RunAsync(0, "--yes --mode manage"));
+    }
+
+    [Fact]
     public async Task A_failure_keeps_the_user_role_permissions_and_template_that_existed_before()
     {
         using var node = new InstallerSandbox();
