@@ -77,7 +77,7 @@ internal static class ApprovalDescriber
         return state.Target.Kind is Kind.Guest ? ResourceRef.FormatGuest(name, state.Target.Id) : name;
     }
 
-    private static string DescribeRequester(Approval approval) =>
+    public static string DescribeRequester(Approval approval) =>
         approval.Actor.Split(':', 2) switch
         {
             ["model", _] => $"the assistant, for {approval.Person}",

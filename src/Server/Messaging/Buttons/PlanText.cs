@@ -1,4 +1,5 @@
 using Jarvis.Safety;
+using Jarvis.Server.Gate;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
@@ -40,7 +41,7 @@ internal static class PlanText
             Label("Duration:", plan.Duration),
             Label("Undo:", plan.Undo),
             Label("The model's explanation (not verified):", plan.ModelSays),
-            Label("Requested by", approval.Person is { } user ? $"{user}." : null),
+            Label("Requested by", approval.Person is null ? null : $"{ApprovalDescriber.DescribeRequester(approval)}."),
             approval.TwoPersons ? "The user who requested or edited this action cannot approve it." : null,
         ]);
     }

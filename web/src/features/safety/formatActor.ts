@@ -7,7 +7,7 @@ const channelNames: Readonly<Record<string, string>> = {
   telegram: 'Telegram',
 }
 
-/** Names the user or runbook that requested an approval. A runbook's actor is `runbook:NAME:INCIDENT`. */
+/** Names the user, program or runbook that requested an approval. A runbook's actor is `runbook:NAME:INCIDENT`. */
 export function formatRequester({
   actor,
   person: user,
@@ -16,6 +16,11 @@ export function formatRequester({
   const [kind, name = ''] = actor.split(':')
   if (kind === 'runbook') {
     return `Requested by runbook “${capitalize(name.replaceAll('-', ' ').replace(/\bvm\b/, 'VM'))}”`
+  }
+  // The key's owner did not make the request, and may be the one who approves it.
+  if (kind === 'key' || kind === 'mcp') {
+    const client = `${kind === 'key' ? 'API key' : 'MCP client'} “${actor.slice(kind.length + 1)}”`
+    return user ? `Requested by the ${client} of ${user}` : `Requested by the ${client}`
   }
   return `Requested by ${user ?? actor} via ${channelNames[channel] ?? channel}`
 }
