@@ -88,6 +88,32 @@ public sealed class AppChatTests
     }
 
     [Fact]
+    public async Task Logs_and_updates_mean_the_app_in_a_guest_of_the_same_name()
+    {
+        AppSpec[] apps =
+        [
+            new()
+            {
+                Name = "db",
+                Image = "postgres:14",
+                Project = "db",
+            },
+            new() { Name = "web", Image = "example/site:1" },
+        ];
+        await using var rig = await StartAsync([], apps);
+
+        var logs = await ChatAsync(rig, new { message = "show the logs of db" });
+        var update = await ChatAsync(rig, new { message = "update db" });
+        var status = await ChatAsync(rig, new { message = "is db running?" });
+        var otherGuest = await ChatAsync(rig, new { message = "show the logs of web" });
+
+        Assert.Equal("get_app_logs", ListTools(logs));
+        Assert.Contains("db is an app in db (102)", update.GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.Equal("get_guest_status", ListTools(status));
+        Assert.DoesNotContain("get_app_logs", ListTools(otherGuest), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_model_gets_aliases_for_apps_and_a_hostile_log_causes_no_action()
     {
         await using var model = await FakeLlm.StartAsync();
@@ -124,10 +150,10 @@ public sealed class AppChatTests
         Assert.Equal(Jarvis.Server.Apps.AppState.Stopped, (await rig.GetAppAsync(100, "shop")).State);
     }
 
-    private static async Task<ToolRig> StartAsync((string Key, string Value)[] settings)
+    private static async Task<ToolRig> StartAsync((string Key, string Value)[] settings, AppSpec[]? apps = null)
     {
         var rig = new ToolRig { Cluster = await ClusterRig.StartAsync([1], settings, TestServices.RemoveMonitor) };
-        rig.Cluster.Simulators[0].Cluster.Read(cluster => cluster.Guests[102].Apps = Apps);
+        rig.Cluster.Simulators[0].Cluster.Read(cluster => cluster.Guests[102].Apps = apps ?? Apps);
         await rig.EnableDiscoveryAsync(new { names = (int[])[100, 102, 104] });
         foreach (var vmid in (int[])[100, 102, 104])
         {

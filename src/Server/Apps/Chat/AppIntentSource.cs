@@ -63,7 +63,13 @@ internal sealed class AppIntentSource(AppNameSource source, LiveClusters cluster
         }
         else if (!request.IsExplicit && MeansSomethingElse(message.WithText(name), parsed))
         {
-            return null;
+            // A guest is often named after its app. Its own logs, and a VM's updates, have no answer.
+            if (request.Kind is not (AppRequestKind.Logs or AppRequestKind.Update) || IsAnswered(parsed))
+            {
+                return null;
+            }
+
+            guests.RemoveAll(g => !name.Equals(g.Guest.Name, StringComparison.OrdinalIgnoreCase));
         }
 
         List<CurrentApp> apps = [.. guests.SelectMany(guest => guest.Apps)];
@@ -106,7 +112,10 @@ internal sealed class AppIntentSource(AppNameSource source, LiveClusters cluster
         name.NamedResources.Any(resource => resource.Length == name.Tokenized.Words.Count)
         || name.Tokenized.Words.All(Vocabulary.IsCoreWord)
         || name.Tokenized.Words.All(Vocabulary.IsService)
-        || parsed is Intent.ToolCalls { IsExact: true, IsDeadEnd: false, Topic: not Topic.SearchResults };
+        || IsAnswered(parsed);
+
+    private static bool IsAnswered(Intent parsed) =>
+        parsed is Intent.ToolCalls { IsExact: true, IsDeadEnd: false, Topic: not Topic.SearchResults };
 
     /// <summary>Returns the name, title or Compose name that differs from the user's words only in case and separators.</summary>
     private static string? FindSpelling(List<CurrentApp> apps, string name)
