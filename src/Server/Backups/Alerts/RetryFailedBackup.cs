@@ -218,11 +218,18 @@ internal sealed partial class RetryFailedBackup : Runbook
             return new RemediationPlan.Call(
                 arguments,
                 $"Back up {name} again{suspension}{pruning}",
-                refusals.FirstOrDefault()
+                refusals.Count == 0 ? null : RemoveAdvice(refusals[0])
             );
         }
 
         return new RemediationPlan.Blocked($"Cannot retry the backup of {name}. {refusals[^1]}");
+    }
+
+    /// <summary>Removes a refusal's last sentence, which recommends the variant that the fix already uses.</summary>
+    private static string RemoveAdvice(string refusal)
+    {
+        var end = refusal.LastIndexOf(". ", StringComparison.Ordinal);
+        return end < 0 ? refusal : refusal[..(end + 1)];
     }
 
     /// <summary>

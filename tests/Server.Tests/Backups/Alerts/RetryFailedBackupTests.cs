@@ -32,6 +32,7 @@ public sealed class RetryFailedBackupTests
         Assert.Equal("""{"guest":106,"mode":"suspend","storage":"nfs"}""", suspend.Arguments.ToJsonString());
         // A reason to ask makes the fix a proposal, whatever the cluster's autonomy level.
         Assert.Contains("without interrupting it", suspend.ApprovalReason, StringComparison.Ordinal);
+        Assert.DoesNotContain("Choose mode", suspend.ApprovalReason, StringComparison.Ordinal);
         await AssertNeedsApprovalAsync(lab, suspend, AutonomyLevel.Propose);
 
         var tooMany = Assert.IsType<RemediationPlan.Blocked>(await PrepareAsync(lab, 104));
