@@ -40,6 +40,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
             .. await CheckMessagesAsync(problems, messages),
             .. await CheckLinksAsync(problems, messages),
             .. await CheckBackupsAsync(),
+            .. CheckBackupCauses(problems),
             .. await CheckScopeAsync(problems),
             .. await CheckRefusalsAsync(),
             .. await CheckFalseAlarmsAsync(),
@@ -164,6 +165,13 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
 
         return errors;
     }
+
+    /// <summary>A cancelled backup is not a problem, so it cannot be the cause of one.</summary>
+    private static IEnumerable<string> CheckBackupCauses(List<JsonElement> problems) =>
+        problems
+            .Where(p => p.GetText("kind") is "backup-failed")
+            .Where(p => p.GetText("cause")?.Contains("The task was interrupted", StringComparison.Ordinal) is true)
+            .Select(p => $"a cancelled backup is named as the cause of: {p.GetText("title")}");
 
     /// <summary>Coverage, the alerts and the health check agree on each guest.</summary>
     private async Task<IEnumerable<string>> CheckBackupsAsync()

@@ -2,6 +2,7 @@ using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Investigation.Diagnosis.Reboots;
+using Jarvis.Server.Monitoring.Alerts;
 
 namespace Jarvis.Server.Investigation.Diagnosis;
 
@@ -138,7 +139,14 @@ internal static class FaultLocator
     /// <summary>A failed start that a successful one has followed is no longer of interest.</summary>
     private static TaskFailure? FindFailure(Fault fault, Symptom symptom) =>
         FindFailures(fault, symptom, fault.At)
+            .OrderBy(failure => HidesFailedBackup(fault, failure))
             .FirstOrDefault(failure => symptom is not Symptom.StartFailed || !HasSucceededSince(fault, failure));
+
+    /// <summary>A cancelled backup is never a problem, so an open problem is about an earlier attempt.</summary>
+    private static bool HidesFailedBackup(Fault fault, TaskFailure failure) =>
+        failure.Task.Type is "vzdump"
+        && fault.Facts.Problems.Any(problem => problem.Kind is AlertKinds.BackupFailed)
+        && ErrorCatalog.Categorize("vzdump", [failure.Error]).Any(match => match.Category is ErrorCategory.Cancelled);
 
     private static IEnumerable<TaskFailure> FindFailures(Fault fault, Symptom symptom, DateTimeOffset until) =>
         GetTasks(fault, until)

@@ -113,6 +113,19 @@ public sealed class TaskDiagnosisTests
     }
 
     [Fact]
+    public void A_cancelled_backup_is_not_the_cause_of_an_earlier_failure_that_is_still_open()
+    {
+        var tasks = new[] { Failed("vzdump", 30, "gyro failed"), Failed("vzdump", 5, "interrupted by signal") };
+        var facts = Healthy with { Tasks = tasks };
+        var problem = new ProblemFacts(AlertKinds.BackupFailed, "The backup failed.", Now.AddMinutes(-30));
+
+        var withProblem = Diagnose(Symptom.BackupFailed, facts with { Problems = [problem] });
+
+        Assert.Contains("gyro failed", withProblem.Summary, StringComparison.Ordinal);
+        Assert.Contains("interrupted", Diagnose(Symptom.BackupFailed, facts).Summary, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_failed_upgrade_by_Jarvis_is_explained_like_a_task()
     {
         const string error = "E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by process 812 (apt)";
