@@ -44,6 +44,15 @@ public sealed class PowerPlanTests
             title => Assert.StartsWith("lab1 is running again with 5 guests", title, StringComparison.Ordinal)
         );
         Assert.Contains("Rack UPS", titles[0], StringComparison.Ordinal);
+        var activity = await rig.SendAsync(
+            HttpMethod.Get,
+            "/api/activity?cluster=lab1&general=true&limit=1000",
+            null,
+            HttpStatusCode.OK
+        );
+        Assert.Contains(activity.GetProperty("items").EnumerateArray(), row =>
+            row.GetProperty("text").GetString() == titles[0]
+        );
         await rig.Tools.AssertDeniedAsync(
             HttpStatusCode.Forbidden,
             "DENY_ROLE",
@@ -70,6 +79,28 @@ public sealed class PowerPlanTests
             StringComparison.Ordinal
         );
         Assert.Single(await rig.ListEventsAsync("power.would-shut-down"));
+    }
+
+    [Theory]
+    [InlineData(90, PowerSequenceState.Paused)]
+    [InlineData(30, PowerSequenceState.Off)]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_plan_that_is_armed_during_a_cut_does_what_it_reported_and_sends_one_summary(
+        int charge,
+        PowerSequenceState expected
+    )
+    {
+        await using var rig = await PowerRig.StartAsync();
+        await rig.SetUpPlanAsync(isArmed: false);
+        await rig.CutPowerAsync(charge);
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(2));
+
+        await rig.SendAsync(HttpMethod.Patch, "/api/power/plan", new { mode = "armed" }, HttpStatusCode.NoContent);
+        await rig.WaitForStateAsync(expected);
+        await rig.RestorePowerAsync();
+
+        await rig.AssertAllComesBackAsync();
+        Assert.Single(await rig.ListEventsAsync("power.summary"));
     }
 
     [Fact]

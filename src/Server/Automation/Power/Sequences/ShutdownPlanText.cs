@@ -26,9 +26,9 @@ internal static class ShutdownPlanText
             yield return new("HA", "active", "suspended until the start");
         }
 
-        foreach (var (index, stage) in ShutdownOrder.GetStopStages(survey.Guests).Index())
+        foreach (var stage in ShutdownOrder.GetStopStages(survey.Guests))
         {
-            yield return new($"Stage {index + 1}", null, $"shut down {FormatGuests(stage)}");
+            yield return new($"Stage {stage[0].Stage}", null, $"shut down {FormatGuests(stage)}");
         }
 
         if (survey.Ceph is { IsNooutSet: false })
@@ -61,7 +61,9 @@ internal static class ShutdownPlanText
         );
         if (held > 0)
         {
-            yield return $"\"Start at boot\" will be off for {Plural.Format(held, "guest")} until Jarvis has started the cluster again.";
+            var subject = isWholeCluster ? "cluster" : "node";
+            yield return $"\"Start at boot\" will be off for {Plural.Format(held, "guest")} "
+                + $"until Jarvis has started the {subject} again.";
         }
 
         foreach (var warning in GetSetupWarnings(cluster, survey))
@@ -95,7 +97,7 @@ internal static class ShutdownPlanText
         }
     }
 
-    public static Plan CreateStartPlan(PowerSequence sequence, IReadOnlyList<SequenceNode> nodes)
+    public static Plan CreateStartPlan(LiveCluster cluster, PowerSequence sequence, IReadOnlyList<SequenceNode> nodes)
     {
         var guests = sequence.Guests.Where(guest => guest is { WasRunning: true, IsRestored: false }).ToList();
         var stages = ShutdownOrder.GetStages(guests);
@@ -113,7 +115,8 @@ internal static class ShutdownPlanText
         return new()
         {
             Summary =
-                $"Start {sequence.GetSubject()}: {Plural.Format(nodes.Count, "node")} and {Plural.Format(guests.Count, "guest")}.",
+                $"Start {sequence.GetSubject(cluster)}: {Plural.Format(nodes.Count, "node")} "
+                + $"and {Plural.Format(guests.Count, "guest")}.",
             Changes =
             [
                 .. nodes.Select(node => new Change(node.Name, null, "wake if it is off")),
