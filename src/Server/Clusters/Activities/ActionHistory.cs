@@ -26,10 +26,10 @@ internal sealed class ActionHistory(
     /// <summary>Task IDs have whole seconds, from the node's clock.</summary>
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromSeconds(2);
 
-    /// <summary>The tasks that Proxmox itself starts to carry out a reboot, a rollback or an HA request.</summary>
+    /// <summary>The tasks that Proxmox itself starts to carry out a reboot, rollback, migration or HA request.</summary>
     private static readonly string[] FollowUpVerbs = ["start", "stop", "shutdown", "migrate", "startall", "stopall"];
 
-    private static readonly string[] VerbsWithFollowUp = ["reboot", "rollback", "restore", "create"];
+    private static readonly string[] VerbsWithFollowUp = ["reboot", "rollback", "restore", "create", "migrate"];
 
     private static readonly string[] ToolsThatRestartNodes =
     [

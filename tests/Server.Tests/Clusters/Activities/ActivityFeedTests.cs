@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Jarvis.Proxmox;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Events;
@@ -107,6 +108,32 @@ public sealed class ActivityFeedTests
         Assert.Single(timeline.GetProperty("entries").EnumerateArray(), entry =>
             entry.GetText("summary") is "Converted to a template"
         );
+    }
+
+    /// <summary>Proxmox starts the guest on the target node with a task of root's.</summary>
+    [Theory]
+    [InlineData("qmigrate", "qmstart")]
+    [InlineData("vzmigrate", "vzstart")]
+    public async Task The_start_on_the_target_node_belongs_to_the_migration(string migration, string start)
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var action = new ActionRecord
+        {
+            AuditId = "1",
+            Tool = "migrate_guest",
+            Phrase = "migrate db (102)",
+            Actor = "person:admin",
+            Status = ActivityStatus.Running,
+            StartedAt = DateTimeOffset.FromUnixTimeSeconds(0x6B34FA09),
+            Guests = [102],
+            Tasks = [$"UPID:pve2:00000AA1:0000C24A:6B34FA09:{migration}:102:jarvis@pve!jarvis:"],
+        };
+        Assert.True(Upid.TryParse($"UPID:pve3:00000BB1:0000C24A:6B34FA1E:{start}:102:root@pam:", out var task));
+        var history = rig.Cluster.Server.Services.GetRequiredService<ActionHistory>();
+
+        var findAction = history.CreateTaskLookup([new(action, [])]);
+
+        Assert.Same(action, findAction("lab", task));
     }
 
     [Theory]
