@@ -48,6 +48,15 @@ it('merges problems of one kind and counts them', () => {
   expect(shown).toMatchObject([{ id: 'node.offline a', count: 40 }])
 })
 
+it('keeps naming the problem when its incident is escalated', () => {
+  const fault = { target: 'node/pve1', data: { kind: 'node-offline', problemId: 'p1' } }
+  const { shown } = derive([
+    event('alert.raised', 'critical', { ...fault, summary: 'pve1 is offline.' }),
+    event('incident.escalated', 'critical', { ...fault, summary: 'pve1: Jarvis has no automatic fix.' }),
+  ])
+  expect(shown).toMatchObject([{ text: 'pve1 is offline.', count: 1 }])
+})
+
 it('keeps clusters apart', () => {
   const { shown } = derive([
     event('cluster.blind', 'critical'),

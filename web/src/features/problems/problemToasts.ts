@@ -185,10 +185,12 @@ function applyEvent(
     return null
   }
   const { id, key } = slot
-  const { summary: text, cluster, node } = event
+  const { summary, cluster, node } = event
   const hasCluster = cluster !== null && !isDeviceCluster(cluster)
   const subject = [hasCluster && getClusterName(cluster), node].filter(Boolean).join(' · ')
   const slots = visible.get(id) ?? new Map<string, ProblemToast>()
+  // An escalation says why there is no fix, but not what is wrong.
+  const text = event.type === 'incident.escalated' ? (slots.get(key)?.text ?? summary) : summary
   slots.delete(key)
   visible.set(id, slots.set(key, { id, severity, text, subject, count: 1, href: getHref(event, fault) }))
   return id
