@@ -57,10 +57,18 @@ internal static class ThreadParts
             lines.Add($"And {titles.Count - MaxOtherTitles} more.");
         }
 
+        var severity = open.Where(part => !(part.SilencedUntil > now)).Append(lead).Max(part => part.Severity);
+
+        // A handed-back part says "No longer critical", which is not true of the problem while another part is.
+        if (!lead.IsHandedBack || lead.Severity == severity)
+        {
+            lines.Add(lead.Text);
+        }
+
         return lead with
         {
-            Severity = open.Where(part => !(part.SilencedUntil > now)).Append(lead).Max(part => part.Severity),
-            Text = string.Join('\n', lines.Append(lead.Text)),
+            Severity = severity,
+            Text = string.Join('\n', lines),
             NeedsNoReminder = open.TrueForAll(part => part.NeedsNoReminder),
         };
     }

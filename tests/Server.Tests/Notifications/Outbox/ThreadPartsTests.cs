@@ -44,6 +44,20 @@ public sealed class ThreadPartsTests
         );
 
     [Fact]
+    public void A_message_says_no_longer_critical_only_when_no_part_is_critical()
+    {
+        var improved = Failed with { Incident = true, IsHandedBack = true, Text = "No longer critical." };
+
+        var critical = Play(Old, improved)!;
+        var warning = Play(Old, improved, Old with { Severity = Severity.Warning })!;
+
+        Assert.Equal("Critical: The backup failed.", critical.Headline);
+        Assert.Equal("Also: The backup is old.", critical.Text);
+        Assert.Equal("Warning: The backup failed.", warning.Headline);
+        Assert.Equal("Also: The backup is old.\nNo longer critical.", warning.Text);
+    }
+
+    [Fact]
     public void A_silenced_part_does_not_silence_another() =>
         Assert.Null(Play(Failed with { SilencedUntil = Now.AddHours(1) }, Old)!.SilencedUntil);
 
