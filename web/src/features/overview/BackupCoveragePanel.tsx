@@ -66,10 +66,16 @@ function Coverage({ scope, clusters, coverage }: PanelProps & { readonly coverag
       )}
       {total > 0 && (
         <div className="coverage">
-          <p>
-            <span className="figure">{counts.ok.toLocaleString('en')}</span> of {formatCount(total, 'guest')}{' '}
-            with a current backup
-          </p>
+          {counts.ok === 0 && counts.unknown > 0 ? (
+            <p>
+              Backup status unknown for {counts.unknown.toLocaleString('en')} of {formatCount(total, 'guest')}
+            </p>
+          ) : (
+            <p>
+              <span className="figure">{counts.ok.toLocaleString('en')}</span> of{' '}
+              {formatCount(total, 'guest')} with a current backup
+            </p>
+          )}
           <div className="coverage-bar" aria-hidden="true">
             {segments.map(({ label, tone, count }) => (
               <i key={label} data-tone={tone} style={{ flexGrow: count }} />

@@ -164,6 +164,15 @@ it('shows nothing as healthy once the cluster is unreachable', async () => {
   expect(screen.queryByText(/Backed up/)).toBeNull()
 })
 
+it('says that backups are unknown, not missing, once the cluster is unreachable', async () => {
+  renderOverview('a')
+  expect((await screen.findByText(/with a current backup/)).textContent).toContain('1 of 2 guests')
+  act(() => addCluster('a', { header: { ...clusterHeader, blindSince: '2026-01-31T12:00:00Z' } }))
+
+  expect(screen.getByText('Backup status unknown for 1 of 2 guests')).toBeTruthy()
+  expect(screen.queryByText(/with a current backup/)).toBeNull()
+})
+
 it('does not report all clusters as healthy while one has no data', () => {
   const list = ['a', 'b'].map((key) => ({ key, name: key, paused: false, origin: 'added' }) as const)
   useClusterListStore.setState({ list })
