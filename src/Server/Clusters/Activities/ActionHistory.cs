@@ -31,6 +31,8 @@ internal sealed class ActionHistory(
 
     private static readonly string[] VerbsWithFollowUp = ["reboot", "rollback", "restore", "create", "migrate"];
 
+    private static readonly string[] RestoreTestVerbs = ["restore", "config", "start", "stop", "destroy"];
+
     private static readonly string[] ToolsThatRestartNodes =
     [
         "maintain_node",
@@ -91,7 +93,8 @@ internal sealed class ActionHistory(
         {
             var isOwnToken = IsOwnToken(cluster, task.User);
             return byTask[task.ToString()].FirstOrDefault(record => record.MayBeIn(cluster))
-                ?? records.Find(record => record.MayBeIn(cluster) && Caused(record, task, isOwnToken));
+                ?? records.Find(record => record.MayBeIn(cluster) && Caused(record, task, isOwnToken))
+                ?? records.Find(record => isOwnToken && record.MayBeIn(cluster) && IsRollbackTest(record, task));
         };
     }
 
@@ -128,6 +131,15 @@ internal sealed class ActionHistory(
             && FollowUpVerbs.Contains(TaskNames.GetVerb(task.Type))
             && ((isOnTarget && hasFollowUp) || RestartsNode(action, task.Node));
     }
+
+    /// <summary>
+    /// A guest update tests its backup on a temporary guest before a rollback. The record does not name that guest, so
+    /// this applies only to a task that no other action explains.
+    /// </summary>
+    private static bool IsRollbackTest(ActionRecord action, Upid task) =>
+        action.Tool is "safe_update_guest"
+        && action.WasRunningAt(task.StartTime, TimeSpan.Zero, TimeSpan.Zero)
+        && RestoreTestVerbs.Contains(TaskNames.GetVerb(task.Type));
 
     private List<RecordedAction> ListRunning()
     {

@@ -4,6 +4,8 @@ using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Clusters.Activities;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Tests.Clusters.Registry;
 using Jarvis.Server.Tests.Consistency;
@@ -134,6 +136,40 @@ public sealed class ActivityFeedTests
         var findAction = history.CreateTaskLookup([new(action, [])]);
 
         Assert.Same(action, findAction("lab", task));
+    }
+
+    [Fact]
+    public async Task The_restore_test_before_a_rollback_belongs_to_the_guest_update()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var services = rig.Cluster.Server.Services;
+        var cluster = services.GetRequiredService<LiveClusters>().Find("lab")!;
+        var token = services.GetRequiredService<LookupService>().GetTokenId(cluster);
+        var update = new ActionRecord
+        {
+            AuditId = "1",
+            Tool = "safe_update_guest",
+            Phrase = "install updates in ci (104)",
+            Actor = "person:admin",
+            Status = ActivityStatus.Running,
+            StartedAt = DateTimeOffset.FromUnixTimeSeconds(0x6B34FA09),
+            Guests = [104],
+        };
+        var start = update with { AuditId = "2", Tool = "start_vm", Guests = [105] };
+        var history = services.GetRequiredService<ActionHistory>();
+
+        var findAction = history.CreateTaskLookup([new(update, []), new(start, [])]);
+
+        Assert.Same(update, Find($"vzrestore:97924798:{token}"));
+        Assert.Same(update, Find($"vzstart:97924798:{token}"));
+        Assert.Same(update, Find($"vzstop:97924798:{token}"));
+        Assert.Same(update, Find($"vzdestroy:97924798:{token}"));
+        Assert.Same(start, Find($"qmstart:105:{token}"));
+        Assert.Null(Find($"vncproxy:102:{token}"));
+        Assert.Null(Find("qmstart:102:root@pam"));
+
+        ActionRecord? Find(string task) =>
+            findAction("lab", Upid.Parse($"UPID:pve1:00000BB1:0000C24A:6B34FA1E:{task}:"));
     }
 
     [Theory]
