@@ -77,7 +77,7 @@ internal sealed class DiagnosisService(
         var taskQuery = new TaskFactsQuery(reader, request.Symptom, node, guest?.Vmid, tasksUntil);
         var (tasks, hasAllTasks) = await taskQuery.ReadAsync(cancellationToken);
         var actionPeriod = request.Symptom is Symptom.UpdateFailed ? TaskFactsQuery.History : JournalQuery.History;
-        var actions = ownRecords.ReadActions(reader, target, at - actionPeriod);
+        var actions = await ownRecords.ReadActionsAsync(reader, target, at - actionPeriod, cancellationToken);
         var query = new FaultFactsQuery(reader, new(reader, stopAnalyzer), history, _guestFacts, time);
         var facts = query.ReadState() with
         {

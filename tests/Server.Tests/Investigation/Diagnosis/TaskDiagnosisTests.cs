@@ -112,6 +112,24 @@ public sealed class TaskDiagnosisTests
         Assert.Single(result.RecentActions!);
     }
 
+    [Theory]
+    [InlineData(20, null)]
+    [InlineData(5, Causes.RecentChange)]
+    public void An_update_is_not_the_cause_of_a_failure_after_its_rollback(int minutesSinceRollback, string? cause)
+    {
+        var update = new ActionFacts("safe_update_guest", Now.AddMinutes(-30), DiagnosisActionOutcome.Failed, null)
+        {
+            RolledBackAt = Now.AddMinutes(-minutesSinceRollback),
+        };
+        var facts = Healthy with
+        {
+            Problems = [new(AlertKinds.ServiceDown, "Service check failing: http", Now.AddMinutes(-10))],
+            Actions = [update],
+        };
+
+        Assert.Equal(cause, Diagnose(Symptom.Unreachable, facts).Cause);
+    }
+
     [Fact]
     public void A_cancelled_backup_is_not_the_cause_of_an_earlier_failure_that_is_still_open()
     {

@@ -37,6 +37,9 @@ internal sealed record ProblemFacts(string Kind, string Summary, DateTimeOffset?
 /// <summary>A tool call that changes something. <c>Detail</c> is its error.</summary>
 internal sealed record ActionFacts(string Tool, DateTimeOffset At, DiagnosisActionOutcome Outcome, string? Detail)
 {
+    /// <summary>When a guest update finished rolling back the target. Null if it did not roll back.</summary>
+    public DateTimeOffset? RolledBackAt { get; init; }
+
     /// <summary>Jarvis runs apt without a Proxmox task. Returns such a run as a task, or null for any other action.</summary>
     public TaskFacts? ToUpdateTask(string? node, int? vmid)
     {

@@ -24,7 +24,12 @@ internal sealed class OwnRecordsReader(ProblemService problems, Lazy<AuditTrail>
     }
 
     /// <summary>Returns the changes that Jarvis made or tried on the target, newest first.</summary>
-    public List<ActionFacts> ReadActions(FactReader reader, string target, DateTimeOffset from)
+    public async Task<List<ActionFacts>> ReadActionsAsync(
+        FactReader reader,
+        string target,
+        DateTimeOffset from,
+        CancellationToken cancellationToken
+    )
     {
         const string source = "actions of Jarvis";
         var resource = ResourceRef.Parse(target);
@@ -38,13 +43,19 @@ internal sealed class OwnRecordsReader(ProblemService problems, Lazy<AuditTrail>
         {
             var filter = new AuditActionFilter { Row = new(From: from, Text: name.Length == 0 ? null : name) };
             var actions = audit.Value.ReadActions(limit: MaxRecords, filter: filter);
+            var rollbacks = actions.Any(action => action.Tool is "safe_update_guest")
+                ? await ReadRollbacksAsync(reader, target, cancellationToken)
+                : [];
             reader.AddSource(new(source));
             return
             [
                 .. from action in actions
                 let outcome = ToOutcome(action)
                 where outcome is not null && action.Targets.Any(label => IsTarget(label, name, reader.Cluster.Key))
-                select new ActionFacts(action.Tool, action.At, outcome.Value, action.Detail),
+                select new ActionFacts(action.Tool, action.At, outcome.Value, action.Detail)
+                {
+                    RolledBackAt = rollbacks.FirstOrDefault(row => row.Event.Correlation == action.Id)?.At,
+                },
             ];
         }
         catch (Exception e) when (e is StoreUnavailableException or DbException)
@@ -77,6 +88,31 @@ internal sealed class OwnRecordsReader(ProblemService problems, Lazy<AuditTrail>
         catch (Exception e) when (e is EventLogUnavailableException or StoreUnavailableException or DbException)
         {
             reader.AddSource(new("reboots by Jarvis", e.Message));
+            return [];
+        }
+    }
+
+    private async Task<IReadOnlyList<EventRow>> ReadRollbacksAsync(
+        FactReader reader,
+        string target,
+        CancellationToken cancellationToken
+    )
+    {
+        var query = new EventQuery
+        {
+            Type = "guest-update.rolled-back",
+            Cluster = reader.Cluster.Key,
+            Target = target,
+            Limit = MaxRecords,
+        };
+        try
+        {
+            var page = await events.ReadAsync(query, cancellationToken);
+            return page.Items;
+        }
+        catch (EventLogUnavailableException e)
+        {
+            reader.AddSource(new("rollbacks by Jarvis", e.Message));
             return [];
         }
     }

@@ -35,6 +35,7 @@ internal static class RecentActionRule
 
         var action = fault
             .Facts.Actions.Where(a => Actions.ContainsKey(a.Tool) && a.At <= fault.At && fault.At - a.At <= MaxDelay)
+            .Where(a => a.RolledBackAt is null || a.RolledBackAt >= fault.At)
             .MaxBy(a => a.At);
         if (action is null)
         {
