@@ -87,6 +87,27 @@ public sealed class ResponseFormatterTests
         Assert.StartsWith(expectedPrefix, text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("shutdown_node", "db (101) is protected.", true)]
+    [InlineData("shutdown_cluster", "db (101) is protected.", true)]
+    [InlineData("shutdown_node", "The cluster loses quorum. Only a signed-in user can do this directly.", false)]
+    [InlineData("reboot_node", "db (101) is protected.", false)]
+    public void A_shutdown_that_a_protected_target_blocks_refers_to_the_Power_page(
+        string tool,
+        string reason,
+        bool hasHint
+    )
+    {
+        var call = new ToolCallRequest(tool, new JsonObject { ["node"] = "pve1" });
+        var formatter = new ActionFormatter(new([call], Topic.Action, true), Lab.Clusters);
+        var verdict = new Verdict(VerdictCode.DenyProtected, reason);
+        var refusal = new ToolOutcome.Refused { AuditId = "", Verdict = verdict };
+
+        var text = formatter.DescribeOutcome(ToolAnswer.FromOutcome(refusal, tool, null), call);
+
+        Assert.Equal(hasHint, text.EndsWith("on the Power page.", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void A_refusal_that_names_the_action_is_not_introduced_again()
     {

@@ -17,6 +17,9 @@ const advice: Readonly<Record<string, string>> = {
   SAFETY_UNAVAILABLE: 'No action runs while the audit log is unavailable.',
 }
 
+const SHUTDOWN_TOOLS = new Set(['shutdown_node', 'shutdown_cluster'])
+const INCLUSION_ADVICE = 'An administrator can include protected targets in a shutdown on the Power page.'
+
 /** An unknown tool name shares the code DENY_BLACK with the destructive tools. */
 const UNKNOWN_TOOL_PREFIX = 'There is no tool named '
 
@@ -24,10 +27,11 @@ const UNKNOWN_TOOL_PREFIX = 'There is no tool named '
 const BLOCKED_TOOL_HINT = 'Always refused: '
 
 /** The server's message, followed by the next step. A missing privilege already names its next step. */
-export function formatDenial(code: string, message: string): string {
+export function formatDenial(code: string, message: string, tool = ''): string {
   const hasNextStep = splitCommands(message).commands.length > 0 || message.includes(BLOCKED_TOOL_HINT)
   if (hasNextStep || message.startsWith(UNKNOWN_TOOL_PREFIX)) {
     return message
   }
-  return [message, advice[code]].filter(Boolean).join(' ')
+  const canInclude = code === 'DENY_PROTECTED' && SHUTDOWN_TOOLS.has(tool)
+  return [message, canInclude ? INCLUSION_ADVICE : advice[code]].filter(Boolean).join(' ')
 }

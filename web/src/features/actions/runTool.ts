@@ -68,11 +68,11 @@ function parseArguments(json: string): ToolRequest['args'] {
 }
 
 /** Keeps quoted commands in the text, where the tray finds them. */
-const formatError = (error: unknown): string =>
-  error instanceof ApiError ? formatDenial(error.code, error.message) : describeError(error).message
+const formatError = (error: unknown, tool?: string): string =>
+  error instanceof ApiError ? formatDenial(error.code, error.message, tool) : describeError(error).message
 
 function reportRefusal(run: ToolRun, error: unknown): void {
-  setToolRun({ ...run, outcome: 'refused', message: formatError(error) })
+  setToolRun({ ...run, outcome: 'refused', message: formatError(error, run.tool) })
 }
 
 /** Missing SSH leads to its setup. The refusal is then shown only if it quotes a command to run instead. */
@@ -208,7 +208,7 @@ export async function runTool(request: ToolRequest): Promise<void> {
     preview = await planToolCall(request)
   } catch (error) {
     if (getSessionEpoch() === epoch) {
-      reportRefusedPlan(request, formatError(error))
+      reportRefusedPlan(request, formatError(error, request.tool))
     }
     return
   }
@@ -221,7 +221,7 @@ export async function runTool(request: ToolRequest): Promise<void> {
   } else if (verdict.startsWith('ALLOW')) {
     await sendAndFollow(request, null)
   } else {
-    reportRefusedPlan(request, formatDenial(verdict, reason ?? ''))
+    reportRefusedPlan(request, formatDenial(verdict, reason ?? '', request.tool))
   }
 }
 

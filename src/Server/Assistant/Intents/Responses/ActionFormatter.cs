@@ -45,7 +45,7 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
             ToolStatus.Unknown => $"The outcome of “{description}” is unknown: {answer.Text}",
             ToolStatus.Failed when answer.IsUnconfirmed => $"Failed to {description}. {answer.Text}",
             ToolStatus.Failed => $"Failed to {description}: {answer.Text}",
-            _ => $"I was not allowed to {description}: {answer.Text}",
+            _ => $"I was not allowed to {description}: {answer.Text}{GetInclusionHint(answer)}",
         };
     }
 
@@ -78,6 +78,13 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
     private static string GetSnapshotHint(ToolAnswer answer) =>
         answer.Text?.Contains(SnapshotDeletionPolicy.OptionLabel, StringComparison.Ordinal) is true
             ? " In the chat, repeat the request with “and delete the snapshots”."
+            : "";
+
+    /// <summary>The gate uses the same verdict for a side effect such as lost quorum, with its own next step.</summary>
+    private static string GetInclusionHint(ToolAnswer answer) =>
+        answer is { Tool: "shutdown_node" or "shutdown_cluster", Verdict: "DENY_PROTECTED", Text: { } reason }
+        && !reason.Contains("Only a signed-in user", StringComparison.Ordinal)
+            ? " An administrator can include protected targets in a shutdown on the Power page."
             : "";
 
     private static string DescribeApproval(Approval approval)
