@@ -120,9 +120,10 @@ internal sealed class ChatOrchestrator(
         try
         {
             var message = await interpreter.InterpretAsync(request, id, stored, questionSaved, cancellationToken);
+            var builtInMessage = message with { Intent = VmUpdateOffer.Resolve(message.Utterance, message.Intent) };
             using var chatClient = new RuleBasedChatClient(
                 clusters,
-                token => matcher.ResolveAsync(message, caller, token),
+                token => matcher.ResolveAsync(builtInMessage, caller, token),
                 message.Context,
                 time
             );

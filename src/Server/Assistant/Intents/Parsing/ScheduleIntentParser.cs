@@ -74,7 +74,7 @@ internal static partial class ScheduleIntentParser
     }
 
     /// <summary>Parses the update of a VM and the restore drill, which the action parser does not know.</summary>
-    private static Intent.ToolCalls? ParseGuestTask(Utterance request)
+    public static Intent.ToolCalls? ParseGuestTask(Utterance request)
     {
         if (
             request is not { Tokenized.HasQuestionMark: false, NamedResources: [{ Guest: { } guest, Or: [] } target] }
