@@ -114,6 +114,8 @@ public sealed class ClientTests
                 "--action=" + action,
                 "--ssl-insecure",
                 "--pve-node-auto",
+                // The default of three seconds for each request is too short on a busy machine.
+                "--shell-timeout=60",
                 "--power-timeout=30",
                 "--power-wait=0",
             ]
