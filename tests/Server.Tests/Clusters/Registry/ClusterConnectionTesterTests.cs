@@ -297,10 +297,15 @@ public sealed class ClusterConnectionTesterTests(SharedServers shared) : IClassF
     internal static HttpClient CreateAdminClient(SimulatorHost host)
     {
         var fingerprint = ClusterRig.GetFingerprint(host).Replace(":", "", StringComparison.Ordinal);
-        var handler = new HttpClientHandler
+        var handler = new SocketsHttpHandler
         {
-            ServerCertificateCustomValidationCallback = (_, certificate, _, _) =>
-                certificate?.GetCertHashString(HashAlgorithmName.SHA256) == fingerprint,
+            // Like pveproxy, the simulator closes a connection after five idle seconds, and a POST is not retried.
+            PooledConnectionIdleTimeout = TimeSpan.FromSeconds(1),
+            SslOptions =
+            {
+                RemoteCertificateValidationCallback = (_, certificate, _, _) =>
+                    certificate?.GetCertHashString(HashAlgorithmName.SHA256) == fingerprint,
+            },
         };
         var http = new HttpClient(handler) { BaseAddress = host.Endpoints[0] };
         http.DefaultRequestHeaders.TryAddWithoutValidation("Authorization", $"PVEAPIToken={host.Token}");
