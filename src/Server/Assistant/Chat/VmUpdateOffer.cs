@@ -13,7 +13,8 @@ internal static class VmUpdateOffer
     /// <summary>Returns the offer, or <paramref name="parsed"/> if the message has another meaning.</summary>
     public static Intent Resolve(Utterance message, Intent parsed)
     {
-        var task = parsed is Intent.Unrecognized ? ScheduleIntentParser.ParseGuestTask(message) : null;
+        var isUnanswered = parsed is Intent.Unrecognized or Intent.DirectReply { IsDeadEnd: true };
+        var task = isUnanswered ? ScheduleIntentParser.ParseGuestTask(message) : null;
         if (task is not { Requests: [{ Tool: Tool }], Target: { Guest: { } guest } target })
         {
             return parsed;

@@ -143,7 +143,7 @@ public sealed class ActivityFeedTests
     {
         await using var rig = await ToolRig.StartAsync();
         var services = rig.Cluster.Server.Services;
-        var cluster = services.GetRequiredService<LiveClusters>().Find("lab")!;
+        var cluster = services.GetRequiredService<LiveClusters>().Find("lab1")!;
         var token = services.GetRequiredService<LookupService>().GetTokenId(cluster);
         var update = new ActionRecord
         {
@@ -169,7 +169,7 @@ public sealed class ActivityFeedTests
         Assert.Null(Find("qmstart:102:root@pam"));
 
         ActionRecord? Find(string task) =>
-            findAction("lab", Upid.Parse($"UPID:pve1:00000BB1:0000C24A:6B34FA1E:{task}:"));
+            findAction("lab1", Upid.Parse($"UPID:pve1:00000BB1:0000C24A:6B34FA1E:{task}:"));
     }
 
     [Theory]
