@@ -96,8 +96,13 @@ internal sealed class TelegramRig(RemediationRig lab, FakeBotApi api) : IAsyncDi
         return (await response.Content.ReadFromJsonAsync<JsonElement>(Cancellation)).GetProperty("code").GetString()!;
     }
 
-    public async Task LinkAsync(string user, long chat) =>
-        await AskAsync(chat, $"/start {await CreateCodeAsync(user)}", $"Linked to the Jarvis account {user}.");
+    public async Task LinkAsync(string user, long chat)
+    {
+        api.Send(chat, $"/start {await CreateCodeAsync(user)}");
+
+        // In small steps, or the code would expire on the fake clock while a busy machine makes the first request.
+        await ReceiveAsync(chat, $"Linked to the Jarvis account {user}.", step: 0.1);
+    }
 
     /// <summary>Adds the operator olga, and links her account.</summary>
     public async Task AddOlgaAsync()
