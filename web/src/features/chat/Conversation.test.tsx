@@ -97,6 +97,34 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
+it('keeps the dialog of an offer open when the streamed answer is replaced by its stored line', async () => {
+  const proposals = [{ tool: 'start_vm', args: {}, dialogTitle: 'Start web' }]
+  const reply = {
+    runId: 'r1',
+    session: 's1',
+    cursor: 1,
+    text: 'Use the button.',
+    provider: 'built-in',
+    model: null,
+    reasons: [],
+    tools: [],
+    progress: {},
+    proposals,
+    choices: [],
+    unproven: null,
+    finished: true,
+  }
+  navigate('/chat/s1')
+  renderWithProviders(<RoutedChatPage />)
+  act(() => useChatStore.setState({ streamingReplies: { s1: reply } }))
+  await press('Start web…')
+
+  act(() => useChatStore.setState({ streamingReplies: {} }))
+  setTranscript(buildLine(2, 'assistant', reply.text, { details: { ...emptyDetails, proposals } }))
+
+  expect(screen.getByRole('dialog', { name: 'Start VM' })).toBeTruthy()
+})
+
 it('sends an edit as a new message once newer messages exist', async () => {
   navigate('/chat/s1')
   renderWithProviders(<RoutedChatPage />)

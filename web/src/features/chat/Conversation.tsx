@@ -1,10 +1,11 @@
 import { useMutation } from '@tanstack/react-query'
-import { type ReactNode, useEffect, useMemo, useRef } from 'react'
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { ErrorMessage } from '../../components/ErrorMessage.tsx'
 import { Loading, Notice } from '../../components/Notice.tsx'
 import type { ChatContext } from '../../contract/hubs.gen.ts'
-import type { ChatLine } from '../../contract/rest.gen.ts'
+import type { ChatLine, ChatProposal } from '../../contract/rest.gen.ts'
 import { useDraft } from '../auth/useDraft.ts'
+import { ToolDialog } from '../tools/ToolDialog.tsx'
 import { readAnswerAloud } from '../voice/live.ts'
 import { useVoicePreferences } from '../voice/store.ts'
 import { Composer, type EditMode } from './Composer.tsx'
@@ -44,6 +45,8 @@ export function Conversation({ id, placement, context, onCreated, children }: Pr
   const [draft, setDraft] = useDraft(`chat ${placement}`, carriedOver?.draft ?? '')
   // An edit has its own text, so that the draft is kept.
   const [edited, setEdited] = useDraft<EditedMessage | null>(`chat ${placement} edit`, null)
+  // Kept here, because a streamed answer is replaced by its stored line, which would close the dialog.
+  const [offer, setOffer] = useState<ChatProposal | null>(null)
   const send = useMutation({ mutationFn: sendChatMessage })
   const stop = useMutation({ mutationFn: cancelChatRun })
   // `isPending` updates too late to stop a second Enter in the same frame.
@@ -119,6 +122,7 @@ export function Conversation({ id, placement, context, onCreated, children }: Pr
       <Message
         key={line.number}
         line={line}
+        onOpenOffer={setOffer}
         onReply={isLatest ? (text) => void sendMessage(text) : undefined}
         onRegenerate={
           isLatest && replaceable ? () => void sendMessage(replaceable.text, replaceable.number) : undefined
@@ -150,8 +154,16 @@ export function Conversation({ id, placement, context, onCreated, children }: Pr
           <LoadStatus id={id} />
         )}
         {lines.map(renderLine)}
-        {reply && <Message line={toChatLine(reply)} progress={reply.progress} streaming={answering} />}
+        {reply && (
+          <Message
+            line={toChatLine(reply)}
+            progress={reply.progress}
+            streaming={answering}
+            onOpenOffer={setOffer}
+          />
+        )}
       </div>
+      {offer && <ToolDialog name={offer.tool} args={offer.args} onClose={() => setOffer(null)} />}
       <div className="conversation-footer">
         <ErrorMessage error={send.error ?? stop.error} />
         {children}

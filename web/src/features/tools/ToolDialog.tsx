@@ -51,7 +51,9 @@ function ToolDialogForm({ tool, args, onClose }: { readonly tool: ToolView } & O
     },
   })
   const refusal =
-    check.data && !isPermitted(check.data) && formatDenial(check.data.verdict, check.data.why ?? '')
+    check.data &&
+    !isPermitted(check.data) &&
+    formatDenial(check.data.verdict, check.data.why ?? '', tool.name)
   return (
     <Form
       submitLabel={title}

@@ -1,17 +1,15 @@
 import { Link } from '@tanstack/react-router'
-import { useState } from 'react'
 import type { ChatChoice, ChatDetails, ChatProposal } from '../../../contract/rest.gen.ts'
-import { ToolDialog } from '../../tools/ToolDialog.tsx'
 
 interface Props {
   readonly details: ChatDetails
   /** Sends a message. Only the latest answer has it. */
   readonly onReply: ((text: string) => void) | undefined
+  readonly onOpen: ((proposal: ChatProposal) => void) | undefined
 }
 
 /** The built-in assistant's offers and closest matches. A change opens its dialog, and never runs from here. */
-export function Choices({ details, onReply }: Props) {
-  const [opened, setOpened] = useState<ChatProposal | null>(null)
+export function Choices({ details, onReply, onOpen }: Props) {
   const offers = details.proposals.flatMap((proposal): ChatChoice[] =>
     proposal.dialogTitle ? [{ label: proposal.dialogTitle, link: null, proposal }] : [],
   )
@@ -22,26 +20,23 @@ export function Choices({ details, onReply }: Props) {
     return null
   }
   return (
-    <>
-      <fieldset className="chat-choices" aria-label="Suggestions">
-        {choices.map(({ label, link, proposal }, index) =>
-          link ? (
-            <Link key={link} className="btn" to={link} href={link}>
-              {label}
-            </Link>
-          ) : (
-            <button
-              key={`${label} ${JSON.stringify(proposal?.args)}`}
-              type="button"
-              className={index < offers.length ? 'btn btn-strong' : 'btn'}
-              onClick={() => (proposal ? setOpened(proposal) : onReply?.(label))}
-            >
-              {proposal ? `${label}…` : label}
-            </button>
-          ),
-        )}
-      </fieldset>
-      {opened && <ToolDialog name={opened.tool} args={opened.args} onClose={() => setOpened(null)} />}
-    </>
+    <fieldset className="chat-choices" aria-label="Suggestions">
+      {choices.map(({ label, link, proposal }, index) =>
+        link ? (
+          <Link key={link} className="btn" to={link} href={link}>
+            {label}
+          </Link>
+        ) : (
+          <button
+            key={`${label} ${JSON.stringify(proposal?.args)}`}
+            type="button"
+            className={index < offers.length ? 'btn btn-strong' : 'btn'}
+            onClick={() => (proposal ? onOpen?.(proposal) : onReply?.(label))}
+          >
+            {proposal ? `${label}…` : label}
+          </button>
+        ),
+      )}
+    </fieldset>
   )
 }

@@ -27,6 +27,8 @@ interface Props {
   readonly streaming?: boolean
   /** Answers a proposal. Only the latest message has one that is still valid. */
   readonly onReply?: ((text: string) => void) | undefined
+  /** Opens the dialog of an offered action. */
+  readonly onOpenOffer?: (proposal: ChatProposal) => void
   readonly onRegenerate?: (() => void) | undefined
   readonly onEdit?: (() => void) | undefined
 }
@@ -55,7 +57,7 @@ export function Message(props: Props) {
   return <Answer {...props} />
 }
 
-function Answer({ line, progress = {}, streaming = false, onReply, onRegenerate }: Props) {
+function Answer({ line, progress = {}, streaming = false, onReply, onOpenOffer, onRegenerate }: Props) {
   const { text, tools, provider, details } = line
   const confirmable = details?.proposals.filter(({ dialogTitle }) => !dialogTitle) ?? []
   const plainText = <p className="chat-plain">{text}</p>
@@ -79,7 +81,7 @@ function Answer({ line, progress = {}, streaming = false, onReply, onRegenerate 
       {details?.cut && <Warning>{truncationNotices[details.cut]}</Warning>}
       {details?.unproven && <Warning>Unverified: “{details.unproven}” No tool call confirms this.</Warning>}
       {onReply && confirmable.length > 0 && <Proposals proposals={confirmable} onReply={onReply} />}
-      {details && <Choices details={details} onReply={onReply} />}
+      {details && <Choices details={details} onReply={onReply} onOpen={onOpenOffer} />}
       {provider === BUILT_IN_PROVIDER && details && <ProviderErrors reasons={details.reasons} />}
       <div className="chat-footer">
         {provider !== null && <ProviderBadge provider={provider} details={details} />}
