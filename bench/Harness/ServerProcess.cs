@@ -1,7 +1,6 @@
 using System.Diagnostics;
-using System.Net;
 using System.Net.Http.Json;
-using System.Net.Sockets;
+using Jarvis.Testing;
 
 namespace Jarvis.Bench.Harness;
 
@@ -157,7 +156,7 @@ internal sealed class ServerProcess : IAsyncDisposable
         File.SetUnixFileMode(password, UnixFileMode.UserRead | UnixFileMode.UserWrite);
         environment["JARVIS_ADMIN_PASSWORD_FILE"] = password;
         environment["Jarvis__Web__Root"] = rig.WebRoot;
-        var address = new Uri($"http://127.0.0.1:{FreePort()}");
+        var address = new Uri($"http://127.0.0.1:{TestPorts.Next()}");
         var childProcess = ChildProcess.Start(
             rig.Server,
             ["--Server:Port", $"{address.Port}", "--Data:Folder", data.FullName],
@@ -208,13 +207,6 @@ internal sealed class ServerProcess : IAsyncDisposable
         {
             return false;
         }
-    }
-
-    public static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 
     private sealed record ClusterListing(DateTimeOffset? ObservedAt);

@@ -6,6 +6,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Bench.Harness;
 using Jarvis.Bench.Reporting;
 using Jarvis.Simulator.Frigate;
+using Jarvis.Testing;
 using MQTTnet;
 
 namespace Jarvis.Bench.Scenarios;
@@ -32,7 +33,7 @@ internal static class CameraEventBench
         );
         await using var server = await ServerProcess.StartWithoutClusterAsync(rig, token);
         await server.SignInAsync(token);
-        var port = ServerProcess.FreePort();
+        var port = TestPorts.Next();
         await ConfigureAsync(server, frigate, port, token);
 
         var arrivals = new Dictionary<string, DateTimeOffset>();

@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Bench.Harness;
 using Jarvis.Bench.Reporting;
 using Jarvis.Server.Watchers;
+using Jarvis.Testing;
 
 namespace Jarvis.Bench.Scenarios;
 
@@ -47,7 +48,7 @@ internal static class WatcherBench
 
         // The receiver answers as ntfy does, so the messages take the path of a push.
         using var receiver = new HttpListener();
-        var url = $"http://127.0.0.1:{ServerProcess.FreePort()}/";
+        var url = $"http://127.0.0.1:{TestPorts.Next()}/";
         receiver.Prefixes.Add(url);
         receiver.Start();
         await using var watcher = await StartWatcherAsync(

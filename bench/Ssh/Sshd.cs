@@ -1,8 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using Jarvis.Bench.Harness;
+using Jarvis.Testing;
 
 namespace Jarvis.Bench.Ssh;
 
@@ -17,7 +16,7 @@ internal sealed class Sshd : IAsyncDisposable
 
     private Sshd() { }
 
-    public int Port { get; } = FreePort();
+    public int Port { get; } = TestPorts.Next();
 
     public string KeyFile => GetPath("user");
 
@@ -138,12 +137,5 @@ internal sealed class Sshd : IAsyncDisposable
         }
 
         _folder.Delete(recursive: true);
-    }
-
-    private static int FreePort()
-    {
-        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        return ((IPEndPoint)socket.LocalEndPoint!).Port;
     }
 }
