@@ -26,6 +26,7 @@ internal static class ActivityChecks
             {
                 ["schedule", ..] => "A schedule of ",
                 ["runbook", ..] => "An automatic fix ",
+                ["power-plan", ..] => "The power plan ",
                 var parts => $"{parts[^1]} ",
             };
             if (own is not [var only] || !only.GetText("text")!.StartsWith(subject, StringComparison.Ordinal))
@@ -42,6 +43,22 @@ internal static class ActivityChecks
             .ToHashSet(StringComparer.Ordinal);
         var separate = rows.Where(row => changes.Contains(row.GetText("id")!) || IsPartOfAction(row));
         return [.. errors, .. separate.Select(row => $"a part of an action has its own row: {row.GetText("text")}")];
+    }
+
+    /// <summary>A user with a scope sees no event of another guest, a UPS or a backup server.</summary>
+    public static async Task<IEnumerable<string>> CheckScopeAsync(ConsistencyWorld world)
+    {
+        var hidden = (await world.ListAsync("/api/events?limit=1000"))
+            .Where(row => row.GetText("target") is { } target && IsOutsideScope(target))
+            .Select(row => row.GetProperty("id").GetInt64())
+            .ToHashSet();
+        var path = $"/api/activity?cluster={world.Rig.Lab}&general=true&limit=1000";
+        return from row in await world.ListAsync(path, ConsistencyWorld.ScopedUser)
+            where row.GetProperty("events").EnumerateArray().Any(e => hidden.Contains(e.GetProperty("id").GetInt64()))
+            select $"the user with a scope sees the Activity row: {row.GetText("text")}";
+
+        static bool IsOutsideScope(string target) =>
+            target.Split('/') is ["ups" or "pbs", ..] or ["guest", not ("100" or "102")];
     }
 
     private static bool IsPartOfAction(JsonElement row) =>

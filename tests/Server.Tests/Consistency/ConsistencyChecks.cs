@@ -38,6 +38,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
         [
             .. await CheckCountsAsync(problems),
             .. await CheckMessagesAsync(problems, messages),
+            .. CheckSeverities(messages),
             .. await CheckLinksAsync(problems, messages),
             .. await CheckBackupsAsync(),
             .. CheckBackupCauses(problems),
@@ -46,6 +47,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
             .. await CheckFalseAlarmsAsync(),
             .. await ScheduleSteps.CheckAsync(world, _texts),
             .. await ActivityChecks.CheckAsync(world, _texts),
+            .. await ActivityChecks.CheckScopeAsync(world),
             .. await HaSteps.CheckAsync(world),
             .. await PowerSteps.CheckAsync(world),
             .. await AppSteps.CheckAsync(world, _texts),
@@ -80,11 +82,11 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
     {
         List<string> open = [];
 
-        // A single report, such as that of a failed scheduled run, has the thread of its event and no end.
+        // A single report, such as that of a failed scheduled run or a shutdown, has its event's thread and no end.
         var threads = messages
             .Where(m => m.GetText("kind") is "problem")
             .GroupBy(m => m.GetText("thread")!)
-            .Where(thread => !thread.Key.StartsWith("event ", StringComparison.Ordinal));
+            .Where(thread => thread.Key.Split(' ') is not ["event" or "power", _]);
         foreach (var thread in threads)
         {
             if (!thread.Last().GetProperty("over").GetBoolean() && !world.Silenced.Contains(thread.Key))
@@ -105,6 +107,12 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
                 .Select(id => $"the message of the ended problem {id} is still open"),
         ];
     }
+
+    private static IEnumerable<string> CheckSeverities(List<JsonElement> messages) =>
+        messages
+            .Where(m => m.GetText("severity") is "critical" && !m.GetProperty("over").GetBoolean())
+            .Where(m => m.ListStrings().Any(text => text.Contains("No longer critical", StringComparison.Ordinal)))
+            .Select(m => $"a critical message says that it is no longer critical: {m.GetText("title")}");
 
     private async Task<IEnumerable<string>> CheckLinksAsync(List<JsonElement> problems, List<JsonElement> messages)
     {

@@ -96,12 +96,43 @@ public sealed class ConsistencyTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_power_cut_during_a_backup_leaves_no_problem_and_no_lock()
+    {
+        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
+        await PlayAsync(world, seed: 1, stepCount: 1, _ => PowerSteps.CutPowerDuringBackupAsync);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task An_update_and_a_migration_each_have_one_Activity_row()
+    {
+        Func<ConsistencyWorld, Task<string?>>[] steps = [UpdateSteps.UpdateAsync, UpdateSteps.MigrateAsync];
+        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
+        await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task An_update_that_was_rolled_back_is_not_the_cause_of_a_later_failure()
+    {
+        Func<ConsistencyWorld, Task<string?>>[] steps =
+        [
+            UpdateSteps.RollBackUpdateAsync,
+            UpdateSteps.BreakAppAfterRollbackAsync,
+        ];
+        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
+        await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_button_in_Telegram_has_the_same_effect_as_one_in_the_dashboard()
     {
         Func<ConsistencyWorld, Task<string?>>[] steps =
         [
             TelegramSteps.AcknowledgeCrashAsync,
             TelegramSteps.ApproveFixAsync,
+            TelegramSteps.RequestWithApiKeyAsync,
         ];
         await using var world = await ConsistencyWorld.StartAsync(seed: 1);
         await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Tests.Backups.Deletion;
 using Jarvis.Server.Tests.Gate;
 using Jarvis.Server.Tests.Messaging;
 using Jarvis.Server.Tests.Monitoring;
@@ -24,6 +25,7 @@ internal sealed class ConsistencyWorld(
     private static readonly TimeSpan SignInInterval = TimeSpan.FromMinutes(30);
 
     private readonly Dictionary<string, (string Token, DateTimeOffset At)> _sessions = [];
+    private bool _hasPassphrase;
     private NutHost? _nut;
     private TelegramRig? _telegram;
 
@@ -52,9 +54,11 @@ internal sealed class ConsistencyWorld(
     public static async Task<ConsistencyWorld> StartAsync(int seed)
     {
         var webhook = await FakeWebhookServer.StartAsync();
+        var wakePort = TestPorts.Next();
         var rig = await RemediationRig.StartAsync(
             level: seed % 2 == 0 ? 3 : 2,
-            settings: [("Auth:AccessMinutes", "60")]
+            settings: [("Auth:AccessMinutes", "60"), ("Wake:Nodes:0:Port", $"{wakePort}")],
+            simulator: new() { Scenario = "three-nodes", WakePort = wakePort }
         );
         await rig.SendAsync(
             HttpMethod.Post,
@@ -144,6 +148,34 @@ internal sealed class ConsistencyWorld(
         return ended.GetProperty("outcome").GetString() is "completed";
     }
 
+    /// <summary>Runs a call that needs an approval. Returns the ended run, or null if the gate refuses the call.</summary>
+    public async Task<JsonElement?> TryApproveAsync(string tool, object arguments)
+    {
+        await SetPassphraseAsync();
+        var bearer = await GetTokenAsync("admin");
+        var (status, waiting) = await rig.Tools.CallAsync(tool, arguments, bearer: bearer);
+        if (status is not HttpStatusCode.Accepted)
+        {
+            TestContext.Current.TestOutputHelper?.WriteLine($"{tool} was refused: {waiting}");
+            return null;
+        }
+
+        var decision = JsonSerializer.Serialize(new { decision = "approve", keyword = DeletionRig.Passphrase });
+        var path = $"/api/approvals/{waiting.GetProperty("approval").GetText("id")}/decide";
+        var (_, run) = await rig.Tools.SendAsync(decision, bearer, path, respondAsync: true);
+        return await rig.Tools.WaitForRunAsync(run, TimeSpan.FromSeconds(3), bearer);
+    }
+
+    public async Task SetPassphraseAsync()
+    {
+        if (!_hasPassphrase)
+        {
+            var request = new { password = TestServer.Password, keyword = DeletionRig.Passphrase };
+            await SendAsync(HttpMethod.Put, "/api/keyword", request);
+            _hasPassphrase = true;
+        }
+    }
+
     /// <summary>Returns why a call was refused, or null if it was not.</summary>
     public async Task<string?> GetRefusalAsync(string tool, object arguments, string user)
     {
@@ -163,12 +195,17 @@ internal sealed class ConsistencyWorld(
     }
 
     /// <summary>Connects the cluster's UPS on first use, and returns the target of its alerts.</summary>
-    public async Task<string> ConnectUpsAsync()
+    public async Task<string> ConnectUpsAsync(string? cluster = null)
     {
         if (_nut is null)
         {
             _nut = new(rig.Simulator.Cluster, 0);
-            var request = new { host = "127.0.0.1", port = _nut.Port };
+            var request = new
+            {
+                host = "127.0.0.1",
+                port = _nut.Port,
+                cluster,
+            };
             await rig.SendAsync(HttpMethod.Post, "/api/ups", request, HttpStatusCode.Created);
         }
 

@@ -30,11 +30,7 @@ internal static class DeletionSteps
 
     private static async Task DeleteAsync(ConsistencyWorld world)
     {
-        await world.SendAsync(
-            HttpMethod.Put,
-            "/api/keyword",
-            new { password = TestServer.Password, keyword = DeletionRig.Passphrase }
-        );
+        await world.SetPassphraseAsync();
         var own = await ScheduleAsync(world, "start_vm", new { guest = Vmid }, "0 3 * * *");
         var selector = new { names = (string[])["spare", "dns"] };
         var shared = await ScheduleAsync(

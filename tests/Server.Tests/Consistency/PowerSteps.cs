@@ -1,11 +1,9 @@
-using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Tests.Backups.Deletion;
 
 namespace Jarvis.Server.Tests.Consistency;
 
-/// <summary>The shutdown of the consistency test, and its invariant.</summary>
+/// <summary>The shutdowns of the consistency test, and their invariant.</summary>
 internal static class PowerSteps
 {
     /// <summary>Does both halves, because the other steps need every node. Neither half may raise an alert.</summary>
@@ -19,19 +17,43 @@ internal static class PowerSteps
             return null;
         }
 
-        await world.SendAsync(
-            HttpMethod.Put,
-            "/api/keyword",
-            new { password = TestServer.Password, keyword = DeletionRig.Passphrase }
-        );
-        if (!await TryRunAsync(world, "shutdown_node"))
+        if (!await TryRunAsync(world, "shutdown_node", new { node = "pve3" }))
         {
             return null;
         }
 
         await world.Rig.AdvanceAsync(downtime, 3);
-        Assert.True(await TryRunAsync(world, "start_cluster"));
+        Assert.True(await TryRunAsync(world, "start_cluster", new { node = "pve3" }));
         return "a user shuts down pve3 and starts it again";
+    }
+
+    /// <summary>Only the UPS may have an alert: neither the aborted backup nor the nodes are a problem.</summary>
+    public static async Task<string?> CutPowerDuringBackupAsync(ConsistencyWorld world)
+    {
+        var rig = world.Rig;
+        var ups = await world.ConnectUpsAsync(rig.Lab);
+        world.Faulted.Add(ups);
+        var settings = new { ups = ups["ups/".Length..], start_after_minutes = 1 };
+        Assert.True(await TryRunAsync(world, "set_power_plan", new { settings }));
+        await world.SendAsync(HttpMethod.Patch, "/api/power/plan", new { mode = "armed" });
+        var running = rig.RunningGuests(rig.Lab);
+        await rig.Tools.PostToProxmoxAsync("/nodes/pve2/vzdump", ("vmid", "102"), ("storage", "nfs"));
+
+        var cut = await rig.FaultAsync(
+            "power-cut",
+            "cluster",
+            ("charge", "30"),
+            ("runtime", "36000"),
+            ("recharge", "60")
+        );
+        await WaitForSequenceAsync(world, "off");
+        await rig.RemoveFaultAsync(cut);
+        var sequence = await WaitForSequenceAsync(world, "completed");
+
+        Assert.Equal(["Aborted a running backup on pve2."], sequence.GetProperty("shutdownProblems").ListStrings());
+        await rig.WaitUntilAsync(() => rig.RunningGuests(rig.Lab) == running, "the guests that ran before the cut");
+        Assert.All(rig.Snapshot.View.Guests, guest => Assert.Null(guest.Lock));
+        return "the power fails during a backup of db (102), and returns";
     }
 
     /// <summary>Compares the Power page's records with the nodes.</summary>
@@ -48,20 +70,31 @@ internal static class PowerSteps
         ];
 
     /// <summary>Returns false if the gate refuses the call in the cluster's present state.</summary>
-    private static async Task<bool> TryRunAsync(ConsistencyWorld world, string tool)
+    private static async Task<bool> TryRunAsync(ConsistencyWorld world, string tool, object arguments)
     {
-        var tools = world.Rig.Tools;
-        var bearer = await world.GetTokenAsync("admin");
-        var (status, waiting) = await tools.CallAsync(tool, new { node = "pve3" }, bearer: bearer);
-        if (status is not HttpStatusCode.Accepted)
+        if (await world.TryApproveAsync(tool, arguments) is not { } run)
         {
             return false;
         }
 
-        var decision = JsonSerializer.Serialize(new { decision = "approve", keyword = DeletionRig.Passphrase });
-        var path = $"/api/approvals/{waiting.GetProperty("approval").GetText("id")}/decide";
-        var (_, run) = await tools.SendAsync(decision, bearer, path, respondAsync: true);
-        await tools.WaitForSuccessAsync(await tools.WaitForRunAsync(run, TimeSpan.FromSeconds(3), bearer), bearer);
+        await world.Rig.Tools.WaitForSuccessAsync(run, await world.GetTokenAsync("admin"));
         return true;
+    }
+
+    private static async Task<JsonElement> WaitForSequenceAsync(ConsistencyWorld world, string state)
+    {
+        var deadline = world.Rig.Now.AddHours(1);
+        while (true)
+        {
+            var power = await world.GetAsync("/api/power");
+            var sequences = power.GetProperty("sequences").EnumerateArray().ToList();
+            if (sequences is [var sequence] && sequence.GetText("state") == state)
+            {
+                return sequence;
+            }
+
+            Assert.True(world.Rig.Now < deadline, power.ToString());
+            await world.Rig.AdvanceAsync(TimeSpan.FromSeconds(10), 2);
+        }
     }
 }

@@ -1,5 +1,7 @@
+using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Tests.Gate;
 using Jarvis.Server.Tests.Messaging;
 
 namespace Jarvis.Server.Tests.Consistency;
@@ -45,6 +47,31 @@ internal static class TelegramSteps
 
         await world.Rig.WaitForIncidentAsync(Target, incident => incident.State is IncidentState.Resolved);
         return "the administrator approves the fix in Telegram";
+    }
+
+    /// <summary>The key's owner may be the one who approves, so no channel may call the request theirs.</summary>
+    public static async Task<string?> RequestWithApiKeyAsync(ConsistencyWorld world)
+    {
+        const string requester = "the API key “deploy” of admin";
+        var telegram = await world.ConnectTelegramAsync();
+        var key = new
+        {
+            name = "deploy",
+            role = "operator",
+            ceiling = "yellow",
+        };
+        var secret = await ApiKeyTests.AddAsync(telegram.Server, await world.GetTokenAsync("admin"), key);
+        var (status, answer) = await world.Rig.Tools.CallAsync("stop_container", new { guest = 101 }, bearer: secret);
+        Assert.True(status is HttpStatusCode.Accepted, answer.ToString());
+
+        var message = await telegram.ReceiveAsync(TelegramRig.Admin, "Approval needed: ");
+        var plan = await telegram.PressAsync(message, "Review request", TelegramRig.PlanHeading);
+
+        Assert.Contains(requester, message.Text, StringComparison.Ordinal);
+        Assert.Contains(requester, plan.Text, StringComparison.Ordinal);
+        await telegram.PressAsync(plan, "Deny", "Denied");
+        await telegram.WaitForButtonsAsync(message);
+        return "an API key requests the stop of dns (101), and the administrator denies it in Telegram";
     }
 
     /// <summary>No chat keeps a button that no longer applies.</summary>

@@ -59,18 +59,21 @@ internal sealed class RemediationRig : IAsyncDisposable
     /// <param name="clusterCount">The number of clusters. All have the same node and guest names.</param>
     /// <param name="settings">Additional server settings.</param>
     /// <param name="adjust">Overrides the server's services.</param>
+    /// <param name="simulator">Overrides the options of the simulators.</param>
     public static async Task<RemediationRig> StartAsync(
         int level = 3,
         int clusterCount = 1,
         (string Key, string Value)[]? settings = null,
-        Action<WebApplicationBuilder>? adjust = null
+        Action<WebApplicationBuilder>? adjust = null,
+        SimulatorOptions? simulator = null
     )
     {
         var rig = new RemediationRig(
             await ClusterRig.StartAsync(
                 [.. Enumerable.Range(1, clusterCount)],
                 [("Wake:Nodes:0:Address", "127.0.0.1"), .. settings ?? []],
-                adjust
+                adjust,
+                simulator
             ),
             clusterCount - 1
         );
