@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
+using Jarvis.Bench.Scenarios;
 
 namespace Jarvis.Bench.Reporting;
 
@@ -56,7 +57,8 @@ internal sealed class Report(IReadOnlyList<Bound> bounds, IReadOnlyList<Figure> 
             - On shared virtual CPUs, the same build can take twice as long in one run as in the next. The bounds allow for that.
             - The cluster sizes run concurrently, for two minutes after a 30 s warm-up. All other scenarios run one at a time.
             - Start times and page loads are medians of five runs. Chromium's own startup is not counted.
-            - App discovery runs beside the monitor on a clock that is 120 times as fast. Its CPU cost is the difference to the same period without it.
+            - App discovery runs beside the monitor on a clock that is {AppDiscoveryBench.Speed} times as fast. Its CPU cost is the difference to the same period without it.
+              On 3 nodes, polls and checks leave discovery little of the call budget.
             - Power loss is not measured: the event log is synced to disk at checkpoints, not at every commit.
             - The last column shows Pulse 6.3.0, another Proxmox monitor, measured separately on a comparable machine and cluster.
 

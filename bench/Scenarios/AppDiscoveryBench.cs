@@ -10,12 +10,13 @@ namespace Jarvis.Bench.Scenarios;
 /// <summary>Measures app discovery in 100 VMs with 10 containers each, beside the monitor, on an accelerated clock.</summary>
 internal static class AppDiscoveryBench
 {
+    public const int Speed = 40;
+
     private const int Vms = 100;
     private const int Containers = 1_000;
 
     /// <summary>A fleet of this size has 100 running VMs.</summary>
     private const int FleetGuests = 166;
-    private const int Speed = 40;
     private const int Rounds = 2;
 
     private static readonly TimeSpan WarmUp = TimeSpan.FromMinutes(10);
