@@ -25,10 +25,8 @@ public sealed class ConsistencyTests
     /// <summary>A random sequence rarely has all of these steps in this order.</summary>
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task Schedules_follow_their_account_through_every_change()
-    {
-        Func<ConsistencyWorld, Task<string?>>[] steps =
-        [
+    public Task Schedules_follow_their_account_through_every_change() =>
+        PlaySequenceAsync(
             ScheduleSteps.ScheduleSnapshotsAsync,
             ScheduleSteps.ScheduleSnapshotsAsync,
             ScheduleSteps.NarrowScopeAsync,
@@ -37,50 +35,30 @@ public sealed class ConsistencyTests
             ScheduleSteps.PauseOrResumeAsync,
             ScheduleSteps.DeleteUserAsync,
             ScheduleSteps.AddUserAsync,
-            ScheduleSteps.ScheduleSnapshotsAsync,
-        ];
-        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
-        await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);
-    }
+            ScheduleSteps.ScheduleSnapshotsAsync
+        );
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task A_deleted_and_restored_guest_leaves_no_schedule_check_or_alert()
-    {
-        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
-        await PlayAsync(world, seed: 1, stepCount: 2, _ => DeletionSteps.DeleteOrRestoreAsync);
-    }
+    public Task A_deleted_and_restored_guest_leaves_no_schedule_check_or_alert() =>
+        PlaySequenceAsync(DeletionSteps.DeleteOrRestoreAsync, DeletionSteps.DeleteOrRestoreAsync);
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task HA_and_replication_agree_between_the_page_the_guest_and_the_prediction()
-    {
-        Func<ConsistencyWorld, Task<string?>>[] steps =
-        [
-            HaSteps.ToggleHaAsync,
-            HaSteps.RunReplicationAsync,
-            HaSteps.ToggleHaAsync,
-        ];
-        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
-        await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);
-    }
+    public Task HA_and_replication_agree_between_the_page_the_guest_and_the_prediction() =>
+        PlaySequenceAsync(HaSteps.ToggleHaAsync, HaSteps.RunReplicationAsync, HaSteps.ToggleHaAsync);
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task Apps_and_their_problems_follow_their_guest()
-    {
-        Func<ConsistencyWorld, Task<string?>>[] steps =
-        [
+    public Task Apps_and_their_problems_follow_their_guest() =>
+        PlaySequenceAsync(
             world => AppSteps.BreakAsync(world, "app-exit", 102),
             AppSteps.RestartAsync,
             world => AppSteps.BreakAsync(world, "app-unhealthy", 104),
             AppSteps.MigrateGuestAsync,
             AppSteps.StopGuestAsync,
-            AppSteps.DeleteGuestAsync,
-        ];
-        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
-        await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);
-    }
+            AppSteps.DeleteGuestAsync
+        );
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
@@ -96,44 +74,30 @@ public sealed class ConsistencyTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task A_power_cut_during_a_backup_leaves_no_problem_and_no_lock()
-    {
-        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
-        await PlayAsync(world, seed: 1, stepCount: 1, _ => PowerSteps.CutPowerDuringBackupAsync);
-    }
+    public Task A_power_cut_during_a_backup_leaves_no_problem_and_no_lock() =>
+        PlaySequenceAsync(PowerSteps.CutPowerDuringBackupAsync);
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task An_update_and_a_migration_each_have_one_Activity_row()
-    {
-        Func<ConsistencyWorld, Task<string?>>[] steps = [UpdateSteps.UpdateAsync, UpdateSteps.MigrateAsync];
-        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
-        await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);
-    }
+    public Task An_update_and_a_migration_each_have_one_Activity_row() =>
+        PlaySequenceAsync(UpdateSteps.UpdateAsync, UpdateSteps.MigrateAsync);
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task An_update_that_was_rolled_back_is_not_the_cause_of_a_later_failure()
-    {
-        Func<ConsistencyWorld, Task<string?>>[] steps =
-        [
-            UpdateSteps.RollBackUpdateAsync,
-            UpdateSteps.BreakAppAfterRollbackAsync,
-        ];
-        await using var world = await ConsistencyWorld.StartAsync(seed: 1);
-        await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);
-    }
+    public Task An_update_that_was_rolled_back_is_not_the_cause_of_a_later_failure() =>
+        PlaySequenceAsync(UpdateSteps.RollBackUpdateAsync, UpdateSteps.BreakAppAfterRollbackAsync);
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task A_button_in_Telegram_has_the_same_effect_as_one_in_the_dashboard()
-    {
-        Func<ConsistencyWorld, Task<string?>>[] steps =
-        [
+    public Task A_button_in_Telegram_has_the_same_effect_as_one_in_the_dashboard() =>
+        PlaySequenceAsync(
             TelegramSteps.AcknowledgeCrashAsync,
             TelegramSteps.ApproveFixAsync,
-            TelegramSteps.RequestWithApiKeyAsync,
-        ];
+            TelegramSteps.RequestWithApiKeyAsync
+        );
+
+    private static async Task PlaySequenceAsync(params Func<ConsistencyWorld, Task<string?>>[] steps)
+    {
         await using var world = await ConsistencyWorld.StartAsync(seed: 1);
         await PlayAsync(world, seed: 1, steps.Length, index => steps[index]);
     }

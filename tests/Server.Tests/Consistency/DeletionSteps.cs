@@ -4,7 +4,7 @@ using Jarvis.Server.Tests.Backups.Deletion;
 
 namespace Jarvis.Server.Tests.Consistency;
 
-/// <summary>Deletes and restores spare (105), which no other step uses.</summary>
+/// <summary>Deletes and restores spare (105).</summary>
 internal static class DeletionSteps
 {
     private const int Vmid = 105;
@@ -13,6 +13,12 @@ internal static class DeletionSteps
     public static async Task<string?> DeleteOrRestoreAsync(ConsistencyWorld world)
     {
         if (world.Rig.Snapshot.Node("pve3")!.Status is not NodeStatus.Online)
+        {
+            return null;
+        }
+
+        // Another step can make it a template, which cannot have a service check.
+        if (world.Rig.Snapshot.Guest(Vmid) is { Template: true })
         {
             return null;
         }
