@@ -228,6 +228,9 @@ public sealed class BackgroundActionTests
         var cluster = rig.Tools.Cluster;
         var asking = cluster.RequestAsync(HttpMethod.Post, "/api/chat", new { message, provider });
         await InterruptedChatTests.WaitForToolRunAsync(cluster);
+
+        // The run is visible before the chat starts its wait, which would then never end.
+        await cluster.Server.Time.WaitUntilIdleAsync();
         cluster.Server.Time.Advance(TimeSpan.FromSeconds(1.9));
         using var response = await asking;
         return await response.Content.ReadFromJsonAsync<JsonElement>(ToolRig.Cancellation);
