@@ -344,7 +344,7 @@ internal sealed class RemediationEngine(
             "incident.proposed",
             $"Proposed fix, awaiting approval: {call.Description}. {plan.ApprovalReason}".TrimEnd(),
             i =>
-                i.State is IncidentState.Acting or IncidentState.Verifying or IncidentState.Escalated
+                !AcceptsNewPlan(i)
                 || i is { State: IncidentState.Proposed }
                     && (i.Runbook, i.Proposal?.Tool, i.Proposal?.Arguments) == (runbook.Name, call.Tool, call.Arguments)
                     && i.Blocked == plan.ApprovalReason
@@ -381,10 +381,8 @@ internal sealed class RemediationEngine(
             incident.Id,
             "incident.acting",
             $"Running fix: {call.Description}.",
-            // Planning may have been slow, and a fix may have been started in the meantime.
             i =>
-                i.State is IncidentState.Acting or IncidentState.Verifying or IncidentState.Escalated
-                || i.Attempts.Count != incident.Attempts.Count
+                !AcceptsNewPlan(i) || i.Attempts.Count != incident.Attempts.Count
                     ? null
                     : i with
                     {
@@ -774,6 +772,14 @@ internal sealed class RemediationEngine(
             null,
             cancellationToken
         );
+
+    /// <summary>Planning can be slow. In the meantime, a fix may have started or a user may have opened one.</summary>
+    private static bool AcceptsNewPlan(Incident incident) =>
+        incident
+            is {
+                Approval: null,
+                State: not (IncidentState.Acting or IncidentState.Verifying or IncidentState.Escalated)
+            };
 
     /// <summary>Ends a silence that the autonomy level set, because an operator is now needed.</summary>
     private static Incident EndAutomaticSilence(Incident incident) =>
