@@ -2,6 +2,8 @@ using System.Text.Json;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remediation;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring.Runbooks;
 
@@ -290,6 +292,35 @@ public sealed class RunbookTests
         await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Resolved);
     }
 
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    public async Task A_slow_plan_does_not_replace_the_fix_that_a_user_is_reviewing(int level)
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 2);
+        await rig.FaultAsync("guest-crash", "102");
+        var beforeReview = await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Proposed);
+        await rig.PlanAsync(beforeReview.Id);
+        await rig.SendAsync(HttpMethod.Put, "/api/monitor/autonomy", new { level, cluster = rig.Lab });
+        var reviewed = await rig.Incidents.ChangeAsync(
+            beforeReview.Id,
+            "incident.changed",
+            "The user's plan differs.",
+            i => i with { Proposal = i.Proposal! with { Arguments = """{"guest":"db"}""" } },
+            null,
+            RemediationRig.Cancellation
+        );
+
+        var engine = rig.Cluster.Server.Services.GetRequiredService<RemediationEngine>();
+        engine.RecheckAll();
+        var alert = rig.Alerts.Active.Single(a => a.Id == beforeReview.Alerts[0]);
+        await rig.Tools.WithClockAsync(engine.StepAsync(beforeReview, alert, RemediationRig.Cancellation));
+
+        var incident = rig.LatestIncident("guest/102")!;
+        Assert.Equal((IncidentState.Proposed, reviewed!.Proposal), (incident.State, incident.Proposal));
+        Assert.Empty(incident.Attempts);
+    }
+
     [Fact]
     public async Task A_node_that_is_low_on_memory_gets_a_proposal_to_migrate_a_guest()
     {
@@ -302,10 +333,14 @@ public sealed class RunbookTests
 
         var incident = await rig.WaitForIncidentAsync("node/pve3", i => i.State is IncidentState.Proposed, step: 5);
         Assert.Matches("""^{"guest":10[45],"target_node":"pve1",""", incident.Proposal!.Arguments);
-        var moved = JsonElement.Parse(incident.Proposal.Arguments).GetProperty("guest").GetInt32();
         Assert.Contains(incident.Evidence, e => e.Label == "available memory on pve1");
         Assert.InRange(rig.Now - incident.OpenedAt, TimeSpan.FromMinutes(10), TimeSpan.FromMinutes(20));
-        await rig.ApproveAsync(incident.Id);
+
+        // Opening the fix plans it again. Guest 104 frees almost exactly enough memory, so the choice can change.
+        var approval = await rig.PlanAsync(incident.Id);
+        var reviewed = JsonElement.Parse(rig.LatestIncident("node/pve3")!.Proposal!.Arguments);
+        var moved = reviewed.GetProperty("guest").GetInt32();
+        await rig.DecideAsync(approval);
         incident = await rig.WaitForIncidentAsync("node/pve3", i => i.State is IncidentState.Resolved, step: 5);
 
         // The node's memory can recover one poll before the guest is listed on its new node.
