@@ -54,7 +54,8 @@ internal sealed class PowerDowntimeSource(
             var isUnfinished = sequence.State is not (PowerSequenceState.Incomplete or PowerSequenceState.Completed);
             var mayBeOff = isUnfinished && sequence.Nodes.Any(node => node.PowerOffRequestedAt is not null);
             var affectsAll = !sequence.IsEarlyStop && (sequence.Node is null || snapshot.View.Nodes.Count <= 1);
-            isWholeCluster |= affectsAll && (isAttended || (mayBeOff && !isClusterUp));
+            isWholeCluster |=
+                affectsAll && (isAttended || (mayBeOff && !isClusterUp && !HasFailedAgain(sequence, snapshot)));
             nodes.UnionWith(
                 sequence
                     .Nodes.Where(node =>
@@ -106,6 +107,11 @@ internal sealed class PowerDowntimeSource(
             && (await settings.GetAsync(sequence.Cluster, cancellationToken)).Plan
                 is { Mode: PowerPlanMode.Armed, DisabledReason: null };
     }
+
+    /// <summary>Whether the cluster answered well after its power-off, so that the shutdown does not explain its silence.</summary>
+    private static bool HasFailedAgain(PowerSequence sequence, ClusterSnapshot snapshot) =>
+        snapshot.View.Header is { UnreachableSince: not null, ObservedAt: { } observedAt }
+        && observedAt - sequence.Nodes.Max(node => node.PowerOffRequestedAt) > NodePowerSteps.PowerOffTimeout;
 
     private bool IsSettling(PowerSequence sequence) => time.GetUtcNow() - sequence.UpdatedAt < SettleTime;
 }

@@ -1,5 +1,7 @@
 using System.Net;
 using Jarvis.Server.Automation.Power;
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Tests.Compatibility.Api;
 using Jarvis.Server.Tests.Operations;
@@ -178,6 +180,35 @@ public sealed class ClusterPowerToolsTests
         Assert.DoesNotContain(alerts.Active, alert => alert.Kind == UnfinishedShutdownCheck.Kind);
     }
 
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_shutdown_opens_no_problem_but_does_not_hide_a_later_outage()
+    {
+        await using var rig = await PowerRig.StartAsync(withMonitor: true);
+        var alerts = rig.Services.GetRequiredService<AlertStore>();
+        var cluster = rig.Tools.Cluster.Clusters.Find(PowerRig.Key)!;
+        var uncheckedItems = rig.Services.GetRequiredService<UncheckedItems>();
+        await rig.CompleteAsync("shutdown_cluster");
+        uncheckedItems.Add(cluster, ResourceRef.Cluster, "backup jobs", "Connection refused.", isError: true);
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(6));
+
+        Assert.DoesNotContain(uncheckedItems.List(cluster), item => item.IsError);
+        Assert.Contains(uncheckedItems.List(cluster), item => item.Check == "backup jobs");
+        Assert.DoesNotContain(alerts.Active, alert => alert.Kind == AlertKinds.ClusterUnreachable);
+
+        SimulatedState.Boot(rig.Simulator, "pve1", "pve2", "pve3");
+        await WaitForAlertAsync(UnfinishedShutdownCheck.Kind);
+        foreach (var node in (string[])["pve1", "pve2", "pve3"])
+        {
+            await rig.Tools.FaultAsync("node-off", node);
+        }
+
+        await WaitForAlertAsync(AlertKinds.ClusterUnreachable);
+
+        Task WaitForAlertAsync(string kind) =>
+            rig.AdvanceUntilAsync(() => Task.FromResult(alerts.Active.Any(alert => alert.Kind == kind)));
+    }
+
     private static async Task AssertRoundTripAsync(string? version, string suspendedHa)
     {
         await using var rig = await PowerRig.StartAsync(version: version);
@@ -196,6 +227,11 @@ public sealed class ClusterPowerToolsTests
         // A node that returns long after the quorum is what HA would fence.
         SimulatedState.Boot(rig.Simulator, "pve2", "pve3");
         await rig.AdvanceAsync(TimeSpan.FromMinutes(4));
+        var (_, start) = await rig.Tools.CallAsync("start_cluster", new { }, dryRun: true);
+        Assert.Contains(start.GetProperty("plan").GetProperty("changes").EnumerateArray(), change =>
+            (change.GetProperty("what").GetString(), change.GetProperty("after").GetString())
+            == ("Stage 2", "start dns (101)")
+        );
         await rig.CompleteAsync("start_cluster");
 
         await rig.AssertAllComesBackAsync();

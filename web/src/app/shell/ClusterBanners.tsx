@@ -38,7 +38,7 @@ export function ClusterStatusBanner(props: Props) {
 function UnreachableBanner({ cluster, prefix }: Props) {
   const header = useClusterStore(({ clusters }) => clusters[cluster]?.header)
   const now = useClockStore((state) => Math.floor(state.now / 10_000) * 10_000)
-  const shutdown = useClusterShutdown(cluster)
+  const shutdown = useClusterShutdown(cluster, header?.observedAt ?? null)
   if (!header?.blindSince) {
     return null
   }

@@ -109,15 +109,21 @@ it('stays in the section when the user selects all clusters, and shows the worst
   expect(screen.getByTestId('live').dataset.tone).toBe('bad')
 })
 
-it('says that an unreachable cluster was shut down, and links to the Power page', async () => {
+it('says that an unreachable cluster was shut down, unless it has answered since', async () => {
   const nodes = [{ name: 'pve1', powerOffRequestedAt: '2026-01-31T11:59:00Z' }]
   const sequences = [{ node: null, state: 'off', requestedBy: null, nodes }]
   mockFetch({ 'GET /api/power?cluster=east': { status: 200, body: { plan: null, sequences } } })
   await open('/c/east/guests')
-  const header = { ...clusterHeader, blindSince: '2026-01-31T12:00:00Z' }
-  act(() => setCluster(clusterFromView(buildClusterView('east', [], { header }), 2)))
+  const goSilentAt = (time: string, version: number) => {
+    const header = { ...clusterHeader, observedAt: time, blindSince: time }
+    act(() => setCluster(clusterFromView(buildClusterView('east', [], { header }), version)))
+  }
+  goSilentAt('2026-01-31T12:00:00Z', 2)
   await screen.findByText('Cluster shut down by the power plan.')
   expect(screen.getByRole('link', { name: 'Open Power page' }).getAttribute('href')).toBe('/c/east/power')
+
+  goSilentAt('2026-01-31T13:00:00Z', 3)
+  await screen.findByText(/^Cluster unreachable since/)
 })
 
 it('keeps query parameters as plain strings', async () => {

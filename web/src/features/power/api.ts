@@ -8,6 +8,9 @@ const REFRESH_INTERVAL_MS = 3000
 /** The server reads every guest's configuration for this request. */
 const READINESS_TIMEOUT_MS = 30_000
 
+/** The server's limit for a node to power off. */
+const POWER_OFF_TIMEOUT_MS = 5 * 60_000
+
 export const usePowerOverview = (cluster: string, enabled = true) =>
   useQuery({
     queryKey: ['power', cluster],
@@ -16,8 +19,8 @@ export const usePowerOverview = (cluster: string, enabled = true) =>
     enabled,
   })
 
-/** The shutdown that has powered off the whole cluster, until its nodes are awake again. */
-export function useClusterShutdown(cluster: string): PowerSequence | undefined {
+/** The shutdown that has powered off the whole cluster, unless the cluster has answered well after it. */
+export function useClusterShutdown(cluster: string, observedAt: string | null): PowerSequence | undefined {
   const isViewer = useHasRole('viewer')
   const isScoped = useIsScopedUser()
   return usePowerOverview(cluster, isViewer && !isScoped).data?.sequences.find(
@@ -25,7 +28,11 @@ export function useClusterShutdown(cluster: string): PowerSequence | undefined {
       node === null &&
       state !== 'completed' &&
       state !== 'incomplete' &&
-      nodes.some(({ powerOffRequestedAt }) => powerOffRequestedAt),
+      nodes.some(
+        ({ powerOffRequestedAt: requestedAt }) =>
+          requestedAt &&
+          (observedAt === null || Date.parse(observedAt) - Date.parse(requestedAt) <= POWER_OFF_TIMEOUT_MS),
+      ),
   )
 }
 

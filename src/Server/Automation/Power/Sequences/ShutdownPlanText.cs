@@ -120,9 +120,7 @@ internal static class ShutdownPlanText
             Changes =
             [
                 .. nodes.Select(node => new Change(node.Name, null, "wake if it is off")),
-                .. stages.Select(
-                    (stage, index) => new Change($"Stage {index + 1}", null, $"start {FormatGuests(stage)}")
-                ),
+                .. stages.Select(stage => new Change($"Stage {stage[0].Stage}", null, $"start {FormatGuests(stage)}")),
                 .. restored.OfType<Change>(),
             ],
             Warnings =

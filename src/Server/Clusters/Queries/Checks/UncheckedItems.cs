@@ -41,6 +41,7 @@ internal sealed class UncheckedItems(TimeProvider clock)
     {
         var snapshot = cluster.Current;
         RecordSkippedNodes(cluster, snapshot);
+        AttributeErrorsToOutage(cluster);
         return
         [
             .. _items
@@ -80,6 +81,10 @@ internal sealed class UncheckedItems(TimeProvider clock)
             now,
             isError
         );
+        if (isError)
+        {
+            AttributeErrorsToOutage(cluster);
+        }
     }
 
     public void Remove(LiveCluster cluster, string target, Func<string, bool> matchesCheck)
@@ -88,6 +93,21 @@ internal sealed class UncheckedItems(TimeProvider clock)
         foreach (var key in items.Keys.Where(k => k.Target == target && matchesCheck(k.Check)))
         {
             items.TryRemove(key, out _);
+        }
+    }
+
+    /// <summary>A check that began to fail when the whole cluster stopped answering is no problem of its own.</summary>
+    private void AttributeErrorsToOutage(LiveCluster cluster)
+    {
+        if (cluster.Current.View.Header.UnreachableSince is not { } since)
+        {
+            return;
+        }
+
+        var items = _items.GetOrCreateValue(cluster);
+        foreach (var (key, item) in items.Where(entry => entry.Value.IsError && entry.Value.Since >= since))
+        {
+            items.TryUpdate(key, item with { IsError = false }, item);
         }
     }
 
