@@ -114,6 +114,16 @@ public sealed class AppChatTests
     }
 
     [Fact]
+    public async Task An_update_means_the_VM_if_its_app_of_the_same_name_cannot_be_updated()
+    {
+        await using var rig = await StartAsync([], [new() { Name = "db", Image = "postgres:14" }]);
+
+        var update = await ChatAsync(rig, new { message = "update db" });
+
+        Assert.Contains("run the update of db (102)", update.GetProperty("text").GetString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_model_gets_aliases_for_apps_and_a_hostile_log_causes_no_action()
     {
         await using var model = await FakeLlm.StartAsync();

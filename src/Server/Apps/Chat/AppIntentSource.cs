@@ -56,6 +56,7 @@ internal sealed class AppIntentSource(AppNameSource source, LiveClusters cluster
         }
 
         var name = request.Name;
+        var isGuestName = false;
         if (name is "it" && context.Previous?.Requests is [{ Arguments: var last }, ..] && last["app"] is { } previous)
         {
             name = previous.ToString();
@@ -69,6 +70,7 @@ internal sealed class AppIntentSource(AppNameSource source, LiveClusters cluster
                 return null;
             }
 
+            isGuestName = true;
             guests.RemoveAll(g => !name.Equals(g.Guest.Name, StringComparison.OrdinalIgnoreCase));
         }
 
@@ -97,6 +99,8 @@ internal sealed class AppIntentSource(AppNameSource source, LiveClusters cluster
                 $"{spelling} is an app in {host.Guest.DisplayName}. I can restart an app, but not stop it. "
                     + "Stop it from the guest's console."
             ),
+            // The VM of that name can still be updated.
+            AppRequestKind.Update when isGuestName && named[0].App.Container is { Compose: null } => null,
             AppRequestKind.Update => OfferUpdate(subject),
             AppRequestKind.Logs => Lookup([CreateLogsCall(subject, LogLines)], answers =>
                 AppAnswers.DescribeLog(answers[0], subject.Focus)

@@ -101,7 +101,7 @@ internal sealed partial record AppRequest(
             name.Guest is not null && RemovePlace(words, name.At, name.Length)
         );
         var cluster = message.Clusters.FirstOrDefault(view =>
-            RemovePlace(words, words.FindLastIndex(w => view.Key.Equals(w, StringComparison.OrdinalIgnoreCase)), 1)
+            ClusterMention.Find(message.Tokenized, view) is { } name && RemovePlace(words, name.At, name.Length)
         );
         var text = string.Join(' ', words.OfType<string>());
         (AppRequestKind Kind, Regex Pattern)[] forms =

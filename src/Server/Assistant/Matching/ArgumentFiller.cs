@@ -121,7 +121,11 @@ internal sealed class ArgumentFiller(MatchRequest request, CapabilityVocabulary 
     {
         var clusters = request.Message.Clusters;
         return _targets.FirstOrDefault()?.Cluster
-            ?? clusters.FirstOrDefault(c => clusters.Count == 1 || request.Message.Tokenized.HasAny(c.Key))?.Key;
+            ?? clusters
+                .FirstOrDefault(c =>
+                    clusters.Count == 1 || ClusterMention.Find(request.Message.Tokenized, c) is not null
+                )
+                ?.Key;
     }
 
     // A flag is set by the words of its name, as in "show hidden files".

@@ -1,14 +1,20 @@
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 
 public sealed class VmUpdateOfferTests
 {
-    [Fact]
-    public void The_update_of_a_VM_is_offered()
+    [Theory]
+    [InlineData("update db")]
+    [InlineData("update vm 101")]
+    [InlineData("update the vm db")]
+    [InlineData("update guest db")]
+    [InlineData("can you update db?")]
+    public void The_update_of_a_VM_is_offered(string text)
     {
-        var offer = Assert.IsType<Intent.Suggestion>(Resolve("update db")).Offer!;
+        var offer = Assert.IsType<Intent.Suggestion>(Resolve(text)).Offer!;
 
         Assert.Equal("safe_update_guest", offer.Tool);
         Assert.Equal("""{"guest":101,"cluster":"lab"}""", offer.Args.GetRawText());
@@ -23,9 +29,18 @@ public sealed class VmUpdateOfferTests
     [InlineData("run a restore test of db")]
     public void Any_other_message_keeps_its_meaning(string text) => Assert.IsNotType<Intent.Suggestion>(Resolve(text));
 
-    private static Intent Resolve(string text)
+    [Fact]
+    public void A_template_gets_no_offer()
     {
-        var message = new Utterance(text, Lab.Clusters);
+        var lab = Lab.Clusters[0];
+        var templates = lab with { Guests = [.. lab.Guests.Select(guest => guest with { Template = true })] };
+
+        Assert.IsNotType<Intent.Suggestion>(Resolve("update db", [templates]));
+    }
+
+    private static Intent Resolve(string text, IReadOnlyList<ClusterView>? clusters = null)
+    {
+        var message = new Utterance(text, clusters ?? Lab.Clusters);
         return VmUpdateOffer.Resolve(message, IntentParser.Parse(message, DialogueContext.Empty, Lab.Now));
     }
 }

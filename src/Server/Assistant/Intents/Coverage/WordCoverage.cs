@@ -88,10 +88,7 @@ internal sealed partial class WordCoverage
 
         bool IsCluster(string word) =>
             message.Clusters.Any(c =>
-                (
-                    word.Equals(c.Key, StringComparison.OrdinalIgnoreCase)
-                    || word.Equals(c.Header.Name, StringComparison.OrdinalIgnoreCase)
-                )
+                ClusterMention.ContainsWord(message.Tokenized, c, word)
                 // A read without a cluster argument covers all clusters.
                 && (
                     message.Clusters.Count == 1

@@ -77,8 +77,9 @@ internal static partial class ScheduleIntentParser
     public static Intent.ToolCalls? ParseGuestTask(Utterance request)
     {
         if (
-            request is not { Tokenized.HasQuestionMark: false, NamedResources: [{ Guest: { } guest, Or: [] } target] }
+            request is not { NamedResources: [{ Guest: { Template: false } guest, Or: [] } target] }
             || GuestTask.Match(string.Join(' ', request.Masked.Words).Trim()) is not { Success: true } task
+            || (request.Tokenized.HasQuestionMark && !task.Groups["polite"].Success)
             || (task.Groups["update"].Success && guest.Type is GuestType.Container)
         )
         {
@@ -205,8 +206,8 @@ internal static partial class ScheduleIntentParser
     }
 
     [GeneratedRegex(
-        @"\A(?:(?:can|could|would) you )?(?:(?<update>update|upgrade|patch)|(?:(?:run|do) )?(?:an? )?"
-            + @"(?:restore drill|restore test|test restore)(?: of| for| on)?) +·\z"
+        @"\A(?<polite>(?:can|could|would) you )?(?:(?<update>update|upgrade|patch)|(?:(?:run|do) )?(?:an? )?"
+            + @"(?:restore drill|restore test|test restore)(?: of| for| on)?)(?: the)?(?: vm| guest)? +·\z"
     )]
     private static partial Regex GuestTask { get; }
 

@@ -1,0 +1,32 @@
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Tests.Assistant.Intents;
+
+public sealed class ClusterMentionTests
+{
+    private static readonly ClusterView Office = Lab.Clusters[0] with
+    {
+        Key = "branch-2",
+        Header = Lab.Clusters[0].Header with { Name = "Office Site" },
+    };
+
+    [Theory]
+    [InlineData("start db in Office Site", "branch-2")]
+    [InlineData("start db in branch-2", "branch-2")]
+    [InlineData("start db in lab", "lab")]
+    public void A_cluster_s_name_or_key_chooses_between_guests_of_the_same_name(string text, string cluster)
+    {
+        var intent = IntentParser.Parse(new Utterance(text, [Lab.Clusters[0], Office]), DialogueContext.Empty, Lab.Now);
+
+        var call = Assert.Single(Assert.IsType<Intent.ToolCalls>(intent).Requests);
+        Assert.Equal(("start_vm", cluster), (call.Tool, call.Arguments["cluster"]?.ToString()));
+    }
+
+    [Theory]
+    [InlineData("start the office")]
+    [InlineData("site office")]
+    public void A_part_of_a_name_is_no_mention(string text) =>
+        Assert.Null(ClusterMention.Find(TokenizedText.Parse(text), Office));
+}
