@@ -1,5 +1,6 @@
 import { Notice } from '../../components/Notice.tsx'
 import type { UnavailableBackupSource } from '../../contract/rest.gen.ts'
+import { useClusterStore } from '../clusters/store.ts'
 
 interface Props {
   readonly sources: readonly UnavailableBackupSource[]
@@ -16,10 +17,15 @@ export function UnavailableSources({ sources, title = 'Some backups cannot be li
       <ul>
         {sources.map(({ cluster, storage, reason }) => (
           <li key={`${cluster}/${storage}/${reason}`}>
-            {storage === null ? `Cluster ${cluster}` : `Storage ${storage} (${cluster})`}: {reason}
+            <SourceName cluster={cluster} storage={storage} />: {reason}
           </li>
         ))}
       </ul>
     </Notice>
   )
+}
+
+function SourceName({ cluster, storage }: Pick<UnavailableBackupSource, 'cluster' | 'storage'>) {
+  const name = useClusterStore(({ clusters }) => clusters[cluster]?.header.name ?? cluster)
+  return storage === null ? `Cluster ${name}` : `Storage ${storage} (${name})`
 }

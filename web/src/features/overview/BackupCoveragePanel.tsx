@@ -60,7 +60,9 @@ function Coverage({ scope, clusters, coverage }: PanelProps & { readonly coverag
           Cannot read backups from{' '}
           {coverage.unavailable.length > 1
             ? formatCount(coverage.unavailable.length, 'source')
-            : (unavailable.storage ?? unavailable.cluster)}
+            : (unavailable.storage ??
+              clusters.find(({ key }) => key === unavailable.cluster)?.name ??
+              unavailable.cluster)}
           .
         </p>
       )}

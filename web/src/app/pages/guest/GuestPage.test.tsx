@@ -36,7 +36,7 @@ it.each([
   ['', ['<b>Primary</b>', '192.0.2.1/24', '1 pending change', 'Open in Proxmox']],
   ['config', ['4.0 GiB', 'Pending', '8.0 GiB']],
   ['snapshots', ['jarvis-1', 'Automatic']],
-  ['backups', ['Storage nfs (lab): Offline.', 'No backups on the readable storages']],
+  ['backups', ['Storage nfs (Lab): Offline.', 'No backups on the readable storages']],
   ['other', ['The guest page has no tab “other”.']],
 ])('renders the tab "%s"', async (tab, texts) => {
   renderWithProviders(<GuestPage cluster="lab" params={{ vmid: '100', tab }} />, {
