@@ -36,7 +36,10 @@ internal static class PlanText
             .. plan.Targets.Select(DescribeTarget),
             DestructiveActions.Includes(plan) ? "Warning: This action deletes or discards data." : null,
             .. plan.Warnings.Select(warning => $"Warning: {warning}"),
-            Label("Requested after reading:", string.Join(", ", plan.AskedAfterReading.Select(DescribeSource))),
+            Label(
+                "Warning: Requested after reading untrusted text from",
+                string.Join(", ", plan.AskedAfterReading.Select(DescribeSource))
+            ),
             Label("Higher risk because", plan.RaisedBecause),
             Label("Duration:", plan.Duration),
             Label("Undo:", plan.Undo),
