@@ -53,6 +53,9 @@ internal static class PowerSteps
         Assert.Equal(["Aborted a running backup on pve2."], sequence.GetProperty("shutdownProblems").ListStrings());
         await rig.WaitUntilAsync(() => rig.RunningGuests(rig.Lab) == running, "the guests that ran before the cut");
         Assert.All(rig.Snapshot.View.Guests, guest => Assert.Null(guest.Lock));
+
+        // Without such an event, the check of a scoped user's Activity would have nothing to hide.
+        Assert.Contains(await world.ListAsync("/api/events?limit=1000"), row => row.GetText("target") == ups);
         return "the power fails during a backup of db (102), and returns";
     }
 
