@@ -16,7 +16,7 @@ await page.addInitScript(() => {
     port2.postMessage(null)
   })
   const reportToasts = () => {
-    for (const toast of document.querySelectorAll('[data-sonner-toast]')) {
+    for (const toast of document.querySelectorAll('[data-tray-entry="notice"]:not([hidden])')) {
       const text = toast.textContent
       if (reported.get(toast) === text) continue
       reported.set(toast, text)
