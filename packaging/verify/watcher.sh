@@ -32,6 +32,10 @@ watcher_exits_with() {
   ((status == $1))
 }
 
+has_reconnected() {
+  sed -n '/announced a planned restart/,$p' "$scratch/watcher.log" | grep ': connected' >/dev/null
+}
+
 # exercise_watcher COMMAND...: the command runs a paired watcher.
 exercise_watcher() {
   local id
@@ -46,6 +50,8 @@ exercise_watcher() {
   sleep 25
   start_service
   expect "the administrator signs in" sign_in
+  # Until the watcher has an answer, it takes a crash for a part of the announced restart.
+  expect "the watcher connects again" slowly has_reconnected
   expect "the watcher is online again" eventually api_matches '.[0].state == "online"' GET /api/watchers
   expect "the restart sent nothing" not grep -q 'Jarvis is down' "$scratch/webhook"
 
