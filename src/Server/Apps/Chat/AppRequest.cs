@@ -101,7 +101,8 @@ internal sealed partial record AppRequest(
             name.Guest is not null && RemovePlace(words, name.At, name.Length)
         );
         var cluster = message.Clusters.FirstOrDefault(view =>
-            ClusterMention.Find(message.Tokenized, view) is { } name && RemovePlace(words, name.At, name.Length)
+            ClusterMention.Find(message.Tokenized, view, message.Clusters) is { } name
+            && RemovePlace(words, name.At, name.Length)
         );
         var text = string.Join(' ', words.OfType<string>());
         (AppRequestKind Kind, Regex Pattern)[] forms =

@@ -123,7 +123,7 @@ internal sealed class ArgumentFiller(MatchRequest request, CapabilityVocabulary 
         return _targets.FirstOrDefault()?.Cluster
             ?? clusters
                 .FirstOrDefault(c =>
-                    clusters.Count == 1 || ClusterMention.Find(request.Message.Tokenized, c) is not null
+                    clusters.Count == 1 || ClusterMention.Find(request.Message.Tokenized, c, clusters) is not null
                 )
                 ?.Key;
     }

@@ -25,8 +25,22 @@ public sealed class ClusterMentionTests
     }
 
     [Theory]
+    [InlineData("Home Lab", "start db in home lab", "branch-2")]
+    [InlineData("Home Lab", "start db in lab", "lab")]
+    [InlineData("Lab Annex", "start db in lab annex", "branch-2")]
+    public void The_longer_name_wins_when_it_contains_another_cluster_s_name(string name, string text, string cluster)
+    {
+        var other = Office with { Header = Office.Header with { Name = name } };
+
+        var intent = IntentParser.Parse(new Utterance(text, [Lab.Clusters[0], other]), DialogueContext.Empty, Lab.Now);
+
+        var call = Assert.Single(Assert.IsType<Intent.ToolCalls>(intent).Requests);
+        Assert.Equal(("start_vm", cluster), (call.Tool, call.Arguments["cluster"]?.ToString()));
+    }
+
+    [Theory]
     [InlineData("start the office")]
     [InlineData("site office")]
     public void A_part_of_a_name_is_no_mention(string text) =>
-        Assert.Null(ClusterMention.Find(TokenizedText.Parse(text), Office));
+        Assert.Null(ClusterMention.Find(TokenizedText.Parse(text), Office, [Office]));
 }

@@ -88,7 +88,8 @@ internal sealed partial class WordCoverage
 
         bool IsCluster(string word) =>
             message.Clusters.Any(c =>
-                ClusterMention.ContainsWord(message.Tokenized, c, word)
+                ClusterMention.Find(message.Tokenized, c, message.Clusters)?.ContainsWord(message.Tokenized, word)
+                    is true
                 // A read without a cluster argument covers all clusters.
                 && (
                     message.Clusters.Count == 1

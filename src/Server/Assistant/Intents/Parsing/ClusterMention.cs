@@ -8,11 +8,23 @@ internal sealed record ClusterMention(int At, int Length)
 {
     private const int MaxWords = 6;
 
-    /// <summary>Returns the last mention, or null. Case and separators do not matter.</summary>
-    public static ClusterMention? Find(TokenizedText input, ClusterView cluster)
+    /// <summary>
+    /// Returns the last mention, or null. Case and separators do not matter. A part of another cluster's longer name,
+    /// such as "lab" in "home lab", is no mention.
+    /// </summary>
+    public static ClusterMention? Find(TokenizedText input, ClusterView cluster, IEnumerable<ClusterView> clusters)
+    {
+        var words = input.Words.Select(FuzzyMatcher.Normalize).ToArray();
+        var others = clusters.Where(c => c.Key != cluster.Key);
+        return FindAll(words, cluster)
+            .FirstOrDefault(mention => !others.SelectMany(c => FindAll(words, c)).Any(mention.IsPartOf));
+    }
+
+    public bool ContainsWord(TokenizedText input, string word) => input.Words.Skip(At).Take(Length).Contains(word);
+
+    private static IEnumerable<ClusterMention> FindAll(string[] words, ClusterView cluster)
     {
         string[] names = [FuzzyMatcher.Normalize(cluster.Key), FuzzyMatcher.Normalize(cluster.Header.Name)];
-        var words = input.Words.Select(FuzzyMatcher.Normalize).ToArray();
         for (var end = words.Length; end > 0; end--)
         {
             for (var length = Math.Min(MaxWords, end); length > 0; length--)
@@ -20,14 +32,12 @@ internal sealed record ClusterMention(int At, int Length)
                 var phrase = string.Concat(words.AsSpan(end - length, length));
                 if (phrase.Length > 0 && names.Contains(phrase))
                 {
-                    return new(end - length, length);
+                    yield return new(end - length, length);
                 }
             }
         }
-
-        return null;
     }
 
-    public static bool ContainsWord(TokenizedText input, ClusterView cluster, string word) =>
-        Find(input, cluster) is { } mention && input.Words.Skip(mention.At).Take(mention.Length).Contains(word);
+    private bool IsPartOf(ClusterMention other) =>
+        other.Length > Length && other.At <= At && At + Length <= other.At + other.Length;
 }
