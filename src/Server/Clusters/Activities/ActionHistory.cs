@@ -29,6 +29,9 @@ internal sealed class ActionHistory(
     /// <summary>The tasks that Proxmox itself starts to carry out a reboot, rollback, migration or HA request.</summary>
     private static readonly string[] FollowUpVerbs = ["start", "stop", "shutdown", "migrate", "startall", "stopall"];
 
+    /// <summary>The follow-ups of a node that comes back. HA can migrate guests to it.</summary>
+    private static readonly string[] StartVerbs = ["start", "startall", "migrate"];
+
     private static readonly string[] VerbsWithFollowUp = ["reboot", "rollback", "restore", "create", "migrate"];
 
     private static readonly string[] RestoreTestVerbs = ["restore", "config", "start", "stop", "destroy"];
@@ -90,12 +93,8 @@ internal sealed class ActionHistory(
             .SelectMany(record => record.Tasks, (record, task) => (record, task))
             .ToLookup(pair => pair.task, pair => pair.record, StringComparer.Ordinal);
         return (cluster, task) =>
-        {
-            var isOwnToken = IsOwnToken(cluster, task.User);
-            return byTask[task.ToString()].FirstOrDefault(record => record.MayBeIn(cluster))
-                ?? records.Find(record => record.MayBeIn(cluster) && Caused(record, task, isOwnToken))
-                ?? records.Find(record => isOwnToken && record.MayBeIn(cluster) && IsRollbackTest(record, task));
-        };
+            byTask[task.ToString()].FirstOrDefault(record => record.MayBeIn(cluster))
+            ?? FindCause(records, cluster, task);
     }
 
     public bool IsOwnToken(string cluster, string user) =>
@@ -105,41 +104,59 @@ internal sealed class ActionHistory(
     private static bool IsClusterStart(ActionRecord action) =>
         action is { Tool: "start_cluster" or "run_power_plan", Nodes.Count: 0, Guests.Count: 0 };
 
-    /// <summary>Decides for a task that the run did not report, such as a safety snapshot or the start after a reboot.</summary>
-    private static bool Caused(ActionRecord action, Upid task, bool isOwnToken)
+    /// <summary>
+    /// Decides for a task that no run reported, such as a safety snapshot or the start after a reboot. An action on the
+    /// task's guest is a likelier cause than one on its node.
+    /// </summary>
+    private ActionRecord? FindCause(List<ActionRecord> actions, string cluster, Upid task)
     {
-        if (!action.WasRunningAt(task.StartTime, ClockTolerance, TimeSpan.Zero))
+        // A user's console has Jarvis's token, but is never part of an action.
+        if (TaskNames.IsConsole(task.Type))
         {
-            return false;
+            return null;
         }
 
-        var isOnTarget = TaskPhrases.GetVmid(task) is { } vmid && action.Guests.Contains(vmid);
-        if (isOwnToken)
+        var verb = TaskNames.GetVerb(task.Type);
+        var vmid = TaskPhrases.GetVmid(task);
+        var running = actions.FindAll(action =>
+            action.MayBeIn(cluster) && action.WasRunningAt(task.StartTime, ClockTolerance, TimeSpan.Zero)
+        );
+        var onGuest = running.FindAll(action => vmid is { } id && action.Guests.Contains(id));
+        var onNode = running.FindAll(action => RestartsNode(action, task.Node));
+        if (IsOwnToken(cluster, task.User))
         {
-            // A restore test works on a temporary guest.
-            return isOnTarget || action.Tool is "test_restore" || RestartsNode(action, task.Node);
+            return onGuest.FirstOrDefault()
+                ?? running.Find(action => IsRestoreTest(action, verb) && !IsListedGuest(cluster, vmid))
+                ?? onNode.FirstOrDefault();
         }
 
-        var hasFollowUp = action.Tasks.Any(text =>
+        if (task.User is not "root@pam" || !FollowUpVerbs.Contains(verb))
+        {
+            return null;
+        }
+
+        return onGuest.Find(HasFollowUp) ?? onNode.Find(action => !OnlyStarts(action) || StartVerbs.Contains(verb));
+    }
+
+    private static bool OnlyStarts(ActionRecord action) =>
+        action.Tool is "start_cluster" or "wake_node" || IsClusterStart(action);
+
+    private static bool HasFollowUp(ActionRecord action) =>
+        action.Tasks.Any(text =>
             Upid.TryParse(text, out var own)
             && (
                 own.Type.StartsWith("ha", StringComparison.Ordinal)
                 || VerbsWithFollowUp.Contains(TaskNames.GetVerb(own.Type))
             )
         );
-        return task.User is "root@pam"
-            && FollowUpVerbs.Contains(TaskNames.GetVerb(task.Type))
-            && ((isOnTarget && hasFollowUp) || RestartsNode(action, task.Node));
-    }
 
-    /// <summary>
-    /// A guest update tests its backup on a temporary guest before a rollback. The record does not name that guest, so
-    /// this applies only to a task that no other action explains.
-    /// </summary>
-    private static bool IsRollbackTest(ActionRecord action, Upid task) =>
-        action.Tool is "safe_update_guest"
-        && action.WasRunningAt(task.StartTime, TimeSpan.Zero, TimeSpan.Zero)
-        && RestoreTestVerbs.Contains(TaskNames.GetVerb(task.Type));
+    /// <summary>A guest update also tests its backup before a rollback. No record names the temporary guest.</summary>
+    private static bool IsRestoreTest(ActionRecord action, string verb) =>
+        action.Tool is "test_restore" || (action.Tool is "safe_update_guest" && RestoreTestVerbs.Contains(verb));
+
+    /// <summary>The temporary guest of a restore test is never listed.</summary>
+    private bool IsListedGuest(string cluster, int? vmid) =>
+        vmid is { } id && clusters.Find(cluster)?.Unfiltered.Guest(id) is not null;
 
     private List<RecordedAction> ListRunning()
     {

@@ -86,7 +86,8 @@ internal sealed partial class ActionRecordReader(IServiceProvider services, RunT
             Cluster = targets.Select(target => target.Cluster).OfType<string>().FirstOrDefault()
                 ?? values.Get("cluster"),
             Guests = [.. ListIds("guest").Append(values.Get("new_id")).Select(ParseVmid).OfType<int>().Distinct()],
-            Nodes = [.. ListIds("node")],
+            // The start after a node's shutdown has no targets.
+            Nodes = targets.Count == 0 && values.Get("node") is { } node ? [node] : [.. ListIds("node")],
             Storages = [.. ListIds("storage").Select(id => id.Split('/')[^1])],
             Tasks = [.. runTasks.Get(intent.Id).Union(lastTask, StringComparer.Ordinal).TakeLast(MaxTasks)],
         };

@@ -98,6 +98,10 @@ internal static class TaskNames
             _ => type,
         };
 
+    /// <summary>Whether the task is a user's console of a guest or node.</summary>
+    public static bool IsConsole(string? type) =>
+        type is "vncproxy" or "vncshell" or "spiceproxy" or "spiceshell" or "termproxy";
+
     /// <summary>Returns the title of a task that succeeded, such as "Snapshot taken", or null if it has none.</summary>
     public static string? FindResult(string type) =>
         type.StartsWith("ha", StringComparison.Ordinal) ? null : _resultsByVerb.GetValueOrDefault(GetVerb(type));

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Monitoring.Alerts;
@@ -96,7 +97,5 @@ internal static class Symptoms
 
     /// <summary>Whether a failed task of this type is the symptom. Consoles often end with an error when they are closed.</summary>
     public static bool Includes(this Symptom symptom, string taskType) =>
-        symptom is Symptom.TaskFailed
-            ? taskType is not ("vncproxy" or "spiceproxy" or "termproxy" or "vncshell" or "spiceshell")
-            : symptom == FromTaskType(taskType);
+        symptom is Symptom.TaskFailed ? !TaskNames.IsConsole(taskType) : symptom == FromTaskType(taskType);
 }

@@ -110,7 +110,7 @@ internal sealed class ThresholdEvaluator(
 
         foreach (var task in view.Tasks)
         {
-            if (task.State is TaskState.Running && !IsConsole(task.Type))
+            if (task.State is TaskState.Running && !TaskNames.IsConsole(task.Type))
             {
                 CheckTask(view, task, settings, context, conditions);
             }
@@ -705,9 +705,6 @@ internal sealed class ThresholdEvaluator(
         var guestLock = new GuestLock(guest.Vmid, guest.Node, guest.Lock!);
         return view.Tasks.Any(t => t.State is TaskState.Running && guestLock.MayBeHeldBy(t.Type, t.Target, t.Node));
     }
-
-    private static bool IsConsole(string type) =>
-        type is "vncproxy" or "vncshell" or "spiceproxy" or "spiceshell" or "termproxy";
 
     private static double? GetPercent(long? used, long? total) =>
         total is > 0 && used is { } usedBytes ? 100.0 * usedBytes / total : null;

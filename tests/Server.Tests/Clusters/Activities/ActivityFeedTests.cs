@@ -166,7 +166,41 @@ public sealed class ActivityFeedTests
         Assert.Same(update, Find($"vzdestroy:97924798:{token}"));
         Assert.Same(start, Find($"qmstart:105:{token}"));
         Assert.Null(Find($"vncproxy:102:{token}"));
+        Assert.Null(Find($"vncproxy:104:{token}"));
+        Assert.Null(Find($"qmstart:102:{token}"));
         Assert.Null(Find("qmstart:102:root@pam"));
+
+        ActionRecord? Find(string task) =>
+            findAction("lab1", Upid.Parse($"UPID:pve1:00000BB1:0000C24A:6B34FA1E:{task}:"));
+    }
+
+    [Fact]
+    public async Task The_start_of_a_cluster_claims_only_the_tasks_that_it_can_cause()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var services = rig.Cluster.Server.Services;
+        var cluster = services.GetRequiredService<LiveClusters>().Find("lab1")!;
+        var token = services.GetRequiredService<LookupService>().GetTokenId(cluster);
+        var start = new ActionRecord
+        {
+            AuditId = "1",
+            Tool = "start_cluster",
+            Phrase = "start the cluster",
+            Actor = "person:admin",
+            Status = ActivityStatus.Running,
+            StartedAt = DateTimeOffset.FromUnixTimeSeconds(0x6B34FA09),
+        };
+        var resize = start with { AuditId = "2", Tool = "resize_disk", Guests = [105] };
+        var history = services.GetRequiredService<ActionHistory>();
+
+        var findAction = history.CreateTaskLookup([new(start, []), new(resize, [])]);
+
+        Assert.Same(start, Find($"qmstart:102:{token}"));
+        Assert.Same(start, Find("qmstart:100:root@pam"));
+        Assert.Same(start, Find("startall::root@pam"));
+        Assert.Same(resize, Find($"qmsnapshot:105:{token}"));
+        Assert.Null(Find("qmstop:102:root@pam"));
+        Assert.Null(Find($"vncshell::{token}"));
 
         ActionRecord? Find(string task) =>
             findAction("lab1", Upid.Parse($"UPID:pve1:00000BB1:0000C24A:6B34FA1E:{task}:"));
