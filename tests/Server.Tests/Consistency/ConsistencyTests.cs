@@ -79,6 +79,11 @@ public sealed class ConsistencyTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
+    public Task A_shutdown_is_never_healthy_and_never_hides_a_later_outage() =>
+        PlaySequenceAsync(PowerSteps.FailAfterClusterShutdownAsync);
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public Task An_update_and_a_migration_each_have_one_Activity_row() =>
         PlaySequenceAsync(UpdateSteps.UpdateAsync, UpdateSteps.MigrateAsync);
 

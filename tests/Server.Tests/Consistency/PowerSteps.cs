@@ -1,5 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Tests.Automation.Power;
 
 namespace Jarvis.Server.Tests.Consistency;
 
@@ -23,6 +25,7 @@ internal static class PowerSteps
         }
 
         await world.Rig.AdvanceAsync(downtime, 3);
+        Assert.DoesNotContain(await world.ListAsync("/api/problems"), p => p.GetText("kind") is AlertKinds.NodeOffline);
         Assert.True(await TryRunAsync(world, "start_cluster", new { node = "pve3" }));
         return "a user shuts down pve3 and starts it again";
     }
@@ -57,6 +60,42 @@ internal static class PowerSteps
         // Without such an event, the check of a scoped user's Activity would have nothing to hide.
         Assert.Contains(await world.ListAsync("/api/events?limit=1000"), row => row.GetText("target") == ups);
         return "the power fails during a backup of db (102), and returns";
+    }
+
+    /// <summary>The health state, the Power page and the problems must tell a shutdown from an outage.</summary>
+    public static async Task<string?> FailAfterClusterShutdownAsync(ConsistencyWorld world)
+    {
+        var rig = world.Rig;
+        Assert.True(await TryRunAsync(world, "shutdown_cluster", new { }));
+        await AssertStateAsync(isShutDown: true);
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(3), 3);
+        await AssertStateAsync(isShutDown: true);
+
+        world.Faulted.Add(ResourceRef.Cluster);
+        SimulatedState.Boot(rig.Simulator, "pve1", "pve2", "pve3");
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(3), 3);
+        await AssertStateAsync(isShutDown: false);
+
+        var outage = await rig.FaultAsync("errors", "*", ("status", "595"));
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(3), 3);
+        await AssertStateAsync(isShutDown: false);
+        Assert.True(await IsOutageReportedAsync());
+
+        await rig.RemoveFaultAsync(outage);
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(1), 3);
+        Assert.True(await TryRunAsync(world, "start_cluster", new { }));
+        return "the cluster is shut down, powered on without Jarvis, fails, and is started";
+
+        async Task AssertStateAsync(bool isShutDown)
+        {
+            var health = (await world.ListAsync("/api/monitor/health"))[0].GetProperty("state");
+            Assert.NotEqual("healthy", health.GetText("level"));
+            Assert.Equal(isShutDown, (await world.GetAsync("/api/power")).GetText("powerOffId") is not null);
+            Assert.False(isShutDown && await IsOutageReportedAsync());
+        }
+
+        async Task<bool> IsOutageReportedAsync() =>
+            (await world.ListAsync("/api/problems")).Exists(p => p.GetText("kind") == AlertKinds.ClusterUnreachable);
     }
 
     /// <summary>Compares the Power page's records with the nodes.</summary>

@@ -14715,7 +14715,13 @@ export interface components {
         /** @description A cluster's power plan, and its open and latest shutdowns, newest first. */
         readonly PowerOverview: {
             readonly plan: null | components["schemas"]["PowerPlanView"];
+            /** @description The shutdowns. */
             readonly sequences: readonly components["schemas"]["PowerSequence"][];
+            /**
+             * Format: uuid
+             * @description The shutdown that has powered off the whole cluster, unless a node has run again since.
+             */
+            readonly powerOffId: null | string;
         };
         /** @enum {string} */
         readonly PowerPlanMode: "reportOnly" | "armed";
@@ -14806,6 +14812,8 @@ export interface components {
             readonly isEarlyStop: boolean;
             /** @description Whether the message before the shutdown was sent. */
             readonly isAnnounced: boolean;
+            /** @description Whether the cluster had only one node at the latest shutdown. Null in a record of an earlier release. */
+            readonly isStandalone: null | boolean;
             /** @description The user who requested the latest shutdown. Null for the power plan. */
             readonly requestedBy: null | string;
             /** Format: date-time */
@@ -15575,6 +15583,10 @@ export interface components {
              * @description Null again once the node is back.
              */
             readonly powerOffRequestedAt: null | string;
+            /** @description Whether the node did not answer the request to power off, so that it can still be on. */
+            readonly isPowerOffUnconfirmed: boolean;
+            /** @description Whether the node was seen running after the latest power-off, which then explains no later outage. */
+            readonly isOnAgain: boolean;
             /** @description Whether the node did not come back in the latest start. */
             readonly isMissing: boolean;
         };

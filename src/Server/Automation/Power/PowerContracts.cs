@@ -6,7 +6,10 @@ using Jarvis.Server.Automation.Power.Sequences;
 namespace Jarvis.Server.Automation.Power;
 
 /// <summary>A cluster's power plan, and its open and latest shutdowns, newest first.</summary>
-public sealed record PowerOverview(PowerPlanView? Plan, IReadOnlyList<PowerSequence> Sequences);
+/// <param name="Plan">Null without a power plan.</param>
+/// <param name="Sequences">The shutdowns.</param>
+/// <param name="PowerOffId">The shutdown that has powered off the whole cluster, unless a node has run again since.</param>
+public sealed record PowerOverview(PowerPlanView? Plan, IReadOnlyList<PowerSequence> Sequences, Guid? PowerOffId);
 
 /// <summary>A power plan under its standing approval.</summary>
 public sealed record PowerPlanView

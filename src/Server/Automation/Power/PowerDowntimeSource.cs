@@ -44,22 +44,22 @@ internal sealed class PowerDowntimeSource(
         }
 
         var snapshot = cluster.Current;
-        var isClusterUp = snapshot.View.Header is { UnreachableSince: null, Error: null, Quorate: true };
+        var isUnreachable = snapshot.View.Header.UnreachableSince is not null;
+        var isClusterUp = !isUnreachable && snapshot.View.Header is { Error: null, Quorate: true };
         var isWholeCluster = false;
         HashSet<string> nodes = new(StringComparer.Ordinal);
         HashSet<int> guests = [];
         foreach (var sequence in relevant)
         {
             var isAttended = await IsAttendedAsync(sequence, cancellationToken);
-            var isUnfinished = sequence.State is not (PowerSequenceState.Incomplete or PowerSequenceState.Completed);
-            var mayBeOff = isUnfinished && sequence.Nodes.Any(node => node.PowerOffRequestedAt is not null);
-            var affectsAll = !sequence.IsEarlyStop && (sequence.Node is null || snapshot.View.Nodes.Count <= 1);
-            isWholeCluster |=
-                affectsAll && (isAttended || (mayBeOff && !isClusterUp && !HasFailedAgain(sequence, snapshot)));
+            var offNodes = sequence.ListOffNodes();
+            var isExpected = isUnreachable ? sequence.ExplainsSilence(cluster) : offNodes.Count > 0 && !isClusterUp;
+            isWholeCluster |= sequence.AffectsAll(cluster) && (isAttended || isExpected);
             nodes.UnionWith(
                 sequence
                     .Nodes.Where(node =>
-                        isAttended || (mayBeOff && snapshot.Node(node.Name)?.Status is not NodeStatus.Online)
+                        isAttended
+                        || (offNodes.Contains(node.Name) && snapshot.Node(node.Name)?.Status is not NodeStatus.Online)
                     )
                     .Select(node => node.Name)
             );
@@ -69,6 +69,28 @@ internal sealed class PowerDowntimeSource(
         }
 
         return new(isWholeCluster, nodes, guests);
+    }
+
+    public OpenShutdown? FindOpenShutdown(LiveCluster cluster)
+    {
+        var open = sequences.ListCached(cluster.Key).FindAll(s => s.IsOpen());
+        if (open.Count == 0)
+        {
+            return null;
+        }
+
+        var whole = open.Find(s => s.AffectsAll(cluster));
+        return new(Describe(whole ?? open[0]), open.SelectMany(ListExpectedNodes).ToHashSet(StringComparer.Ordinal))
+        {
+            ExplainsQuorumLoss = whole is not null && ListExpectedNodes(whole).Count > 0,
+            ExplainsSilence =
+                whole?.ExplainsSilence(cluster) is true && !whole.Nodes.Any(node => node.IsPowerOffUnconfirmed),
+        };
+
+        List<string> ListExpectedNodes(PowerSequence sequence) =>
+            tracker.IsRunning(sequence) && sequence.Step >= PowerSequenceStep.PowerOff
+                ? [.. sequence.Nodes.Where(node => !node.IsMissing).Select(node => node.Name)]
+                : sequence.ListOffNodes();
     }
 
     public async Task<bool> WasOffAsync(
@@ -108,10 +130,17 @@ internal sealed class PowerDowntimeSource(
                 is { Mode: PowerPlanMode.Armed, DisabledReason: null };
     }
 
-    /// <summary>Whether the cluster answered well after its power-off, so that the shutdown does not explain its silence.</summary>
-    private static bool HasFailedAgain(PowerSequence sequence, ClusterSnapshot snapshot) =>
-        snapshot.View.Header is { UnreachableSince: not null, ObservedAt: { } observedAt }
-        && observedAt - sequence.Nodes.Max(node => node.PowerOffRequestedAt) > NodePowerSteps.PowerOffTimeout;
+    private static string Describe(PowerSequence sequence)
+    {
+        var subject = sequence.Node is null ? "The cluster" : "A node";
+        return sequence.State switch
+        {
+            PowerSequenceState.ShuttingDown when !sequence.IsEarlyStop => $"{subject} is shutting down.",
+            PowerSequenceState.Off => $"{subject} was shut down, and its guests have not been started again.",
+            PowerSequenceState.Starting => $"{subject} is starting after a shutdown.",
+            _ => "Not everything is back after a shutdown.",
+        };
+    }
 
     private bool IsSettling(PowerSequence sequence) => time.GetUtcNow() - sequence.UpdatedAt < SettleTime;
 }

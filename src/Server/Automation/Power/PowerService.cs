@@ -35,9 +35,10 @@ internal sealed class PowerService(
                 IsRunning = tracker.IsRunning(s),
             }
         );
+        var powerOffId = list.Find(sequence => sequence.ExplainsSilence(cluster))?.Id;
         if (settings.Plan is not { } plan)
         {
-            return new(null, list);
+            return new(null, list, powerOffId);
         }
 
         await upses.LoadAsync(cancellationToken);
@@ -64,7 +65,7 @@ internal sealed class PowerService(
             ApprovedBy = plan.Approval.ApprovedBy,
             CreatedAt = plan.CreatedAt,
         };
-        return new(view, list);
+        return new(view, list, powerOffId);
     }
 
     public async Task<ApiResult<PowerReadiness>> GetReadinessAsync(

@@ -8,7 +8,11 @@ namespace Jarvis.Server.Automation.Power;
 
 /// <summary>Reports a shutdown that waits for a user while its nodes run, because HA and Ceph stay suspended meanwhile.</summary>
 [AlertKind(Kind, "has an unfinished shutdown", Cleared = "The shutdown of {name} is finished.")]
-internal sealed class UnfinishedShutdownCheck(PowerSequenceStore store, PowerDowntimeSource downtime) : IAlertCheck
+internal sealed class UnfinishedShutdownCheck(
+    PowerSequenceStore store,
+    PowerSequenceTracker tracker,
+    PowerDowntimeSource downtime
+) : IAlertCheck
 {
     public const string Kind = "shutdown-unfinished";
 
@@ -23,6 +27,7 @@ internal sealed class UnfinishedShutdownCheck(PowerSequenceStore store, PowerDow
         List<AlertCondition> conditions = [];
         foreach (var sequence in (await store.ListAsync(cluster.Key, cancellationToken)).Where(s => s.IsOpen()))
         {
+            await RecordReturnedNodesAsync(cluster, sequence);
             if (
                 Describe(cluster, sequence) is { } summary
                 && !await downtime.IsAttendedAsync(sequence, cancellationToken)
@@ -44,6 +49,30 @@ internal sealed class UnfinishedShutdownCheck(PowerSequenceStore store, PowerDow
         }
 
         return conditions;
+    }
+
+    /// <summary>Stored, because the last poll is forgotten if the server restarts during a later outage.</summary>
+    private async Task RecordReturnedNodesAsync(LiveCluster cluster, PowerSequence sequence)
+    {
+        var snapshot = cluster.Current;
+        if (sequence.ListOffNodes().Count == 0 || !sequence.Nodes.Any(HasReturned))
+        {
+            return;
+        }
+
+        await store.UpdateAsync(sequence.Id, latest =>
+            latest with
+            {
+                Nodes = [.. latest.Nodes.Select(node => HasReturned(node) ? node with { IsOnAgain = true } : node)],
+            }
+        );
+
+        bool HasReturned(SequenceNode node) =>
+            !node.IsOnAgain
+            && !tracker.IsRunning(sequence)
+            && snapshot.View.Header is { Error: null, ObservedAt: { } observedAt }
+            && snapshot.Node(node.Name) is { Status: NodeStatus.Online } view
+            && NodePowerSteps.IsBack(node, view.StartedAt, observedAt);
     }
 
     private static string? Describe(LiveCluster cluster, PowerSequence sequence)

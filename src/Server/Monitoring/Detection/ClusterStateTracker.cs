@@ -76,6 +76,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
     /// <summary>The states from before the server started. Each is removed when its guest or node is first seen.</summary>
     private readonly Dictionary<string, LastKnownState> _stored = lastKnown.ToDictionary(s => s.Target);
     private DateTimeOffset? _lastObservedAt;
+    private bool _isOutage = active.Any(a => a.Kind == AlertKinds.ClusterUnreachable);
     private bool _noQuorum = active.Any(a => a.Kind == AlertKinds.QuorumLost);
 
     public static IReadOnlySet<string> Kinds { get; } = AlertCatalog.GetDeclaredKinds(typeof(ClusterStateTracker));
@@ -86,8 +87,11 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
         if (view.Header.UnreachableSince is { } since)
         {
             var isRebooting = view.Nodes is [var onlyNode] && context.RebootingNodes.Contains(onlyNode.Name);
+
+            // Only an answer ends an outage. An attempt to start the cluster does not.
+            _isOutage |= !isRebooting && !context.IsClusterShutDown;
             return new(
-                isRebooting || context.IsClusterShutDown ? [] : [CreateUnreachableCondition(view, since)],
+                _isOutage ? [CreateUnreachableCondition(view, since)] : [],
                 IsUnreachable: true,
                 [],
                 IsSettled: false
@@ -99,6 +103,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
             return null;
         }
 
+        _isOutage = false;
         var isNewPoll = view.Header.ObservedAt != _lastObservedAt;
         _lastObservedAt = view.Header.ObservedAt;
         _tasks.Update(view.Tasks, context.Elapsed);

@@ -2,6 +2,7 @@ using System.Globalization;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Problems;
 
@@ -15,6 +16,9 @@ internal sealed record HealthInputs(ClusterSnapshot Snapshot)
     public bool IsPaused { get; init; }
     public bool FirstChecksFinished { get; init; }
     public bool IsStoreUnavailable { get; init; }
+
+    /// <summary>A shutdown raises no alerts, so their absence proves nothing while it is open.</summary>
+    public OpenShutdown? OpenShutdown { get; init; }
 
     /// <summary>The background jobs of the server that are failing.</summary>
     public IReadOnlyList<string> FailingJobs { get; init; } = [];
@@ -83,6 +87,11 @@ internal static class HealthEvaluator
             return (HealthLevel.Unknown, "Alerts and incidents cannot be read.");
         }
 
+        if (inputs.OpenShutdown is { } shutdown)
+        {
+            return (HealthLevel.Unknown, shutdown.Summary);
+        }
+
         if (!inputs.FirstChecksFinished)
         {
             return (HealthLevel.Checking, "The first checks have not finished yet.");
@@ -105,6 +114,8 @@ internal static class HealthEvaluator
         inputs.Snapshot.View switch
         {
             _ when inputs.IsPaused => "Monitoring of this cluster is paused.",
+            { Header.UnreachableSince: { } since } when inputs.OpenShutdown is { ExplainsSilence: true } shutdown =>
+                $"{shutdown.Summary} It has been unreachable since {since:u}.",
             { Header.UnreachableSince: { } since } => $"The cluster has been unreachable since {since:u}.",
             { Header.ObservedAt: null } => "The cluster has not been polled yet.",
             { Header.Access: { CanSeeNodes: false } or { CanSeeGuests: false } } =>
@@ -128,7 +139,8 @@ internal static class HealthEvaluator
             .Select(item => (AlertKinds.CheckFailed, item.Target, HealthLevel.Warning));
         foreach (var (kind, target, level) in FindSnapshotProblems(inputs.Snapshot).Concat(failedChecks))
         {
-            if (!inputs.IsExpected(kind, target) && subjects.Add(ProblemGroup.GetSubject(kind, target)))
+            var isExpected = inputs.IsExpected(kind, target) || IsPartOfShutdown(inputs, kind, target);
+            if (!isExpected && subjects.Add(ProblemGroup.GetSubject(kind, target)))
             {
                 problems.Add(ProblemFactory.CreateFault(inputs.Snapshot, kind, target, level));
             }
@@ -141,6 +153,18 @@ internal static class HealthEvaluator
         }
 
         return ProblemFactory.Sort(problems.Concat(inputs.DeviceProblems));
+    }
+
+    private static bool IsPartOfShutdown(HealthInputs inputs, string kind, string target)
+    {
+        if (inputs.OpenShutdown is not { } shutdown)
+        {
+            return false;
+        }
+
+        return kind is AlertKinds.QuorumLost
+            ? shutdown.ExplainsQuorumLoss
+            : FindNode(inputs.Snapshot, target) is { } node && shutdown.Nodes.Contains(node);
     }
 
     private static HealthProblem ToHealthProblem(Problem problem)

@@ -18,6 +18,7 @@ internal sealed class HealthSource(
     UncheckedItems uncheckedItems,
     FirstCheckTracker checkTracker,
     ExpectedStorageStates expectedStates,
+    IPlannedDowntimeSource plannedDowntime,
     SimulatedSources demo,
     WorkerSupervisor workers,
     TimeProvider time
@@ -77,6 +78,7 @@ internal sealed class HealthSource(
                     byOwner[owner].Where(alert => alert.Cluster != owner || IsShownWith(alert, cluster))
                 )
             ),
+            OpenShutdown = plannedDowntime.FindOpenShutdown(cluster),
             FailingJobs = workers.FailingJobs,
             Unchecked = uncheckedItems.List(cluster),
             IsExpected = (kind, target) => expectedStates.Explains(cluster, kind, target),

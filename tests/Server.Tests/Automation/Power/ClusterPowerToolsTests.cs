@@ -1,5 +1,6 @@
 using System.Net;
 using Jarvis.Server.Automation.Power;
+using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -207,6 +208,30 @@ public sealed class ClusterPowerToolsTests
 
         Task WaitForAlertAsync(string kind) =>
             rig.AdvanceUntilAsync(() => Task.FromResult(alerts.Active.Any(alert => alert.Kind == kind)));
+    }
+
+    [Fact]
+    public async Task A_cluster_is_not_healthy_from_the_shutdown_until_the_start_has_completed()
+    {
+        await using var rig = await PowerRig.StartAsync(withMonitor: true);
+        var cluster = rig.Tools.Cluster.Clusters.Find(PowerRig.Key)!;
+        var health = rig.Services.GetRequiredService<IHealthSource>();
+        var downtime = rig.Services.GetRequiredService<PowerDowntimeSource>();
+
+        var run = await rig.Tools.ApproveAsync("shutdown_cluster", new { });
+        await rig.WaitForStepAsync(PowerSequenceStep.StopGuests);
+
+        var state = health.GetHealth(cluster).State;
+        Assert.Equal((HealthLevel.Unknown, "The cluster is shutting down."), (state.Level, state.Summary));
+
+        await rig.Tools.WaitForRunAsync(run, TimeSpan.FromSeconds(2));
+        Assert.Equal(
+            "The cluster was shut down, and its guests have not been started again.",
+            downtime.FindOpenShutdown(cluster)?.Summary
+        );
+
+        await rig.CompleteAsync("start_cluster");
+        Assert.Null(downtime.FindOpenShutdown(cluster));
     }
 
     private static async Task AssertRoundTripAsync(string? version, string suspendedHa)

@@ -104,6 +104,8 @@ public sealed class PowerEdgeCaseTests
             (await rig.FindSequenceAsync())?.Message,
             StringComparison.Ordinal
         );
+        var nodes = (await rig.FindSequenceAsync())!.Nodes;
+        Assert.Equal(["pve1"], nodes.Where(node => node.IsPowerOffUnconfirmed).Select(node => node.Name));
     }
 
     [Fact]

@@ -38,22 +38,25 @@ export function ClusterStatusBanner(props: Props) {
 function UnreachableBanner({ cluster, prefix }: Props) {
   const header = useClusterStore(({ clusters }) => clusters[cluster]?.header)
   const now = useClockStore((state) => Math.floor(state.now / 10_000) * 10_000)
-  const shutdown = useClusterShutdown(cluster, header?.observedAt ?? null)
+  const shutdown = useClusterShutdown(cluster)
   if (!header?.blindSince) {
     return null
   }
   if (shutdown) {
     const path = scopedPath(cluster, 'power')
+    const unconfirmed = shutdown.nodes.filter((node) => node.isPowerOffUnconfirmed).map((node) => node.name)
+    const outcome = unconfirmed.length > 0 ? 'Shutdown requested' : 'Cluster shut down'
     return (
       <Banner
         tone="warn"
-        title={`${prefix}Cluster shut down by ${shutdown.requestedBy ?? 'the power plan'}.`}
+        title={`${prefix}${outcome} by ${shutdown.requestedBy ?? 'the power plan'}.`}
         action={
           <Link className="btn btn-small" to={path} href={path}>
             Open Power page
           </Link>
         }
       >
+        {unconfirmed.length > 0 && `${unconfirmed.join(', ')} did not confirm the power-off and may be on. `}
         No response since {formatTimestamp(header.blindSince)}. Showing the last known state.
       </Banner>
     )

@@ -15,6 +15,7 @@ import { useQueryParams } from '../../hooks/useQueryParams.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { navigate } from '../../lib/navigation.ts'
 import type { PageProps } from '../../lib/pageProps.ts'
+import { queryClient } from '../../lib/queryClient.ts'
 import { App } from '../App.tsx'
 import { finishBoot } from '../boot/bootChecks.ts'
 import { resetStores } from '../resetStores.ts'
@@ -109,21 +110,39 @@ it('stays in the section when the user selects all clusters, and shows the worst
   expect(screen.getByTestId('live').dataset.tone).toBe('bad')
 })
 
-it('says that an unreachable cluster was shut down, unless it has answered since', async () => {
-  const nodes = [{ name: 'pve1', powerOffRequestedAt: '2026-01-31T11:59:00Z' }]
-  const sequences = [{ node: null, state: 'off', requestedBy: null, nodes }]
-  mockFetch({ 'GET /api/power?cluster=east': { status: 200, body: { plan: null, sequences } } })
+async function openAfterShutdown(isPowerOffUnconfirmed: boolean) {
+  const nodes = [
+    { name: 'pve1', isPowerOffUnconfirmed },
+    { name: 'pve2', isPowerOffUnconfirmed: false },
+  ]
+  const sequences = [{ id: 's1', node: null, state: 'off', requestedBy: null, nodes }]
+  mockFetch({
+    'GET /api/power?cluster=east': { status: 200, body: { plan: null, sequences, powerOffId: 's1' } },
+  })
   await open('/c/east/guests')
-  const goSilentAt = (time: string, version: number) => {
-    const header = { ...clusterHeader, observedAt: time, blindSince: time }
-    act(() => setCluster(clusterFromView(buildClusterView('east', [], { header }), version)))
-  }
-  goSilentAt('2026-01-31T12:00:00Z', 2)
+  const header = { ...clusterHeader, blindSince: '2026-01-31T12:00:00Z' }
+  act(() => setCluster(clusterFromView(buildClusterView('east', [], { header }), 2)))
+}
+
+it('says that an unreachable cluster was shut down, unless a node has run since', async () => {
+  await openAfterShutdown(false)
   await screen.findByText('Cluster shut down by the power plan.')
   expect(screen.getByRole('link', { name: 'Open Power page' }).getAttribute('href')).toBe('/c/east/power')
 
-  goSilentAt('2026-01-31T13:00:00Z', 3)
+  const sequences = [{ id: 's1', node: null, state: 'off', requestedBy: null, nodes: [] }]
+  mockFetch({
+    'GET /api/power?cluster=east': { status: 200, body: { plan: null, sequences, powerOffId: null } },
+  })
+  await act(() => queryClient.invalidateQueries({ queryKey: ['power'] }))
   await screen.findByText(/^Cluster unreachable since/)
+})
+
+it('names the node that did not confirm its power-off', async () => {
+  await openAfterShutdown(true)
+  await screen.findByText('Shutdown requested by the power plan.')
+  expect(screen.getByText(/pve1 did not confirm the power-off and may be on/).textContent).not.toContain(
+    'pve2',
+  )
 })
 
 it('keeps query parameters as plain strings', async () => {

@@ -8,9 +8,6 @@ const REFRESH_INTERVAL_MS = 3000
 /** The server reads every guest's configuration for this request. */
 const READINESS_TIMEOUT_MS = 30_000
 
-/** The server's limit for a node to power off. */
-const POWER_OFF_TIMEOUT_MS = 5 * 60_000
-
 export const usePowerOverview = (cluster: string, enabled = true) =>
   useQuery({
     queryKey: ['power', cluster],
@@ -19,21 +16,12 @@ export const usePowerOverview = (cluster: string, enabled = true) =>
     enabled,
   })
 
-/** The shutdown that has powered off the whole cluster, unless the cluster has answered well after it. */
-export function useClusterShutdown(cluster: string, observedAt: string | null): PowerSequence | undefined {
+/** The shutdown that has powered off the whole cluster, unless a node has run again since. */
+export function useClusterShutdown(cluster: string): PowerSequence | undefined {
   const isViewer = useHasRole('viewer')
   const isScoped = useIsScopedUser()
-  return usePowerOverview(cluster, isViewer && !isScoped).data?.sequences.find(
-    ({ node, state, nodes }) =>
-      node === null &&
-      state !== 'completed' &&
-      state !== 'incomplete' &&
-      nodes.some(
-        ({ powerOffRequestedAt: requestedAt }) =>
-          requestedAt &&
-          (observedAt === null || Date.parse(observedAt) - Date.parse(requestedAt) <= POWER_OFF_TIMEOUT_MS),
-      ),
-  )
+  const overview = usePowerOverview(cluster, isViewer && !isScoped).data
+  return overview?.sequences.find(({ id }) => id === overview.powerOffId)
 }
 
 /** `planCreatedAt` is part of the key, because the warnings depend on the power plan. */

@@ -36,9 +36,16 @@ internal sealed class NodePowerSteps(NodeWaker waker)
         var connected = rows?.FirstOrDefault(row => row is { Type: "node", Local: true })?.Name;
         var ordered = nodes.OrderBy(node => node.RunsJarvis).ThenBy(node => node.Name == connected).ToList();
         var unconfirmed = ordered.ConvertAll(node => node.Name);
+        await session.SaveAsync(s => s with { Nodes = [.. s.Nodes.Select(node => node with { IsOnAgain = false })] });
         foreach (var node in ordered)
         {
-            await session.SaveNodeAsync(node with { PowerOffRequestedAt = session.Now });
+            var requested = node with
+            {
+                PowerOffRequestedAt = session.Now,
+                IsPowerOffUnconfirmed = false,
+                IsOnAgain = false,
+            };
+            await session.SaveNodeAsync(requested);
             if (node == ordered[^1])
             {
                 // Jarvis may not get to save anything after the last request.
@@ -52,6 +59,10 @@ internal sealed class NodePowerSteps(NodeWaker waker)
                     unconfirmed.Remove(node.Name);
                 }
             });
+            if (unconfirmed.Contains(node.Name))
+            {
+                await session.SaveNodeAsync(requested with { IsPowerOffUnconfirmed = true });
+            }
         }
 
         return unconfirmed;
@@ -120,7 +131,14 @@ internal sealed class NodePowerSteps(NodeWaker waker)
             {
                 if (IsBack(node, bootedAt, session.Now))
                 {
-                    await session.SaveNodeAsync(node with { PowerOffRequestedAt = null, IsMissing = false });
+                    await session.SaveNodeAsync(
+                        node with
+                        {
+                            PowerOffRequestedAt = null,
+                            IsPowerOffUnconfirmed = false,
+                            IsMissing = false,
+                        }
+                    );
                     pending.TryRemove(node, out _);
                 }
             }

@@ -32,6 +32,9 @@ public sealed record PowerSequence
     /// <summary>Whether the message before the shutdown was sent.</summary>
     public bool IsAnnounced { get; init; }
 
+    /// <summary>Whether the cluster had only one node at the latest shutdown. Null in a record of an earlier release.</summary>
+    public bool? IsStandalone { get; init; }
+
     /// <summary>The user who requested the latest shutdown. Null for the power plan.</summary>
     public string? RequestedBy { get; init; }
     public required DateTimeOffset StartedAt { get; init; }
@@ -64,6 +67,24 @@ public sealed record PowerSequence
 
     internal bool IsOpen() => State is not PowerSequenceState.Completed;
 
+    internal bool AffectsAll(LiveCluster cluster) =>
+        !IsEarlyStop && (Node is null || (IsStandalone ?? cluster.Unfiltered.View.Nodes.Count == 1));
+
+    /// <summary>Returns the nodes that were asked to power off, and that have neither run nor been given up since.</summary>
+    internal List<string> ListOffNodes() =>
+        State is PowerSequenceState.Incomplete or PowerSequenceState.Completed
+            ? []
+            :
+            [
+                .. Nodes
+                    .Where(node => node.PowerOffRequestedAt is not null && !node.IsOnAgain)
+                    .Select(node => node.Name),
+            ];
+
+    /// <summary>Whether the sequence is the reason if the whole cluster does not answer.</summary>
+    internal bool ExplainsSilence(LiveCluster cluster) =>
+        AffectsAll(cluster) && ListOffNodes().Count > 0 && !Nodes.Any(node => node.IsOnAgain);
+
     /// <summary>The name of the node, or of the cluster.</summary>
     internal string GetSubject(LiveCluster cluster) => Node ?? cluster.Entry.Name;
 }
@@ -77,6 +98,12 @@ public sealed record SequenceNode(string Name)
 
     /// <summary>Null again once the node is back.</summary>
     public DateTimeOffset? PowerOffRequestedAt { get; init; }
+
+    /// <summary>Whether the node did not answer the request to power off, so that it can still be on.</summary>
+    public bool IsPowerOffUnconfirmed { get; init; }
+
+    /// <summary>Whether the node was seen running after the latest power-off, which then explains no later outage.</summary>
+    public bool IsOnAgain { get; init; }
 
     /// <summary>Whether the node did not come back in the latest start.</summary>
     public bool IsMissing { get; init; }

@@ -132,6 +132,7 @@ internal sealed class PowerSequenceRunner(
             State = PowerSequenceState.ShuttingDown,
             Step = null,
             IsAutomatic = isAutomatic,
+            IsStandalone = cluster.Unfiltered.View.Nodes.Count == 1,
             RequestedBy = isAutomatic ? null : run.Caller.Person,
             OutageStartedAt = sequence.OutageStartedAt ?? outage?.StartedAt,
             StartProblems = [],

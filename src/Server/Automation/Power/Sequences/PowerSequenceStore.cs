@@ -19,10 +19,17 @@ internal sealed class PowerSequenceStore(AppDb db) : IClusterData
     public string Description => "Shutdown history, and the record of what a shutdown must still restore";
 
     /// <summary>Returns the sequences of a cluster, newest first.</summary>
-    public async Task<List<PowerSequence>> ListAsync(string cluster, CancellationToken cancellationToken) =>
+    public async Task<List<PowerSequence>> ListAsync(string cluster, CancellationToken cancellationToken)
+    {
+        await LoadAsync(cancellationToken);
+        return ListCached(cluster);
+    }
+
+    /// <summary>Like <see cref="ListAsync"/>, but empty until the sequences have been loaded.</summary>
+    public List<PowerSequence> ListCached(string cluster) =>
         [
-            .. (await LoadAsync(cancellationToken))
-                .Values.Where(sequence => sequence.Cluster == cluster)
+            .. (Volatile.Read(ref _cache)?.Values ?? [])
+                .Where(sequence => sequence.Cluster == cluster)
                 .OrderByDescending(sequence => sequence.StartedAt),
         ];
 
@@ -35,15 +42,23 @@ internal sealed class PowerSequenceStore(AppDb db) : IClusterData
 
     public Task SaveAsync(PowerSequence sequence) => SaveAsync(() => sequence);
 
+    /// <summary>Changes the latest version of a sequence, unless it has been deleted.</summary>
+    public Task UpdateAsync(Guid id, Func<PowerSequence, PowerSequence> change) =>
+        SaveAsync(() => Volatile.Read(ref _cache)?.GetValueOrDefault(id) is { } latest ? change(latest) : null);
+
     /// <summary>Cannot be cancelled, because a stopped run must still record how far it got.</summary>
     /// <param name="getLatest">Called inside the transaction, so that parallel steps never store an older version last.</param>
-    public async Task SaveAsync(Func<PowerSequence> getLatest)
+    public async Task SaveAsync(Func<PowerSequence?> getLatest)
     {
         var cache = await LoadAsync(CancellationToken.None);
         await db.WriteAsync(
             context =>
             {
-                var sequence = getLatest();
+                if (getLatest() is not { } sequence)
+                {
+                    return;
+                }
+
                 context.Upsert(
                     new PowerSequenceEntity
                     {

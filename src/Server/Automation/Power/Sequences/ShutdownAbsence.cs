@@ -14,7 +14,7 @@ internal sealed class ShutdownAbsence(PlannedAbsence absence)
     public async Task AnnounceAsync(PowerSession session, CancellationToken cancellationToken)
     {
         var sequence = session.Sequence;
-        var isWholeCluster = sequence.Node is null || session.Cluster.Current.View.Nodes.Count <= 1;
+        var isWholeCluster = sequence.AffectsAll(session.Cluster);
         if (!isWholeCluster && !sequence.Nodes.Any(node => node.RunsJarvis))
         {
             return;
