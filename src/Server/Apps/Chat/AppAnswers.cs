@@ -72,7 +72,7 @@ internal static class AppAnswers
 
         var apps = guests.SelectMany(guest => guest.Apps).ToLookup(app => app.Item.Update);
         var outdated = apps[AppUpdateStatus.Available]
-            .Select(app => $"{AppText.GetDisplayName(app.App.Name)} in {app.Guest.DisplayName}")
+            .Select(app => $"{AppText.GetDisplayName(app.App.Name)} in {DescribeGuest(app, guests)}")
             .ToList();
         var unknown = apps[AppUpdateStatus.Unknown].Count();
         var unread = guests.Count(guest => guest.IsPending || guest.UnreadReason is not null);
@@ -113,9 +113,22 @@ internal static class AppAnswers
         var rows = broken
             .Take(DisplayFormat.MaxListed)
             .Select(app =>
-                $"- {AppText.GetDisplayName(app.App.Name)} in {app.Guest.DisplayName} {DescribeState(app.Item)}"
+                $"- {AppText.GetDisplayName(app.App.Name)} in {DescribeGuest(app, guests)} {DescribeState(app.Item)}"
             );
         return $"{string.Join(' ', sentences.OfType<string>())}\n\n{string.Join('\n', rows)}".TrimEnd();
+    }
+
+    /// <summary>Names the app's guest, with its cluster if the list covers several.</summary>
+    private static string DescribeGuest(CurrentApp app, IReadOnlyList<CurrentGuestApps> guests)
+    {
+        var clusters = guests
+            .Select(guest => guest.Cluster)
+            .DistinctBy(c => c.Key)
+            .Select(c => c.Current.View)
+            .ToList();
+        return clusters.Count > 1
+            ? $"{app.Guest.DisplayName} in {ClusterLabels.Find(clusters, app.Cluster.Key)}"
+            : app.Guest.DisplayName;
     }
 
     private static string DescribeState(AppItem app)

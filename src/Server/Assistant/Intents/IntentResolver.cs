@@ -47,7 +47,10 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
         };
     }
 
-    private Intent ResolveWhole(Utterance message, DialogueContext context)
+    private Intent ResolveWhole(Utterance message, DialogueContext context) =>
+        new ClusterScope(message).ResolveRead(context, ResolveUnscoped) ?? ResolveUnscoped(message, context);
+
+    private Intent ResolveUnscoped(Utterance message, DialogueContext context)
     {
         var referents = ReferenceResolver.Resolve(message, context);
         var mentions = referents ?? [];

@@ -128,6 +128,7 @@ internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller c
             others = [];
         }
 
+        var lookup = $"I looked up “{GetLabel(read)}”.{DescribeIgnoredClusters(read.Request.Message, calls)}";
         return new Intent.ToolCalls(
             [.. calls.Select(c => new ToolCallRequest(read.Capability.Id, c))],
             Topic.Lookup,
@@ -136,13 +137,30 @@ internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller c
         {
             Target = target,
             Match = state,
-            Preamble = $"{TargetArguments.DescribeGuess(targets)} I looked up “{GetLabel(read)}”.\n\n".TrimStart(),
+            Preamble = $"{TargetArguments.DescribeGuess(targets)} {lookup}\n\n".TrimStart(),
             Focus = new()
             {
                 Storage = others.FirstOrDefault(m => m.Storage is not null)?.Storage?.Name,
                 UsedNames = [.. others.Select(m => m.Called)],
             },
         };
+    }
+
+    /// <summary>Returns a sentence if the calls do not read exactly the clusters that the message names.</summary>
+    private static string DescribeIgnoredClusters(Utterance message, List<JsonObject> calls)
+    {
+        var named = new ClusterScope(message).Clusters.Select(c => c.Key).ToList();
+        var requested = calls.Select(call => call["cluster"]?.ToString() ?? "").ToHashSet();
+        if (named.Count == 0 || requested.SetEquals(named))
+        {
+            return "";
+        }
+
+        var labels = named.Select(key => ClusterLabels.Find(message.Clusters, key)!).ToList();
+        var missing = labels.Where((_, index) => !requested.Contains(named[index]));
+        return requested.Contains("") || requested.IsSupersetOf(named)
+            ? $" The result is not limited to {DisplayFormat.List(labels)}."
+            : $" The result does not cover {DisplayFormat.List(missing)}.";
     }
 
     private static JsonObject With(JsonObject values, params ReadOnlySpan<(string Name, JsonNode? Value)> changes)

@@ -226,6 +226,11 @@ internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters
             return time > now ? $"in {DisplayFormat.Duration(time - now)}" : DisplayFormat.Ago(time, now);
         }
 
+        if (name is "cluster" && ClusterLabels.Find(clusters, text) is { } cluster)
+        {
+            text = cluster;
+        }
+
         if (name is "tool" or "kind" or "state" or "status" or "action" or "type" && Identifier().IsMatch(text))
         {
             return GetLabel(text);
@@ -245,7 +250,7 @@ internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters
             : null;
 
     [GeneratedRegex(
-        @"\A(?:ids?|key|upid|digest|verdict|unread|notShown|args|arguments|link|incidents[A-Z][a-z]+|[a-z]+Ids?)\z"
+        @"\A(?:ids?|key|upid|digest|verdict|unread|notShown|clusterLabel|args|arguments|link|incidents[A-Z][a-z]+|[a-z]+Ids?)\z"
     )]
     private static partial Regex HiddenProperty();
 

@@ -88,7 +88,7 @@ internal sealed class RuleBasedChatClient(
                 yield break;
             }
 
-            if (TaskQuery.Continue(pendingCalls, answers, time.GetUtcNow()) is { } lookup)
+            if (TaskQuery.Continue(pendingCalls, answers, GetViews(clusters), time.GetUtcNow()) is { } lookup)
             {
                 _intent = lookup;
                 yield return CreateToolCalls(lookup);
@@ -138,7 +138,7 @@ internal sealed class RuleBasedChatClient(
             Parts = [.. calls.Parts.Select(part => ExpandPerNode(part))],
         };
 
-    // If several nodes have a local storage of this name, list its content on each node.
+    // If several nodes or clusters have a storage of this name, list its content on each of them.
     private IEnumerable<ToolCallRequest> ExpandPerNode(ToolCallRequest call)
     {
         if (call.Tool is not ("get_storage_content" or "get_storage_usage") || call.Arguments.ContainsKey("node"))
@@ -146,26 +146,35 @@ internal sealed class RuleBasedChatClient(
             return [call];
         }
 
-        var localStorages = GetViews(clusters)
-            .Where(c => call.Arguments["cluster"] is not { } clusterKey || $"{clusterKey}" == c.Key)
-            .SelectMany(c => c.Storages)
-            .Where(s =>
-                s is { Missing: false, Shared: false, Status: StorageStatus.Available, Node: not null }
-                && s.Name == $"{call.Arguments["storage"]}"
-            )
-            .Take(8)
-            .ToList();
-        return localStorages.Count < 2
-            ? [call]
-            : localStorages.Select(s => new ToolCallRequest(
-                call.Tool,
-                new(
-                    call.Arguments.DeepClone()
-                        .AsObject()
-                        .Append(new("node", s.Node))
-                        .Select(a => KeyValuePair.Create(a.Key, a.Value?.DeepClone()))
-                )
-            ));
+        var views = GetViews(clusters);
+        var storages =
+            from view in views
+            where call.Arguments["cluster"] is not { } clusterKey || $"{clusterKey}" == view.Key
+            from storage in view.Storages
+            where storage is { Missing: false, Status: StorageStatus.Available }
+            where storage.Name == $"{call.Arguments["storage"]}"
+            select (Cluster: view.Key, Node: storage.Shared ? null : storage.Node);
+        var places = storages.Distinct().Take(8).ToList();
+        return places.Count < 2 ? [call] : places.Select(CreateCall);
+
+        ToolCallRequest CreateCall((string Cluster, string? Node) place)
+        {
+            var arguments = (JsonObject)call.Arguments.DeepClone();
+            if (place.Node is not null)
+            {
+                arguments["node"] = place.Node;
+            }
+
+            if (views.Count > 1)
+            {
+                arguments["cluster"] = place.Cluster;
+            }
+
+            return call with
+            {
+                Arguments = arguments,
+            };
+        }
     }
 
     private static ChatResponseUpdate CreateToolCalls(Intent.ToolCalls calls) =>

@@ -78,7 +78,12 @@ internal sealed class EventTools(
             .Items.Where(row => row.Text is not EventVisibility.HiddenSummary)
             .ToList();
         var activities = rows.Take(Math.Min(limit, MaxActivities))
-            .Select(row => new EventActivity(row.At, row.Text, row.Severity > Severity.Info ? row.Note : null))
+            .Select(row => new EventActivity(
+                row.At,
+                row.Text,
+                row.Severity > Severity.Info ? row.Note : null,
+                row.Cluster
+            ))
             .ToList();
         return new(
             [
@@ -155,7 +160,7 @@ public sealed record EventListResult(
     int ActivitiesNotShown
 );
 
-public sealed record EventActivity(DateTimeOffset At, string Text, string? Problem);
+public sealed record EventActivity(DateTimeOffset At, string Text, string? Problem, string? Cluster);
 
 public sealed record EventListItem(
     long Id,

@@ -39,6 +39,30 @@ public sealed class ClusterMentionTests
     }
 
     [Theory]
+    [InlineData("Backup", "backup status", "get_backups", null)]
+    [InlineData("Backup", "list the storage in backup", "get_storage", "branch-2")]
+    [InlineData("Home", "who is home", "get_who_is_home", null)]
+    [InlineData("Home", "list the vms at home", "get_vms", "branch-2")]
+    [InlineData("Prod", "list the vms tagged prod", "get_vms", null)]
+    [InlineData("Prod", "list the vms in prod", "get_vms", "branch-2")]
+    [InlineData("Tank", "how full is tank", "get_storage", null)]
+    [InlineData("Tank", "list the nodes of the tank cluster", "get_cluster_resources", "branch-2")]
+    public void A_name_with_another_meaning_limits_a_lookup_only_where_it_means_the_cluster(
+        string name,
+        string text,
+        string tool,
+        string? cluster
+    )
+    {
+        var other = Office with { Header = Office.Header with { Name = name } };
+
+        var intent = IntentParser.Parse(new Utterance(text, [Lab.Clusters[0], other]), DialogueContext.Empty, Lab.Now);
+
+        var call = Assert.Single(Assert.IsType<Intent.ToolCalls>(intent).Requests);
+        Assert.Equal((tool, cluster), (call.Tool, call.Arguments["cluster"]?.ToString()));
+    }
+
+    [Theory]
     [InlineData("start the office")]
     [InlineData("site office")]
     public void A_part_of_a_name_is_no_mention(string text) =>

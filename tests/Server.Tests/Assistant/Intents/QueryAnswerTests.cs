@@ -124,7 +124,12 @@ public sealed class QueryAnswerTests
         var calls = Resolve("why did the backup on pve2 fail today?");
         object[] tasks = [Task("a", "qmstart", 1), Task("b", "vzdump", 2), Task("c", "vzdump", 48)];
 
-        var lookup = TaskQuery.Continue(calls, [Result(calls.Requests[0].Tool, new { items = tasks })], Lab.Now);
+        var lookup = TaskQuery.Continue(
+            calls,
+            [Result(calls.Requests[0].Tool, new { items = tasks })],
+            DemoLab.Clusters,
+            Lab.Now
+        );
 
         Assert.Equal("pve2", calls.Requests[0].Arguments["node"]!.ToString());
         Assert.Equal("b", Assert.Single(lookup!.Requests).Arguments["upid"]!.ToString());

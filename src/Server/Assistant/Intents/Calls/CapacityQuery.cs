@@ -93,7 +93,7 @@ internal static class CapacityQuery
                 ? $"{othersSubject} does not fit on {DisplayFormat.List(nodes[false].Select(DescribeFit))}."
                 : null,
             nodes.Contains(null)
-                ? $"No data for {DisplayFormat.List(nodes[null].Select(r => r.ReadString("node") ?? ""))}."
+                ? $"No data for {DisplayFormat.List(nodes[null].Select(r => r.ReadString("node") + r.InCluster()))}."
                 : null,
             intent.Requests[0].Arguments.ContainsKey("disk_gib") ? null : "Disk space was not checked.",
         ];
@@ -111,9 +111,9 @@ internal static class CapacityQuery
         var free = known.Sum(GetFreeMemory);
         var list = nodes.Select(r =>
             GetFreeMemory(r) is { } bytes
-                ? $"{r.ReadString("name")} (online, CPU {DisplayFormat.Percent(r.ReadNumber("cpuFraction"))}, "
+                ? $"{r.ReadLabelledName()} (online, CPU {DisplayFormat.Percent(r.ReadNumber("cpuFraction"))}, "
                     + $"memory {DisplayFormat.Percent(r.ReadNumber("memoryFraction"))}, {DisplayFormat.Size(bytes)} free)"
-                : $"{r.ReadString("name")} ({r.ReadString("status")})"
+                : $"{r.ReadLabelledName()} ({r.ReadString("status")})"
         );
         var total =
             known.Count > 1
@@ -132,7 +132,7 @@ internal static class CapacityQuery
             node.ReadBoolean("fits") is true && node.ReadString("storage") is { } storage ? $"disk on {storage}" : null,
             .. node.ReadRows("problems").Concat(node.ReadRows("warnings")).Select(text => text.ToString()),
         ];
-        return $"{node.ReadString("node")} ({string.Join("; ", details.OfType<string>())})";
+        return $"{node.ReadString("node")}{node.InCluster()} ({string.Join("; ", details.OfType<string>())})";
     }
 
     /// <summary>A size is a disk size if "disk" or a synonym follows it.</summary>

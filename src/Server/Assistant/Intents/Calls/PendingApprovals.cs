@@ -28,7 +28,11 @@ internal static class PendingApprovals
     /// <summary>No tool lists other approval requests, because viewers may call every read tool.</summary>
     public static string Describe(JsonElement incidents)
     {
-        var fixes = incidents.ReadRows().Select(row => row.ReadString("proposal")).OfType<string>().ToList();
+        var fixes = incidents
+            .ReadRows()
+            .Select(row => row.ReadString("proposal") is { } fix ? row.PrefixCluster(fix) : null)
+            .OfType<string>()
+            .ToList();
         var listed = string.Join("; ", fixes.Take(MaxListed).Select(fix => PlainText.Shown(fix, 200).TrimEnd('.')));
         var more = fixes.Count > MaxListed ? $"; and {fixes.Count - MaxListed} more" : "";
         var scope = incidents.ReadNumber("notShown") > 0 ? $" among the newest {MaxIncidents} incidents" : "";

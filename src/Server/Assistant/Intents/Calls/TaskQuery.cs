@@ -36,7 +36,7 @@ internal static partial class TaskQuery
             : "";
         var tasks = Filter(focus, page);
         var list = tasks.Select(t =>
-            $"{t.ReadString("what")} on {t.ReadString("node")} {DisplayFormat.Ago(t.ReadTimestamp("startedAt"), now)} "
+            $"{t.ReadString("what")} on {t.ReadString("node")}{t.InCluster()} {DisplayFormat.Ago(t.ReadTimestamp("startedAt"), now)} "
             + $"({PlainText.Shown(t.ReadString("exitStatus") ?? t.ReadString("state") ?? "", 100)})"
         );
         return tasks.Count == 0
@@ -48,6 +48,7 @@ internal static partial class TaskQuery
     public static Intent.ToolCalls? Continue(
         Intent.ToolCalls intent,
         IReadOnlyList<ToolAnswer> answers,
+        IReadOnlyList<ClusterView> clusters,
         DateTimeOffset now
     )
     {
@@ -80,12 +81,12 @@ internal static partial class TaskQuery
                 "get_task_log",
                 new() { ["upid"] = t.ReadString("upid"), ["cluster"] = t.ReadString("cluster") }
             ));
+        var formatter = new ResponseFormatter(intent with { Preamble = null }, now) { Clusters = clusters };
         return intent with
         {
             Requests = [.. logs],
             Topic = Topic.FailureCause,
-            Preamble =
-                $"{intent.Preamble} {new ResponseFormatter(intent with { Preamble = null }, now).Format(answers)}".TrimStart(),
+            Preamble = $"{intent.Preamble} {formatter.Format(answers)}".TrimStart(),
         };
     }
 

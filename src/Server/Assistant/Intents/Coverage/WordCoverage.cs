@@ -90,11 +90,10 @@ internal sealed partial class WordCoverage
             message.Clusters.Any(c =>
                 ClusterMention.Find(message.Tokenized, c, message.Clusters)?.ContainsWord(message.Tokenized, word)
                     is true
-                // A read without a cluster argument covers all clusters.
+                // A read without a target covers all clusters. Only ClusterScope can limit it.
                 && (
                     message.Clusters.Count == 1
-                    || usage?.IsValue(c.Key) is true
-                    || calls is { Action: null, Target: null }
+                    || usage?.IsValue(c.Key) is true && calls is not { Action: null, Target: null }
                 )
             );
     }

@@ -26,7 +26,7 @@ internal sealed class ActivityFormatter(Intent.ToolCalls intent, DateTimeOffset 
                 ? ""
                 : $" ({PlainText.Shown(row.ReadString("exitStatus") ?? row.ReadString("state") ?? "", 100)})";
             var age = DisplayFormat.Ago(row.ReadTimestamp("startedAt"), now);
-            return $"{row.ReadString("what")} on {row.ReadString("node")} {age}{status}";
+            return $"{row.ReadString("what")} on {row.ReadString("node")}{row.InCluster()} {age}{status}";
         }
     }
 
@@ -60,7 +60,7 @@ internal sealed class ActivityFormatter(Intent.ToolCalls intent, DateTimeOffset 
         return $"{heading}\n{string.Join('\n', rows.Select(FormatActivity))}{ending}";
 
         string FormatActivity(JsonElement row) =>
-            $"- {DisplayFormat.Capitalize(DisplayFormat.Ago(row.ReadTimestamp("at"), now))}: "
+            $"- {DisplayFormat.Capitalize(DisplayFormat.Ago(row.ReadTimestamp("at"), now))}{row.InCluster()}: "
             + PlainText.Shown($"{row.ReadString("text")} {row.ReadString("problem")}".TrimEnd(), 300);
     }
 }

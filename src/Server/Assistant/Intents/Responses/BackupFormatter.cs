@@ -79,7 +79,7 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
             var days => $" from the last {days} days",
         };
         var names = DisplayFormat.List(
-            without.Select(w => w.ReadString("name") ?? $"{w.ReadNumber("vmid")}"),
+            without.Select(w => (w.ReadString("name") ?? $"{w.ReadNumber("vmid")}") + w.InCluster()),
             MaxNames,
             withoutBackupCount - without.Count
         );
@@ -121,7 +121,7 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
             from text in ProblemTexts
             let names = problems
                 .Where(problem => HasVerdict(problem, text.Verdict))
-                .Select(problem => $"{problem.ReadString("name")} ({problem.ReadString("vmid")})")
+                .Select(problem => $"{problem.ReadString("name")} ({problem.ReadString("vmid")}){problem.InCluster()}")
                 .ToList()
             where names.Count > 0
             select $" {text.Heading} {DisplayFormat.List(names, MaxNames)}.";

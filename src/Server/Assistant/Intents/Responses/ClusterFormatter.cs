@@ -29,7 +29,7 @@ internal sealed class ClusterFormatter(Intent.ToolCalls intent)
                 .Select(n => $"{n.Name} was {n.Value}")
                 .ToList()
             : [];
-        return $"At {result.ReadTimestamp("at"):u} "
+        return $"At {result.ReadTimestamp("at"):u}{result.InCluster()} "
             + $"{(nodes.Count == 0 ? "all nodes were online" : DisplayFormat.List(nodes))}"
             + $"{(result.ReadBoolean("quorate") is false ? ", without quorum" : "")}; "
             + $"guests: {counts}.{(result.ReadRows("gaps") is { Count: > 0 } gaps ? $" {string.Join(' ', gaps.Select(g => g.GetString()))}" : "")}";
@@ -37,7 +37,9 @@ internal sealed class ClusterFormatter(Intent.ToolCalls intent)
 
     private string DescribeCluster(JsonElement result)
     {
-        var name = result.ReadString("name") ?? result.ReadString("cluster");
+        var name = result.ReadString(ClusterLabels.Property)
+            ?? result.ReadString("name")
+            ?? result.ReadString("cluster");
         if (result.ReadTimestamp("observedAt") is null)
         {
             return $"There is no data from {name} yet{(result.ReadString("trouble") is { } error ? $": {error}" : "")}.";

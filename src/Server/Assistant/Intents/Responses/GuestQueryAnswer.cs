@@ -2,11 +2,12 @@ using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
 /// <summary>Writes the answer to a <see cref="GuestQuery"/> from the tool results.</summary>
-internal sealed class GuestQueryAnswer(GuestQuery query, DateTimeOffset now)
+internal sealed class GuestQueryAnswer(GuestQuery query, IReadOnlyList<ClusterView> clusters, DateTimeOffset now)
 {
     private const int MaxListed = 32;
     private const int MaxListedNodes = 12;
@@ -21,7 +22,14 @@ internal sealed class GuestQueryAnswer(GuestQuery query, DateTimeOffset now)
         }
 
         var results = query.ToolPerGuest is null ? FindRows(answers) : answers.Select(GetResult);
-        var all = query.Guests.Zip(results, (g, result) => (g.Guest.Name, Result: result)).ToList();
+        var labelsGuests =
+            query.Property is not GuestProperty.Node && query.Guests.DistinctBy(g => g.Cluster).Count() > 1;
+        var names = query.Guests.Select(g =>
+            labelsGuests && ClusterLabels.Find(clusters, g.Cluster) is { } label
+                ? $"{g.Guest.Name} in {label}"
+                : g.Guest.Name
+        );
+        var all = names.Zip(results, (name, result) => (Name: name, Result: result)).ToList();
         var available = all.Where(g => g.Result is not null).Select(g => (g.Name, g.Result!.Value)).ToList();
         var unavailable = all.Where(g => g.Result is null).Select(g => g.Name).ToList();
         var note = unavailable.Count == 0 ? "" : $"Could not read {DisplayFormat.List(unavailable)}.";
@@ -70,7 +78,7 @@ internal sealed class GuestQueryAnswer(GuestQuery query, DateTimeOffset now)
     private string DescribeByNode(List<(string Name, JsonElement Result)> guests)
     {
         var nodes = guests
-            .GroupBy(g => g.Result.ReadString("node"))
+            .GroupBy(g => g.Result.ReadString("node") + g.Result.InCluster())
             .OrderByDescending(node => node.Count())
             .Select(node => $"{node.Key} has {node.Count()} ({Join(node, null)})");
         var list = nodes.ToList();

@@ -77,7 +77,7 @@ internal sealed class ProblemFormatter(Intent.ToolCalls intent)
             _ => "",
         };
         var cause = problem.ReadString("cause") is { } text ? $" Likely cause: {DisplayFormat.Sentence(text)}" : "";
-        return $"{DisplayFormat.Sentence(problem.ReadString("summary"))}{cause}{next}";
+        return problem.PrefixCluster($"{DisplayFormat.Sentence(problem.ReadString("summary"))}{cause}{next}");
     }
 
     private static string? DescribeAlerts(JsonElement page, List<JsonElement> rootAlerts, bool hasOpenIncidents)
@@ -95,7 +95,7 @@ internal sealed class ProblemFormatter(Intent.ToolCalls intent)
         IReadOnlyList<JsonElement> candidates = rootAlerts.Count > 0 ? rootAlerts : page.ReadRows();
         var listed = candidates
             .Take(DisplayFormat.MaxListedProblems)
-            .Select(a => DisplayFormat.Sentence(a.ReadString("summary")))
+            .Select(a => a.PrefixCluster(DisplayFormat.Sentence(a.ReadString("summary"))))
             .ToList();
         var more = count > listed.Count ? $" And {count - listed.Count} more." : "";
         return $"{heading}: {string.Join(' ', listed)}{more}";
@@ -103,7 +103,7 @@ internal sealed class ProblemFormatter(Intent.ToolCalls intent)
 
     private static string DescribeIncident(JsonElement incident)
     {
-        var name = incident.ReadString("name");
+        var name = incident.ReadLabelledName();
         return incident.ReadString("state")?.ToLowerInvariant() switch
         {
             // A user with a scope gets neither the proposal nor the reason.

@@ -87,7 +87,7 @@ internal sealed class RankingFormatter(Intent.ToolCalls intent)
                     : $"Nothing uses {condition}; the highest usage is {FormatUsage(rows.MaxBy(GetSortValue))}.";
             }
 
-            var names = DisplayFormat.List(matching.Select(r => $"{r.ReadString("name")} with {FormatUsage(r)}"));
+            var names = DisplayFormat.List(matching.Select(r => $"{r.ReadLabelledName()} with {FormatUsage(r)}"));
             return $"{names} {(matching.Count == 1 ? "uses" : "use")} {condition}.";
         }
 
@@ -101,8 +101,8 @@ internal sealed class RankingFormatter(Intent.ToolCalls intent)
             {
                 var others = free.Skip(1)
                     .Take(3)
-                    .Select(r => $"{r.ReadString("name")} with {DisplayFormat.Size(GetFreeMemory(r))}");
-                return $"{free[0].ReadString("name")} has the most memory free: {DisplayFormat.Size(GetFreeMemory(free[0]))}."
+                    .Select(r => $"{r.ReadLabelledName()} with {DisplayFormat.Size(GetFreeMemory(r))}");
+                return $"{free[0].ReadLabelledName()} has the most memory free: {DisplayFormat.Size(GetFreeMemory(free[0]))}."
                     + (free.Count > 1 ? $" Next: {DisplayFormat.List(others)}." : "");
             }
         }
@@ -110,9 +110,9 @@ internal sealed class RankingFormatter(Intent.ToolCalls intent)
         var runnersUp = sorted
             .Skip(1)
             .Take((focus.MaxResults ?? 4) - 1)
-            .Select(r => $"{r.ReadString("name")} with {FormatUsage(r)}")
+            .Select(r => $"{r.ReadLabelledName()} with {FormatUsage(r)}")
             .ToList();
-        return $"{first.ReadString("name")} {(focus.Measure is Topic.Disks ? "has" : "uses")} the "
+        return $"{first.ReadLabelledName()} {(focus.Measure is Topic.Disks ? "has" : "uses")} the "
             + $"{(focus.LowestFirst ? "least" : "most")} {metricName}{(focus.Node is { } node ? $" on {node}" : "")}: "
             + $"{FormatUsage(first)}{(rows.Count > 1 ? "" : "; nothing else runs there")}."
             + (runnersUp.Count > 0 ? $" Next: {DisplayFormat.List(runnersUp)}." : "");

@@ -46,7 +46,7 @@ internal sealed class ResourceListFormatter(Intent.ToolCalls intent)
         return $"{DisplayFormat.Capitalize(DisplayFormat.Pluralize(total, noun))}: {names}.{result.DescribeUnavailable()}";
 
         static string FormatResource(JsonElement row) =>
-            row.ReadString("name")
+            row.ReadLabelledName()
             + (row.ReadString("status") is { } status and not ("available" or "online") ? $" ({status})" : "");
     }
 
@@ -86,7 +86,7 @@ internal sealed class ResourceListFormatter(Intent.ToolCalls intent)
 
         string FormatGuest(JsonElement row)
         {
-            var name = row.ReadString("name") ?? "";
+            var name = row.ReadLabelledName();
             if (
                 intent.Focus.Templates.Any(t =>
                     t.Cluster == row.ReadString("cluster") && t.Guest.Vmid == row.ReadNumber("vmid")
@@ -114,7 +114,7 @@ internal sealed class ResourceListFormatter(Intent.ToolCalls intent)
             var kind = row.ReadString("kind");
             var id = kind is "guest" ? $" {row.ReadString("id")}" : "";
             var location = kind is not "node" && row.ReadString("node") is { } node ? $" on {node}" : "";
-            return $"{row.ReadString("name")} ({kind}{id}{location})";
+            return $"{row.ReadString("name")} ({kind}{id}{location}{row.InCluster()})";
         }
     }
 }

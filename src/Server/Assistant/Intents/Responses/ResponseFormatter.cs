@@ -12,7 +12,7 @@ namespace Jarvis.Server.Assistant.Intents.Responses;
 /// <summary>Turns tool results into a short chat answer that starts with the fact that the user asked for.</summary>
 internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset now)
 {
-    /// <summary>Used to name the guests of an action that the message did not mention.</summary>
+    /// <summary>Used to name clusters, and the guests of an action that the message did not mention.</summary>
     public IReadOnlyList<ClusterView> Clusters { get; init; } = [];
 
     /// <summary>Formats the answer. The tool results must be in the order of the calls.</summary>
@@ -23,9 +23,24 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
             return DescribeParts(answers);
         }
 
+        return (intent.Target is null ? GetClusterHeading(intent) : "") + Describe(answers);
+    }
+
+    private string Describe(IReadOnlyList<ToolAnswer> answers)
+    {
+        if (intent.Action is null && Clusters.Count > 1 && FindOnlyCluster(intent) is null)
+        {
+            answers =
+            [
+                .. answers.Select(
+                    (a, i) => ClusterLabels.AddToRows(a, intent.Requests.ElementAtOrDefault(i), Clusters)
+                ),
+            ];
+        }
+
         if (intent.Focus.Query is { } query)
         {
-            return new GuestQueryAnswer(query, now).Describe(answers);
+            return new GuestQueryAnswer(query, Clusters, now).Describe(answers);
         }
 
         var text = new StringBuilder();
@@ -87,16 +102,41 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
 
     private string DescribeParts(IReadOnlyList<ToolAnswer> answers)
     {
-        var texts = new List<string>();
+        var texts = new List<(string Heading, string Text)>();
+        var needsHeadings = intent.Target is null || FindOnlyCluster(intent) is null;
         var offset = 0;
         foreach (var part in intent.Parts)
         {
-            texts.Add(new ResponseFormatter(part, now).Format([.. answers.Skip(offset).Take(part.Requests.Count)]));
+            var formatter = new ResponseFormatter(part, now) { Clusters = Clusters };
+            List<ToolAnswer> own = [.. answers.Skip(offset).Take(part.Requests.Count)];
+            texts.Add(
+                part.Parts.Count > 0
+                    ? ("", formatter.DescribeParts(own))
+                    : (needsHeadings ? GetClusterHeading(part) : "", formatter.Describe(own))
+            );
             offset += part.Requests.Count;
         }
 
-        return string.Join(' ', texts.Distinct(StringComparer.Ordinal));
+        texts = [.. texts.Distinct()];
+        return string.Join(
+            ' ',
+            texts.Select((t, i) => i > 0 && texts[i - 1].Heading == t.Heading ? t.Text : t.Heading + t.Text)
+        );
     }
+
+    /// <summary>Returns the key of the cluster to which all calls are limited, or null.</summary>
+    private static string? FindOnlyCluster(Intent.ToolCalls calls) =>
+        calls.Requests.Select(call => call.Arguments["cluster"]?.ToString()).Distinct().ToList() is [var key]
+            ? key
+            : null;
+
+    // A cluster's status already has its name.
+    private string GetClusterHeading(Intent.ToolCalls calls) =>
+        Clusters.Count > 1
+        && calls is { Action: null, Requests: [{ Tool: not "get_cluster_status" }, ..] }
+        && ClusterLabels.Find(Clusters, FindOnlyCluster(calls)) is { } label
+            ? $"In {label}: "
+            : "";
 
     public static string DescribeReadFailure(ToolAnswer answer) =>
         answer.Status switch

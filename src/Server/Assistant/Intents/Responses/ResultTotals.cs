@@ -34,7 +34,7 @@ internal static class ResultTotals
     {
         var names = result
             .ReadRows()
-            .ToLookup(row => row.ReadString("status") ?? "unknown", row => row.ReadString("name") ?? "");
+            .ToLookup(row => row.ReadString("status") ?? "unknown", row => row.ReadLabelledName());
         return DisplayFormat.List(result.CountByStatus().OrderByDescending(total => total.Value).Select(Describe));
 
         string Describe(KeyValuePair<string, int> total)

@@ -17,7 +17,7 @@ internal static class ScheduleFormatter
                 (isPaused || row.ReadTimestamp("nextRunAt") is not null)
                 && Covers(target, row.ReadString("cluster"), targets)
             let timing = $"{row.ReadString("description")} ({row.ReadString("timeZone")}{(isPaused ? ", paused" : "")})"
-            select Describe(row.ReadString("tool")!, targets, timing);
+            select row.PrefixCluster(Describe(row.ReadString("tool")!, targets, timing));
         var list = string.Join("; ", schedules);
         var scope = target is null ? "" : $" for {target.Guest?.DisplayName ?? target.Called}";
         return list.Length == 0

@@ -38,7 +38,7 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
                 .Select(r =>
                     $"{(r.ReadString("volume") ?? "").Split('/')[^1]} ({DisplayFormat.Size(r.ReadNumber("sizeBytes"))})"
                 );
-            return $"On {result.ReadString("storage")}: {DisplayFormat.List(volumes, DisplayFormat.MaxListed, result.CountOmittedRows())}."
+            return $"On {result.ReadString("storage")}{result.InCluster()}: {DisplayFormat.List(volumes, DisplayFormat.MaxListed, result.CountOmittedRows())}."
                 + (result.ReadString("partial") is { } partial ? $" {partial}" : "");
         }
     }
@@ -57,8 +57,8 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
         string?[] sentences =
         [
             uses.Contains(false)
-                ? $"The largest uses of {result.ReadString("storage")}: {DisplayFormat.List(largest, DisplayFormat.MaxListed, (int)(result.ReadNumber("notShown") ?? 0))}."
-                : $"Proxmox lists no volumes on {result.ReadString("storage")}.",
+                ? $"The largest uses of {result.ReadString("storage")}{result.InCluster()}: {DisplayFormat.List(largest, DisplayFormat.MaxListed, (int)(result.ReadNumber("notShown") ?? 0))}."
+                : $"Proxmox lists no volumes on {result.ReadString("storage")}{result.InCluster()}.",
             uses.Contains(true) ? $"Snapshots: {DisplayFormat.List(snapshots, DisplayFormat.MaxListed)}." : null,
             .. result.ReadRows("notes").Concat(result.ReadRows("advice")).Select(text => text.ToString()),
         ];
@@ -140,5 +140,5 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
         row.ReadNumber("usedBytes") / row.ReadNumber("totalBytes");
 
     private static string FormatStorageName(JsonElement row) =>
-        row.ReadString("node") is { } node ? $"{row.ReadString("name")} on {node}" : row.ReadString("name") ?? "";
+        row.ReadString("name") + (row.ReadString("node") is { } node ? $" on {node}" : "") + row.InCluster();
 }

@@ -57,6 +57,15 @@ internal sealed class QueryRepeater(QueryContext context)
                 return null;
             }
 
+            if (
+                mention is not null
+                && arguments["cluster"]?.ToString() is { } cluster
+                && mention.Or.Prepend(mention).All(m => m.Cluster != cluster)
+            )
+            {
+                arguments["cluster"] = mention.Cluster;
+            }
+
             if (tool is "get_events" && QuantityParser.ParsePeriodStart(context.Input, context.Now) is { } from)
             {
                 arguments.Remove("to");

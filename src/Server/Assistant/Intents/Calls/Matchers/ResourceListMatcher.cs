@@ -35,7 +35,7 @@ internal sealed class ResourceListMatcher(QueryContext context)
             TokenizedText
                 .Parse(context.Input.Text)
                 .Words.Skip(1)
-                .Where(w => !Vocabulary.IsStopWord(w) && !SearchNoiseWords.Contains(w))
+                .Where(w => !Vocabulary.IsStopWord(w) && !SearchNoiseWords.Contains(w) && w is not "cluster")
         );
         return query.Length is > 0 and <= 100
             ? QueryContext.BuildRead("find_resource", Topic.SearchResults, null, new() { ["query"] = query })

@@ -1,0 +1,142 @@
+using System.Text.Json.Nodes;
+using Jarvis.Server.Assistant.Intents.Calls;
+using Jarvis.Server.Assistant.Intents.Coverage;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Assistant.Intents.Parsing;
+
+/// <summary>
+/// Limits a lookup to the clusters that its message names. The message is interpreted once for each of them, as if no
+/// other cluster existed, so that the matchers need no knowledge of clusters.
+/// </summary>
+internal sealed class ClusterScope
+{
+    private const string Noun = "cluster";
+
+    private readonly Utterance _message;
+    private readonly List<(ClusterView Cluster, ClusterMention Name)> _names = [];
+
+    public ClusterScope(Utterance message)
+    {
+        _message = message;
+        foreach (var cluster in message.Clusters.Count > 1 ? message.Clusters : [])
+        {
+            if (ClusterMention.Find(message.Tokenized, cluster, message.Clusters) is { } name && MeansCluster(name))
+            {
+                _names.Add((cluster, name));
+            }
+        }
+    }
+
+    /// <summary>The clusters that the message names. Empty if only one cluster exists.</summary>
+    public IReadOnlyList<ClusterView> Clusters => [.. _names.Select(n => n.Cluster)];
+
+    /// <summary>Returns null if the message names no cluster, or is no lookup that can be limited to one.</summary>
+    public Intent.ToolCalls? ResolveRead(DialogueContext context, Func<Utterance, DialogueContext, Intent> resolve)
+    {
+        if (_names.Count == 0 || _message.Tokenized.IsTooLong)
+        {
+            return null;
+        }
+
+        var text = ReplaceNames();
+        var reads = new List<Intent.ToolCalls>();
+        foreach (var cluster in Clusters)
+        {
+            var message = new Utterance(text, [cluster]) { Lexicon = _message.Lexicon, TimeZone = _message.TimeZone };
+            var intent = FindRepeatedRead(message, context) ?? resolve(message, Limit(context, cluster.Key));
+            if (intent is not Intent.ToolCalls read || !IsClusterRead(read))
+            {
+                return null;
+            }
+
+            reads.Add(Limit(read, cluster.Key));
+        }
+
+        if (reads is not [var only])
+        {
+            return ReadCandidates.Combine([.. reads.SelectMany(read => read.Parts.Count > 0 ? read.Parts : [read])]);
+        }
+
+        // The template keeps the cluster's name, so that a follow-up stays in that cluster.
+        var tokens = Token.Split(_message, _message.NamedResources);
+        return (Intent.ToolCalls)FollowUpParser.AddTemplate(only with { Template = null }, _message, tokens);
+    }
+
+    /// <summary>Whether the intent only reads, with tools that take a cluster. A task's ID already identifies it.</summary>
+    private static bool IsClusterRead(Intent.ToolCalls calls) =>
+        calls is { Action: null, Topic: not (Topic.Home or Topic.Memories or Topic.TaskLog) }
+        && !calls.ExtraFacets.Contains(Facets.Action);
+
+    // "And in the office?" repeats the previous lookup, unless that selected its guests from another cluster.
+    private static Intent.ToolCalls? FindRepeatedRead(Utterance message, DialogueContext context) =>
+        message.Tokenized.IsFollowUp
+        && message.Tokenized.Words.All(word => word is Noun or "the" or "and" || IsPreposition(word))
+        && context.LastRead is { Target: null, Focus.GuestIds: null } previous
+        && previous.Requests.DistinctBy(call => call.Tool).Count() == previous.Requests.Count
+            ? previous
+            : null;
+
+    private static bool IsPreposition(string? word) => word is "in" or "on" or "at" or "of" or "for" or "from";
+
+    private static DialogueContext Limit(DialogueContext context, string cluster) =>
+        context with
+        {
+            Target = context.Target?.Cluster == cluster ? context.Target : null,
+            OtherTargets = [.. context.OtherTargets.Where(target => target.Cluster == cluster)],
+            PreviousTarget = context.PreviousTarget?.Cluster == cluster ? context.PreviousTarget : null,
+            LastRead = context.LastRead?.Target?.Cluster == cluster ? context.LastRead : null,
+            Proposal = null,
+        };
+
+    private static Intent.ToolCalls Limit(Intent.ToolCalls read, string cluster) =>
+        read with
+        {
+            Requests = [.. read.Requests.Select(call => Limit(call, cluster))],
+            Parts = [.. read.Parts.Select(part => Limit(part, cluster))],
+        };
+
+    private static ToolCallRequest Limit(ToolCallRequest call, string cluster)
+    {
+        var arguments = (JsonObject)call.Arguments.DeepClone();
+        arguments["cluster"] = cluster;
+        return call with { Arguments = arguments };
+    }
+
+    // A cluster can have the name of a resource or of a topic, such as "backup". The words around it then decide.
+    private bool MeansCluster(ClusterMention name)
+    {
+        var words = _message.Tokenized.Words;
+        var end = name.At + name.Length;
+        if (words.ElementAtOrDefault(name.At - 1) is Noun || words.ElementAtOrDefault(end) is Noun)
+        {
+            return true;
+        }
+
+        var before = words.Take(name.At).LastOrDefault(word => word is not "the");
+        if (_message.NamedResources.FirstOrDefault(m => m.At <= name.At && end <= m.At + m.Length) is { } resource)
+        {
+            return before is "in" && resource.Length == name.Length && resource is { Tag: null, Pool: null };
+        }
+
+        return IsPreposition(before) || name.Length > 1 || !Vocabulary.IsCoreWord(words[name.At]);
+    }
+
+    /// <summary>Returns the message with the word "cluster" in place of each cluster's name.</summary>
+    private string ReplaceNames()
+    {
+        var tokens = new List<Token>();
+        foreach (var token in Token.Split(_message, []))
+        {
+            var isName = _names.Exists(n => n.Name.At <= token.Position && token.Position < n.Name.At + n.Name.Length);
+            var word = isName ? Noun : token.Text;
+            if (word is not Noun || tokens is not [.., { Text: Noun }])
+            {
+                tokens.Add(token with { Text = word });
+            }
+        }
+
+        var opener = _message.Tokenized.IsFollowUp ? "and " : "";
+        return opener + _message.WithTokens(tokens).Tokenized.Text;
+    }
+}
