@@ -135,6 +135,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
             unrecognized.Partial is Intent.Unrecognized
             && miss.Kind is MissKind.Words
             && message.NamedResources.Count == 0
+            && UnknownGuestId.Find(message) is null
             ? $"{reply} I am the built-in assistant, not a language model."
             : reply;
     }

@@ -58,6 +58,12 @@ internal sealed class CapabilityMatcher(
             return intent;
         }
 
+        // Any match would act on another guest, or take the ID for a value.
+        if (UnknownGuestId.Find(message) is not null)
+        {
+            return intent;
+        }
+
         var miss = intent as Intent.Unrecognized;
         var readings = MatchRequest.CreateReadings(message, context, homeNames, message.ToLocal(time.GetUtcNow()));
         var ranked = await RankAsync(readings, miss?.Partial as Intent.ToolCalls, cancellationToken);

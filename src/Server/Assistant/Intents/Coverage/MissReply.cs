@@ -109,6 +109,7 @@ internal sealed class MissReply
         return Kind switch
         {
             MissKind.HowTo => $"I cannot answer {Quote(_qualifier)}: advice needs a language model. {HelpHint}",
+            _ when UnknownGuestId.Find(_message) is { } id => $"I found no guest with ID {id}. {HelpHint}",
             MissKind.Time when isAction => $"I cannot schedule an action for {Quote(_qualifier)}, so nothing was done. "
                 + $"Give a time such as “at 3” or “every night at 2”. {instead}",
             MissKind.Condition when isAction =>

@@ -71,7 +71,7 @@ internal sealed partial record Token
     {
         if (QuantityParser.ParseNumber(word) is not null)
         {
-            return ["<number>"];
+            return Vmid().IsMatch(word) ? ["<number>", "<vmid>"] : ["<number>"];
         }
 
         if (Duration().IsMatch(word))
@@ -96,6 +96,9 @@ internal sealed partial record Token
 
         return lexicon.Contains(word) || lexicon.Contains(corrected) ? [] : ["<unknown>"];
     }
+
+    [GeneratedRegex(@"\A[1-9][0-9]{2,8}\z")]
+    private static partial Regex Vmid();
 
     [GeneratedRegex(@"\A[0-9]{1,3}(?:h|hrs?|d|w|mins?)\z")]
     private static partial Regex Duration();

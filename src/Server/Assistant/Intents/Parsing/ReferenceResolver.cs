@@ -15,6 +15,11 @@ internal static partial class ReferenceResolver
     {
         var input = message.Tokenized;
         var named = message.NamedResources;
+        if (UnknownGuestId.Find(message) is not null)
+        {
+            return named;
+        }
+
         if (
             named.Count == 0
             && input.IndexOf("the other") is >= 0 and var other
