@@ -23,6 +23,7 @@ internal static class AssistantSetup
             .AddSingleton<ChatOrchestrator>()
             .AddSingleton<ChatMessageInterpreter>()
             .AddSingleton<CapabilityMatcher>()
+            .AddSingleton<GuestUpdateOfferCheck>()
             .AddSingleton<DialogueContextStore>()
             .AddSingleton<GateTurnFactory>()
             .AddSingleton<HomeDeviceDirectory>()

@@ -37,6 +37,7 @@ internal sealed class ChatOrchestrator(
     ChatRunRegistry runs,
     ChatMessageInterpreter interpreter,
     CapabilityMatcher matcher,
+    GuestUpdateOfferCheck updateOffers,
     DialogueContextStore contexts,
     GateTurnFactory gateTurns,
     ProviderSelector providerSelector,
@@ -123,7 +124,8 @@ internal sealed class ChatOrchestrator(
             var builtInMessage = message with { Intent = VmUpdateOffer.Resolve(message.Utterance, message.Intent) };
             using var chatClient = new RuleBasedChatClient(
                 clusters,
-                token => matcher.ResolveAsync(builtInMessage, caller, token),
+                async token =>
+                    await updateOffers.ApplyAsync(await matcher.ResolveAsync(builtInMessage, caller, token), token),
                 message.Context,
                 time
             );

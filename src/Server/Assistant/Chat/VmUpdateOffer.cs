@@ -8,7 +8,7 @@ namespace Jarvis.Server.Assistant.Chat;
 /// <summary>Answers "update postgres" for a VM without a model. The parser only upgrades containers.</summary>
 internal static class VmUpdateOffer
 {
-    private const string Tool = "safe_update_guest";
+    public const string Tool = "safe_update_guest";
 
     /// <summary>Returns the offer, or <paramref name="parsed"/> if the message has another meaning.</summary>
     public static Intent Resolve(Utterance message, Intent parsed)

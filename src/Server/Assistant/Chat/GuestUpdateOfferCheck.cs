@@ -1,0 +1,68 @@
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Automation.GuestUpdates;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Assistant.Chat;
+
+/// <summary>Replaces the offer of a guest update with the cause, if the guest's configuration rules the update out.</summary>
+internal sealed class GuestUpdateOfferCheck(LiveClusters clusters, TargetResolver resolver)
+{
+    /// <summary>Returns any other intent unchanged.</summary>
+    public async Task<Intent> ApplyAsync(Intent intent, CancellationToken cancellationToken)
+    {
+        if (intent is not Intent.Suggestion { Offer.Tool: VmUpdateOffer.Tool } suggestion)
+        {
+            return intent;
+        }
+
+        if (FindGuest(suggestion.Offer) is not var (cluster, guest))
+        {
+            return intent;
+        }
+
+        return await FindObstacleAsync(cluster, guest, cancellationToken) is { } obstacle
+            ? new Intent.Suggestion($"Cannot update {guest.DisplayName}. {obstacle}") { Subject = suggestion.Subject }
+            : intent;
+    }
+
+    private (LiveCluster Cluster, GuestView Guest)? FindGuest(ChatProposal offer)
+    {
+        var key = offer.Args.ReadString("cluster");
+        var nameOrId = offer.Args.ReadString("guest");
+        var matches =
+            from cluster in clusters.All
+            where key is null || cluster.Key == key
+            from guest in cluster.Current.View.Guests
+            where !guest.Missing && (guest.Name == nameOrId || $"{guest.Vmid}" == nameOrId)
+            select (cluster, guest);
+        return matches.ToList() is [var match] ? match : null;
+    }
+
+    private async Task<string?> FindObstacleAsync(
+        LiveCluster cluster,
+        GuestView guest,
+        CancellationToken cancellationToken
+    )
+    {
+        var type = LookupService.GetApiGuestType(guest);
+        try
+        {
+            var config = await resolver.QueryAsync(
+                cluster,
+                $"config {guest.Vmid}",
+                client => client.GetGuestConfigAsync(guest.Node, type, guest.Vmid, CancellationToken.None),
+                cancellationToken
+            );
+            return GuestUpdatePlanner.FindCommandObstacle(resolver.CreateHandle(cluster, guest), config);
+        }
+        catch (ReadFailedException)
+        {
+            // The offer stands, because the update's plan reads the configuration again.
+            return null;
+        }
+    }
+}

@@ -1,0 +1,24 @@
+namespace Jarvis.Server.Tests.Assistant.Intents;
+
+public sealed class UnsupportedUpdateChatTests
+{
+    [Theory]
+    [InlineData("ostype", "win11", "It does not run Debian, Ubuntu, Alpine, Fedora, RHEL or a derivative.")]
+    [InlineData("agent", "0", "It has no guest agent. Install qemu-guest-agent and enable it in the VM's options.")]
+    public async Task An_update_that_cannot_run_is_not_offered(string setting, string value, string cause)
+    {
+        await using var rig = await BuiltInChat.StartAsync("Home Lab");
+        await rig.PutToProxmoxAsync("/nodes/pve3/qemu/105/config", (setting, value));
+
+        foreach (var message in (string[])["update spare", "safely update spare", "how is spare >> update packages"])
+        {
+            var answer = await rig.ChatAsync(message);
+
+            Assert.Equal($"Cannot update spare (105). {cause}", answer.Text);
+            Assert.Empty(answer.Proposals);
+        }
+
+        var offer = Assert.Single((await rig.ChatAsync("update db")).Proposals);
+        Assert.Equal("safe_update_guest", offer.GetProperty("tool").GetString());
+    }
+}
