@@ -57,7 +57,7 @@ internal sealed class BackupListTools(
         {
             if (storage is { } storageId && liveCluster.Current.View.Storages.All(s => s.Name != storageId.Value))
             {
-                throw new ReadFailedException($"{liveCluster.Key} has no storage {storageId}.");
+                throw new ReadFailedException($"{liveCluster.Entry.Name} has no storage {storageId}.");
             }
 
             var sources = await ReadAsync(liveCluster, guest, cancellationToken);

@@ -28,6 +28,11 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
 
     private string Describe(IReadOnlyList<ToolAnswer> answers)
     {
+        if (intent.Action is null)
+        {
+            answers = [.. answers.Select(answer => ReadErrorText.Rewrite(answer, Clusters))];
+        }
+
         if (intent.Action is null && Clusters.Count > 1 && FindOnlyCluster(intent) is null)
         {
             answers =
@@ -143,7 +148,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
         {
             ToolStatus.Refused => $"I was not allowed to look that up: {answer.Text}",
             ToolStatus.Running => "The lookup is still running.",
-            _ => $"The lookup failed: {answer.Text}",
+            _ => $"The lookup failed: {ReadErrorText.Simplify(answer.Text ?? "")}",
         };
 
     private string DescribeReadResults(List<ToolAnswer> answers)
