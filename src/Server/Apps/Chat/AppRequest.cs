@@ -88,10 +88,10 @@ internal sealed partial record AppRequest(
     )]
     private static partial Regex StatusPattern { get; }
 
-    /// <summary>Returns null if the message has none of the known forms.</summary>
+    /// <summary>Returns null if the message has none of the known forms, or if its cluster is ambiguous.</summary>
     public static AppRequest? Parse(Utterance message)
     {
-        if (message.Tokenized.IsTooLong)
+        if (message.Tokenized.IsTooLong || new ClusterScope(message).AskForKey() is not null)
         {
             return null;
         }
@@ -100,7 +100,9 @@ internal sealed partial record AppRequest(
         var guest = message.NamedResources.LastOrDefault(name =>
             name.Guest is not null && RemovePlace(words, name.At, name.Length)
         );
-        var cluster = message.Clusters.FirstOrDefault(view =>
+        // Of clusters with the same name, the one that has the guest is meant.
+        var candidates = message.Clusters.OrderBy(view => guest is not null && guest.Cluster != view.Key);
+        var cluster = candidates.FirstOrDefault(view =>
             ClusterMention.Find(message.Tokenized, view, message.Clusters) is { } name
             && RemovePlace(words, name.At, name.Length)
         );

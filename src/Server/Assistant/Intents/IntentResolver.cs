@@ -56,6 +56,11 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
         var mentions = referents ?? [];
         var reads = new ReadCandidates(message, mentions, now);
         var intent = reads.Refine(IntentParser.Interpret(message, referents, context, now, homeNames));
+        if (IsClusterAction(intent) && new ClusterScope(message).AskForKey() is { } question)
+        {
+            return question;
+        }
+
         if (WordCoverage.IsExempt(intent))
         {
             return intent;
@@ -314,6 +319,10 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
 
         return ReadCandidates.Combine(parts);
     }
+
+    private static bool IsClusterAction(Intent intent) =>
+        (intent as Intent.ToolCalls ?? (intent as Intent.Hypothetical)?.Proposal) is { Action: not null } action
+        && action.Requests.Any(call => call.Arguments.ContainsKey("cluster"));
 
     // "Thanks" and "yes" do not change the subject.
     private static Mention? FindSubject(Utterance message, IReadOnlyList<Mention> mentions, DialogueContext context)

@@ -64,6 +64,11 @@ internal sealed class CapabilityMatcher(
             return intent;
         }
 
+        if (new ClusterScope(message).AskForKey() is { } question)
+        {
+            return question;
+        }
+
         var miss = intent as Intent.Unrecognized;
         var readings = MatchRequest.CreateReadings(message, context, homeNames, message.ToLocal(time.GetUtcNow()));
         var ranked = await RankAsync(readings, miss?.Partial as Intent.ToolCalls, cancellationToken);

@@ -31,6 +31,27 @@ internal sealed class ClusterScope
     /// <summary>The clusters that the message names. Empty if only one cluster exists.</summary>
     public IReadOnlyList<ClusterView> Clusters => [.. _names.Select(n => n.Cluster)];
 
+    /// <summary>
+    /// Asks for a key if the message has a name that several clusters share, and the resources that it names exist in
+    /// more than one of them. Otherwise returns null.
+    /// </summary>
+    public Intent.DirectReply? AskForKey()
+    {
+        var shared = _names
+            .Where(n => _message.NamedResources.All(m => m.Or.Prepend(m).Any(o => o.Cluster == n.Cluster.Key)))
+            .GroupBy(n => n.Name, n => n.Cluster)
+            .FirstOrDefault(group => group.Count() > 1);
+        if (shared is null)
+        {
+            return null;
+        }
+
+        var keys = string.Join(" or ", shared.Select(cluster => cluster.Key));
+        return new(
+            $"Several clusters are named {shared.First().Header.Name}, so nothing was done. Ask again with the cluster's key: {keys}."
+        );
+    }
+
     /// <summary>Returns null if the message names no cluster, or is no lookup that can be limited to one.</summary>
     public Intent.ToolCalls? ResolveRead(DialogueContext context, Func<Utterance, DialogueContext, Intent> resolve)
     {

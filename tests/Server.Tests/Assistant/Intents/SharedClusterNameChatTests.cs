@@ -1,0 +1,59 @@
+using Jarvis.Server.Tests.Apps;
+
+namespace Jarvis.Server.Tests.Assistant.Intents;
+
+public sealed class SharedClusterNameChatTests
+{
+    [Fact]
+    public async Task An_action_in_a_name_that_two_clusters_share_asks_for_the_key()
+    {
+        await using var rig = await BuiltInChat.StartAsync("Twin", "Twin");
+        string[] messages =
+        [
+            "snapshot all vms tagged prod in twin",
+            "start spare in twin",
+            "reboot pve1 in twin",
+            "put db on vlan 20 in twin",
+        ];
+
+        foreach (var message in messages)
+        {
+            var answer = await rig.ChatAsync(message);
+
+            Assert.Equal(
+                "Several clusters are named Twin, so nothing was done. Ask again with the cluster's key: lab1 or lab2.",
+                answer.Text
+            );
+            Assert.Empty(answer.Tools);
+            Assert.Empty(answer.Proposals);
+        }
+
+        Assert.Equal(
+            "In Twin (lab1): 5 VMs, 3 running. In Twin (lab2): 5 VMs, 3 running.",
+            (await rig.ChatAsync("how many vms are in twin?")).Text
+        );
+        var call = Assert.Single((await rig.ChatAsync("start spare in lab2")).Tools);
+        Assert.Equal("""{"guest":"spare","cluster":"lab2"}""", call.GetProperty("args").GetRawText());
+    }
+
+    [Fact]
+    public async Task An_app_in_a_name_that_two_clusters_share_is_not_restarted_in_the_first()
+    {
+        await using var rig = await BuiltInChat.StartAsync("Twin", "Twin");
+        foreach (var cluster in rig.Cluster.Clusters.All)
+        {
+            var body = new { enabled = true, cluster = cluster.Key };
+            using var response = await rig.Cluster.RequestAsync(HttpMethod.Put, "/api/apps/settings", body);
+            response.EnsureSuccessStatusCode();
+        }
+
+        await rig.WaitForAppsAsync(list => list.Items.Count(app => app.Name == "gitea") == 2);
+
+        var answer = await rig.ChatAsync("restart gitea in twin");
+
+        Assert.Empty(answer.Tools);
+        Assert.EndsWith("the cluster's key: lab1 or lab2.", answer.Text, StringComparison.Ordinal);
+        var chosen = await rig.ChatAsync("restart gitea in lab2");
+        Assert.Equal("lab2", Assert.Single(chosen.Tools).GetProperty("args").GetProperty("cluster").GetString());
+    }
+}
