@@ -1,15 +1,11 @@
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Responses;
-using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Assistant.Chat;
 
 /// <summary>Replaces the offer of a guest update with the cause, if the guest's configuration rules the update out.</summary>
-internal sealed class GuestUpdateOfferCheck(LiveClusters clusters, TargetResolver resolver)
+internal sealed class GuestUpdateOfferCheck(LiveClusters clusters, IGuestUpdateObstacles obstacles)
 {
     /// <summary>Returns any other intent unchanged.</summary>
     public async Task<Intent> ApplyAsync(Intent intent, CancellationToken cancellationToken)
@@ -24,7 +20,7 @@ internal sealed class GuestUpdateOfferCheck(LiveClusters clusters, TargetResolve
             return intent;
         }
 
-        return await FindObstacleAsync(cluster, guest, cancellationToken) is { } obstacle
+        return await obstacles.FindAsync(cluster, guest, cancellationToken) is { } obstacle
             ? new Intent.Suggestion($"Cannot update {guest.DisplayName}. {obstacle}") { Subject = suggestion.Subject }
             : intent;
     }
@@ -40,29 +36,5 @@ internal sealed class GuestUpdateOfferCheck(LiveClusters clusters, TargetResolve
             where !guest.Missing && (guest.Name == nameOrId || $"{guest.Vmid}" == nameOrId)
             select (cluster, guest);
         return matches.ToList() is [var match] ? match : null;
-    }
-
-    private async Task<string?> FindObstacleAsync(
-        LiveCluster cluster,
-        GuestView guest,
-        CancellationToken cancellationToken
-    )
-    {
-        var type = LookupService.GetApiGuestType(guest);
-        try
-        {
-            var config = await resolver.QueryAsync(
-                cluster,
-                $"config {guest.Vmid}",
-                client => client.GetGuestConfigAsync(guest.Node, type, guest.Vmid, CancellationToken.None),
-                cancellationToken
-            );
-            return GuestUpdatePlanner.FindCommandObstacle(resolver.CreateHandle(cluster, guest), config);
-        }
-        catch (ReadFailedException)
-        {
-            // The offer stands, because the update's plan reads the configuration again.
-            return null;
-        }
     }
 }

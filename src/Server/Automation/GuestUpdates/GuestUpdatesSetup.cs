@@ -1,3 +1,4 @@
+using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Automation.GuestUpdates.Comparison;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Platform.Callers;
@@ -15,6 +16,7 @@ internal static class GuestUpdatesSetup
             .AddSingleton<GuestUpdateTracker>()
             .AddSingleton<GuestUpdateGuard>()
             .AddSingleton<GuestUpdatePlanner>()
+            .AddSingleton<IGuestUpdateObstacles, GuestUpdateObstacles>()
             .AddSingleton<GuestAptRunner>()
             .AddSingleton<GuestUpdateSteps>()
             .AddSingleton<GuestUpdater>()

@@ -1,0 +1,31 @@
+using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Automation.GuestUpdates;
+
+/// <summary>Applies the planner's rule for unsupported guests before the chat offers an update.</summary>
+internal sealed class GuestUpdateObstacles(TargetResolver resolver) : IGuestUpdateObstacles
+{
+    public async Task<string?> FindAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
+    {
+        var type = LookupService.GetApiGuestType(guest);
+        try
+        {
+            var config = await resolver.QueryAsync(
+                cluster,
+                $"config {guest.Vmid}",
+                client => client.GetGuestConfigAsync(guest.Node, type, guest.Vmid, CancellationToken.None),
+                cancellationToken
+            );
+            return GuestUpdatePlanner.FindCommandObstacle(resolver.CreateHandle(cluster, guest), config);
+        }
+        catch (ReadFailedException)
+        {
+            // The offer stands, because the update's plan reads the configuration again.
+            return null;
+        }
+    }
+}
