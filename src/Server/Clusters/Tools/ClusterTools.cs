@@ -220,7 +220,7 @@ public sealed record ClusterSummary(
             view.Header.ObservedAt,
             view.Header.Error,
             [.. view.Nodes.Select(n => new NodeSummary(n.Name, n.Status, n.Cpu, n.Memory, n.MaxMemory))],
-            view.Guests.Where(g => !g.Missing)
+            view.Guests.Where(g => !g.Missing && !g.Template)
                 .CountBy(g => g.Status.ToString().ToLowerInvariant())
                 .ToDictionary(c => c.Key, c => c.Value),
             [.. ListProblems(health)]

@@ -23,6 +23,12 @@ public sealed class InventoryToolsTests(SharedServers shared) : IClassFixture<Sh
             before.Values.Count(v => v.Contains(" running ", StringComparison.Ordinal)),
             status.GetProperty("guestsByStatus").GetProperty("running").GetInt32()
         );
+        var guests = rig.Cluster.Clusters.Find("lab1")!.Current.View.Guests;
+        Assert.Contains(guests, guest => guest.Template);
+        Assert.Equal(
+            guests.Count(guest => !guest.Template),
+            status.GetProperty("guestsByStatus").EnumerateObject().Sum(count => count.Value.GetInt32())
+        );
         Assert.Equal(
             ["pve1", "pve2", "pve3"],
             status.GetProperty("nodes").EnumerateArray().Select(n => n.GetProperty("name").GetString())
