@@ -14,7 +14,7 @@ internal static class VmUpdateOffer
     public static Intent Resolve(Utterance message, Intent parsed)
     {
         var isUnanswered = parsed is Intent.Unrecognized or Intent.DirectReply { IsDeadEnd: true };
-        var task = isUnanswered ? ScheduleIntentParser.ParseGuestTask(message) : null;
+        var task = isUnanswered ? ScheduleIntentParser.ParseGuestTask(new ClusterScope(message).RemovePlace()) : null;
         if (task is not { Requests: [{ Tool: Tool }], Target: { Guest: { } guest } target })
         {
             return parsed;

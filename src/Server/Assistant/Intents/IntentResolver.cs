@@ -56,7 +56,8 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
         var mentions = referents ?? [];
         var reads = new ReadCandidates(message, mentions, now);
         var intent = reads.Refine(IntentParser.Interpret(message, referents, context, now, homeNames));
-        if (IsClusterAction(intent) && new ClusterScope(message).AskForKey() is { } question)
+        var scope = IsClusterAction(intent) ? new ClusterScope(message) : null;
+        if ((scope?.AskForKey() ?? scope?.AskForGroupCluster(intent)) is { } question)
         {
             return question;
         }

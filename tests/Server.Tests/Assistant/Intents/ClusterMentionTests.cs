@@ -62,6 +62,23 @@ public sealed class ClusterMentionTests
         Assert.Equal((tool, cluster), (call.Tool, call.Arguments["cluster"]?.ToString()));
     }
 
+    [Fact]
+    public void A_question_about_an_ambiguous_node_names_the_clusters()
+    {
+        var node = Office.Nodes[0].Name;
+
+        var intent = IntentParser.Parse(
+            new Utterance($"reboot {node}", [Lab.Clusters[0], Office]),
+            DialogueContext.Empty,
+            Lab.Now
+        );
+
+        Assert.Equal(
+            $"Which one do you mean: {node} in {Lab.Clusters[0].Header.Name} or {node} in Office Site?",
+            Assert.IsType<Intent.DirectReply>(intent).Text
+        );
+    }
+
     [Theory]
     [InlineData("start the office")]
     [InlineData("site office")]

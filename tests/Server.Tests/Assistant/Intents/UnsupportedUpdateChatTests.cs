@@ -21,4 +21,15 @@ public sealed class UnsupportedUpdateChatTests
         var offer = Assert.Single((await rig.ChatAsync("update db")).Proposals);
         Assert.Equal("safe_update_guest", offer.GetProperty("tool").GetString());
     }
+
+    [Fact]
+    public async Task An_update_is_offered_in_the_cluster_that_the_request_names()
+    {
+        await using var rig = await BuiltInChat.StartAsync("Home", "Office Site");
+
+        var offer = Assert.Single((await rig.ChatAsync("update db in office site")).Proposals);
+
+        Assert.Equal("""{"guest":102,"cluster":"lab2"}""", offer.GetProperty("args").GetRawText());
+        Assert.Empty((await rig.ChatAsync("update db in office site?")).Proposals);
+    }
 }

@@ -1,4 +1,5 @@
 using Jarvis.Server.Assistant.Intents.Calls.Actions;
+using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing;
@@ -41,7 +42,7 @@ internal static class ActionRequestParser
         var included = mentions.Where(m => !IsExcluded(input, first.At, m)).ToList();
         if (included.FirstOrDefault(m => m.Or.Any(o => o.Guest is not null || o.Node is not null)) is { } ambiguous)
         {
-            return new Intent.DirectReply(AskToDisambiguate(ambiguous));
+            return new Intent.DirectReply(AskToDisambiguate(ambiguous, clusters));
         }
 
         if (
@@ -208,14 +209,17 @@ internal static class ActionRequestParser
             .Skip(actionIndex + 1)
             .Any(w => w is "not" or "never" or "except" or "excluding" or "but" or "besides");
 
-    private static string AskToDisambiguate(Mention mention)
+    private static string AskToDisambiguate(Mention mention, IReadOnlyList<ClusterView> clusters)
     {
         var candidates = mention.Or.Prepend(mention).ToList();
         var hasDuplicateNames =
             candidates.Select(m => m.Called).Distinct(StringComparer.Ordinal).Count() < candidates.Count;
+        var spansClusters = candidates.Exists(m => m.Cluster != mention.Cluster);
         var names = candidates.Select(m =>
-            hasDuplicateNames && m.Guest is { } guest ? $"{guest.DisplayName} on {guest.Node}" : m.Called
-        );
+        {
+            var name = hasDuplicateNames && m.Guest is { } guest ? $"{guest.DisplayName} on {guest.Node}" : m.Called;
+            return spansClusters ? $"{name} in {ClusterLabels.Find(clusters, m.Cluster)}" : name;
+        });
         return $"Which one do you mean: {string.Join(" or ", names)}?";
     }
 }

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
+using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing;
@@ -50,6 +51,46 @@ internal sealed class ClusterScope
         return new(
             $"Several clusters are named {shared.First().Header.Name}, so nothing was done. Ask again with the cluster's key: {keys}."
         );
+    }
+
+    /// <summary>Asks for the cluster of a bulk action if several have its tag or pool. Otherwise returns null.</summary>
+    public Intent.DirectReply? AskForGroupCluster(Intent intent)
+    {
+        var isBulk = intent is Intent.ToolCalls calls && calls.Requests.Any(call => call.Tool is "bulk_guests");
+        var group = _message.NamedResources.FirstOrDefault(m => m is { Guest: null, Node: null, Storage: null });
+        if (!isBulk || group is null || _names.Count > 0)
+        {
+            return null;
+        }
+
+        var labels = group
+            .Or.Prepend(group)
+            .Select(m => ClusterLabels.Find(_message.Clusters, m.Cluster))
+            .Distinct()
+            .ToList();
+        return labels.Count > 1
+            ? new(
+                $"“{group.Called}” exists in several clusters, so nothing was done. Ask again with the cluster: {string.Join(" or ", labels)}."
+            )
+            : null;
+    }
+
+    /// <summary>Turns "update db in Office" into "update db" for that cluster alone. Returns any other message unchanged.</summary>
+    public Utterance RemovePlace()
+    {
+        if (
+            _names is not [var (cluster, name)]
+            || !IsPreposition(_message.Tokenized.Words.ElementAtOrDefault(name.At - 1))
+        )
+        {
+            return _message;
+        }
+
+        var tokens = Token
+            .Split(_message, [])
+            .Where(t => t.Position < name.At - 1 || t.Position >= name.At + name.Length);
+        var text = _message.WithTokens([.. tokens]).Tokenized.Text;
+        return new(text, [cluster]) { Lexicon = _message.Lexicon, TimeZone = _message.TimeZone };
     }
 
     /// <summary>Returns null if the message names no cluster, or is no lookup that can be limited to one.</summary>

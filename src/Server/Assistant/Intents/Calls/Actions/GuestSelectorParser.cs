@@ -20,7 +20,12 @@ internal sealed class GuestSelectorParser(
             return null;
         }
 
-        var guests = clusters.SelectMany(c => c.Guests).Where(g => !g.Missing && criterion.Matches(g)).ToList();
+        // A bulk action runs in one cluster: that of its first name.
+        var guests = clusters
+            .Where(c => mentions.Count == 0 || c.Key == mentions[0].Cluster)
+            .SelectMany(c => c.Guests)
+            .Where(g => !g.Missing && criterion.Matches(g))
+            .ToList();
         var type = ParseGuestType();
         var state = ParseStatus();
         var selected = guests

@@ -1,0 +1,28 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Tests.Consistency;
+
+namespace Jarvis.Server.Tests.Assistant.Intents;
+
+public sealed class BulkClusterChatTests
+{
+    [Fact]
+    public async Task A_bulk_action_runs_only_in_the_cluster_that_it_names()
+    {
+        await using var rig = await BuiltInChat.StartAsync("Home", "Office Site");
+
+        var unnamed = await rig.ChatAsync("snapshot all vms tagged prod");
+
+        Assert.Equal(
+            "“prod” exists in several clusters, so nothing was done. Ask again with the cluster: Home or Office Site.",
+            unnamed.Text
+        );
+        Assert.Empty(unnamed.Tools);
+
+        var call = Assert.Single((await rig.ChatAsync("snapshot all vms on pve1 in office site")).Tools);
+
+        var cluster = rig.Cluster.Clusters.Find("lab2")!.Current.View;
+        var expected = cluster.Guests.Where(g => g is { Node: "pve1", Type: GuestType.Vm }).Select(g => g.Name);
+        Assert.Equal("lab2", call.GetProperty("args").GetText("cluster"));
+        Assert.Equal(expected, call.GetProperty("args").GetProperty("selector").GetProperty("names").ListStrings());
+    }
+}
