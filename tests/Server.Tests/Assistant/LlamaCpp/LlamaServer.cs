@@ -7,6 +7,9 @@ namespace Jarvis.Server.Tests.Assistant.LlamaCpp;
 /// <summary>A real llama-server on a free loopback port, serving <see cref="UntrainedQwenModel"/>.</summary>
 internal sealed partial class LlamaServer : IAsyncDisposable
 {
+    /// <summary>The prompt with all tools needs seconds of CPU time, which become minutes beside the other suites.</summary>
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromMinutes(10);
+
     private readonly TestFolder _folder = new();
     private readonly Process _process = new();
     private readonly ConcurrentQueue<string> _log = new();
@@ -14,7 +17,7 @@ internal sealed partial class LlamaServer : IAsyncDisposable
 
     private LlamaServer() { }
 
-    public HttpClient Http { get; } = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TestTimeout.Hang };
+    public HttpClient Http { get; } = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = RequestTimeout };
 
     public string Log => string.Join('\n', _log);
 
