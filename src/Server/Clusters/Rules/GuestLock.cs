@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Clusters.Rules;
 
@@ -20,7 +21,7 @@ internal readonly record struct GuestLock(int Vmid, string Node, string Name)
     public bool MayBeHeldBy(string? type, string? target, string? node) =>
         type switch
         {
-            "vncproxy" or "spiceproxy" or "termproxy" => false,
+            _ when TaskNames.IsConsole(type) => false,
             "vzdump" when string.IsNullOrEmpty(target) => node == Node && IsSetByBackup,
             "qmclone" or "vzclone" when Name is "clone" or "create" => true,
             _ => target == Vmid.ToString(CultureInfo.InvariantCulture),

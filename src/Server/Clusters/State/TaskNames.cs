@@ -99,8 +99,9 @@ internal static class TaskNames
         };
 
     /// <summary>Whether the task is a user's console of a guest or node.</summary>
-    public static bool IsConsole(string? type) =>
-        type is "vncproxy" or "vncshell" or "spiceproxy" or "spiceshell" or "termproxy";
+    public static bool IsConsole(string? type) => IsGuestConsole(type) || type is "vncshell" or "spiceshell";
+
+    public static bool IsGuestConsole(string? type) => type is "vncproxy" or "spiceproxy" or "termproxy";
 
     /// <summary>Returns the title of a task that succeeded, such as "Snapshot taken", or null if it has none.</summary>
     public static string? FindResult(string type) =>

@@ -62,7 +62,7 @@ internal sealed class ConfigReadScheduler
     /// <summary>Returns, for each configuration, a text that changes when the configuration has probably changed.</summary>
     private IEnumerable<(ConfigSubject Subject, string Activity)> GetActivity(ClusterView view)
     {
-        var tasks = view.Tasks.Where(task => !TaskEntries.IsGuestConsole(task.Type)).ToLookup(task => task.Target);
+        var tasks = view.Tasks.Where(task => !TaskNames.IsGuestConsole(task.Type)).ToLookup(task => task.Target);
         yield return (ConfigSubject.Storage, string.Join(' ', view.Storages.Select(s => $"{s.Id}:{s.Status}")));
         foreach (var node in view.Nodes)
         {

@@ -18,8 +18,6 @@ internal static class TaskEntries
     /// <summary>How long after the end of a task the poller may observe its effect.</summary>
     private static readonly TimeSpan MaxObservationDelay = TimeSpan.FromMinutes(2);
 
-    public static bool IsGuestConsole(string taskType) => taskType is "vncproxy" or "spiceproxy" or "termproxy";
-
     public static TaskView ToView(ClusterTask task, string node) =>
         new(
             task.Upid,
@@ -36,7 +34,7 @@ internal static class TaskEntries
     /// <summary>Returns an entry for each task, and for each event that no task explains.</summary>
     public static IEnumerable<ChangeEntry> Create(IEnumerable<TaskView> tasks, IEnumerable<EventRow> events)
     {
-        var distinct = tasks.Where(task => !IsGuestConsole(task.Type)).DistinctBy(task => task.Upid).ToList();
+        var distinct = tasks.Where(task => !TaskNames.IsGuestConsole(task.Type)).DistinctBy(task => task.Upid).ToList();
         var entries = distinct.ToDictionary(task => task.Upid, CreateForTask, StringComparer.Ordinal);
         var tasksByTarget = distinct.ToLookup(task => task.Target, StringComparer.Ordinal);
         foreach (var row in events)

@@ -34,17 +34,6 @@ internal sealed class TaskPatrol(
 
     private static readonly string[] DailyTypes = ["aptupdate", "acmerenew"];
 
-    /// <summary>Backups have their own alert, and a console fails when its window is closed.</summary>
-    private static readonly string[] IgnoredTypes =
-    [
-        "vzdump",
-        "vncproxy",
-        "vncshell",
-        "spiceproxy",
-        "spiceshell",
-        "termproxy",
-    ];
-
     /// <summary>By UPID. A task stays here after it has left the cluster's short list.</summary>
     private readonly Dictionary<string, Failure> _failures = new(StringComparer.Ordinal);
 
@@ -124,7 +113,9 @@ internal sealed class TaskPatrol(
                 task.State is TaskState.Failed
                 && !wasCancelled
                 && task.User != tokenId
-                && !IgnoredTypes.Contains(task.Type)
+                // Backups have their own alert, and a console fails when its window is closed.
+                && task.Type is not "vzdump"
+                && !TaskNames.IsConsole(task.Type)
             )
             {
                 _failures.TryAdd(task.Upid, new(task));

@@ -5,7 +5,6 @@ using Jarvis.Proxmox;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Tests.Clusters.Registry;
 using Jarvis.Server.Tests.Consistency;
@@ -142,68 +141,39 @@ public sealed class ActivityFeedTests
     public async Task The_restore_test_before_a_rollback_belongs_to_the_guest_update()
     {
         await using var rig = await ToolRig.StartAsync();
-        var services = rig.Cluster.Server.Services;
-        var cluster = services.GetRequiredService<LiveClusters>().Find("lab1")!;
-        var token = services.GetRequiredService<LookupService>().GetTokenId(cluster);
-        var update = new ActionRecord
-        {
-            AuditId = "1",
-            Tool = "safe_update_guest",
-            Phrase = "install updates in ci (104)",
-            Actor = "person:admin",
-            Status = ActivityStatus.Running,
-            StartedAt = DateTimeOffset.FromUnixTimeSeconds(0x6B34FA09),
-            Guests = [104],
-        };
+        var token = GetTokenId(rig);
+        var update = CreateRunningAction("safe_update_guest") with { Guests = [104] };
         var start = update with { AuditId = "2", Tool = "start_vm", Guests = [105] };
-        var history = services.GetRequiredService<ActionHistory>();
 
-        var findAction = history.CreateTaskLookup([new(update, []), new(start, [])]);
+        var find = CreateTaskLookup(rig, update, start);
 
-        Assert.Same(update, Find($"vzrestore:97924798:{token}"));
-        Assert.Same(update, Find($"vzstart:97924798:{token}"));
-        Assert.Same(update, Find($"vzstop:97924798:{token}"));
-        Assert.Same(update, Find($"vzdestroy:97924798:{token}"));
-        Assert.Same(start, Find($"qmstart:105:{token}"));
-        Assert.Null(Find($"vncproxy:102:{token}"));
-        Assert.Null(Find($"vncproxy:104:{token}"));
-        Assert.Null(Find($"qmstart:102:{token}"));
-        Assert.Null(Find("qmstart:102:root@pam"));
-
-        ActionRecord? Find(string task) =>
-            findAction("lab1", Upid.Parse($"UPID:pve1:00000BB1:0000C24A:6B34FA1E:{task}:"));
+        Assert.Same(update, find($"vzrestore:97924798:{token}"));
+        Assert.Same(update, find($"vzstart:97924798:{token}"));
+        Assert.Same(update, find($"vzstop:97924798:{token}"));
+        Assert.Same(update, find($"vzdestroy:97924798:{token}"));
+        Assert.Same(start, find($"qmstart:105:{token}"));
+        Assert.Null(find($"vncproxy:102:{token}"));
+        Assert.Null(find($"vncproxy:104:{token}"));
+        Assert.Null(find($"qmstart:102:{token}"));
+        Assert.Null(find("qmstart:102:root@pam"));
     }
 
     [Fact]
     public async Task The_start_of_a_cluster_claims_only_the_tasks_that_it_can_cause()
     {
         await using var rig = await ToolRig.StartAsync();
-        var services = rig.Cluster.Server.Services;
-        var cluster = services.GetRequiredService<LiveClusters>().Find("lab1")!;
-        var token = services.GetRequiredService<LookupService>().GetTokenId(cluster);
-        var start = new ActionRecord
-        {
-            AuditId = "1",
-            Tool = "start_cluster",
-            Phrase = "start the cluster",
-            Actor = "person:admin",
-            Status = ActivityStatus.Running,
-            StartedAt = DateTimeOffset.FromUnixTimeSeconds(0x6B34FA09),
-        };
+        var token = GetTokenId(rig);
+        var start = CreateRunningAction("start_cluster");
         var resize = start with { AuditId = "2", Tool = "resize_disk", Guests = [105] };
-        var history = services.GetRequiredService<ActionHistory>();
 
-        var findAction = history.CreateTaskLookup([new(start, []), new(resize, [])]);
+        var find = CreateTaskLookup(rig, start, resize);
 
-        Assert.Same(start, Find($"qmstart:102:{token}"));
-        Assert.Same(start, Find("qmstart:100:root@pam"));
-        Assert.Same(start, Find("startall::root@pam"));
-        Assert.Same(resize, Find($"qmsnapshot:105:{token}"));
-        Assert.Null(Find("qmstop:102:root@pam"));
-        Assert.Null(Find($"vncshell::{token}"));
-
-        ActionRecord? Find(string task) =>
-            findAction("lab1", Upid.Parse($"UPID:pve1:00000BB1:0000C24A:6B34FA1E:{task}:"));
+        Assert.Same(start, find($"qmstart:102:{token}"));
+        Assert.Same(start, find("qmstart:100:root@pam"));
+        Assert.Same(start, find("startall::root@pam"));
+        Assert.Same(resize, find($"qmsnapshot:105:{token}"));
+        Assert.Null(find("qmstop:102:root@pam"));
+        Assert.Null(find($"vncshell::{token}"));
     }
 
     [Theory]
@@ -372,6 +342,28 @@ public sealed class ActivityFeedTests
                 },
                 Cancellation
             );
+    }
+
+    private static string GetTokenId(ToolRig rig) =>
+        rig.Cluster.Server.Services.GetRequiredService<LookupService>().GetTokenId(rig.Cluster.Clusters.Only!);
+
+    private static ActionRecord CreateRunningAction(string tool) =>
+        new()
+        {
+            AuditId = "1",
+            Tool = tool,
+            Phrase = tool,
+            Actor = "person:admin",
+            Status = ActivityStatus.Running,
+            StartedAt = DateTimeOffset.FromUnixTimeSeconds(0x6B34FA09),
+        };
+
+    /// <summary>Returns a function that finds the action of a task on pve1, given as "type:id:user".</summary>
+    private static Func<string, ActionRecord?> CreateTaskLookup(ToolRig rig, params ActionRecord[] actions)
+    {
+        var history = rig.Cluster.Server.Services.GetRequiredService<ActionHistory>();
+        var findAction = history.CreateTaskLookup(actions.Select(action => new RecordedAction(action, [])));
+        return task => findAction("lab1", Upid.Parse($"UPID:pve1:00000BB1:0000C24A:6B34FA1E:{task}:"));
     }
 
     private static IEnumerable<string> GetTexts(List<JsonElement> rows) => rows.Select(row => row.GetText("text")!);
