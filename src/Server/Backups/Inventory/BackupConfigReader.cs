@@ -4,6 +4,7 @@ using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
@@ -121,7 +122,7 @@ internal sealed class BackupConfigReader(LookupService lookupService)
         catch (ProxmoxException failure)
         {
             // Returned instead of thrown, so that the failure is cached and a slow node does not delay every request.
-            return new([], failure.Message);
+            return new([], RequestErrorText.Simplify(failure.Message));
         }
     }
 

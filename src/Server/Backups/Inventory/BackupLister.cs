@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
@@ -164,7 +165,7 @@ internal sealed class BackupLister(LookupService lookupService)
         }
         catch (ProxmoxException failure) when (failure.Kind is not ProxmoxFailure.Forbidden)
         {
-            return ([], new(backupStorage.Id, failure.Message));
+            return ([], new(backupStorage.Id, RequestErrorText.Simplify(failure.Message)));
         }
     }
 

@@ -3,6 +3,7 @@ using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 using StorageConfig = Jarvis.Proxmox.Wire.StorageConfig;
@@ -162,7 +163,8 @@ internal sealed class BackupStatusReader(
         cluster.Current.View.Header switch
         {
             _ when cluster.Entry.Paused => $"{cluster.Entry.Name} is paused.",
-            { UnreachableSince: not null } header => $"{header.Name} is unreachable: {header.Error ?? "no response"}",
+            { UnreachableSince: not null } header =>
+                $"{header.Name} is unreachable: {RequestErrorText.Simplify(header.Error ?? "no response")}",
             { ObservedAt: null } header => $"{header.Name} has not been polled yet.",
             { Access: { CanSeeGuests: false } or { CanSeeStorage: false } } =>
                 "The API token needs VM.Audit and Datastore.Audit to see guests and storages.",

@@ -48,7 +48,9 @@ public sealed class UnreadableClusterChatTests
         await rig.Cluster.Simulators[0].AddFaultAsync("errors", "*", path, ToolRig.Cancellation);
 
         var answer = await rig.ChatAsync("are my backups ok");
+        var page = (await rig.Cluster.RequestAsync("/api/backups/coverage")).GetRawText();
 
+        Assert.Contains("\"Proxmox reported: got timeout.\"", page, StringComparison.Ordinal);
         Assert.EndsWith(
             " Could not read pve2/local in Home Lab: Proxmox reported: got timeout.",
             answer.Text,

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
@@ -12,14 +13,12 @@ namespace Jarvis.Server.Assistant.Intents.Responses;
 /// </summary>
 internal static partial class ReadErrorText
 {
-    private const string Request = @"\b(?:GET|POST|PUT|DELETE) /\S* at \S+: ";
-
     /// <summary>Rewrites the error of a failed call, or those of the sources that a completed call could not read.</summary>
     public static ToolAnswer Rewrite(ToolAnswer answer, IReadOnlyList<ClusterView> clusters)
     {
         if (answer is { Status: ToolStatus.Failed, Text: { } error })
         {
-            return answer with { Text = NameClusters(Simplify(error), clusters) };
+            return answer with { Text = NameClusters(RequestErrorText.Simplify(error), clusters) };
         }
 
         if (answer.Result is not { } result)
@@ -30,21 +29,6 @@ internal static partial class ReadErrorText
         var root = JsonSerializer.SerializeToNode(result);
         Rewrite(root, clusters);
         return answer with { Result = JsonSerializer.SerializeToElement(root) };
-    }
-
-    /// <summary>Returns the causes in an error text without their requests. Any other text is unchanged.</summary>
-    public static string Simplify(string error)
-    {
-        if (!RequestPrefix().IsMatch(error))
-        {
-            return error;
-        }
-
-        var causes = RequestPrefix()
-            .Replace(RepeatedCause().Replace(error, "${first}"), match =>
-                match.Groups["status"].Success ? "Proxmox reported: " : ""
-            );
-        return $"{causes.Replace(" | ", "; ", StringComparison.Ordinal).TrimEnd('.')}.";
     }
 
     private static void Rewrite(JsonNode? node, IReadOnlyList<ClusterView> clusters)
@@ -67,7 +51,7 @@ internal static partial class ReadErrorText
             // Text with several lines is the content of a file or a log.
             if (value?.GetValueKind() is JsonValueKind.String && !value.ToString().Contains('\n'))
             {
-                row[name] = Simplify(value.ToString());
+                row[name] = RequestErrorText.Simplify(value.ToString());
             }
             else
             {
@@ -107,13 +91,6 @@ internal static partial class ReadErrorText
     /// <summary>A call that could read no source fails with "source: reason" for each of them.</summary>
     private static string NameClusters(string error, IReadOnlyList<ClusterView> clusters) =>
         SourcePrefix().Replace(error, match => $"{DescribeSource(match.Groups[1].Value, "", clusters).Label}: ");
-
-    [GeneratedRegex($"{Request}(?<status>[1-5][0-9]{{2}} )?")]
-    private static partial Regex RequestPrefix();
-
-    /// <summary>A request that failed at every endpoint has one message for each of them.</summary>
-    [GeneratedRegex($@"(?<first>{Request}(?<cause>[^|]+))(?: \| {Request}\k<cause>)+")]
-    private static partial Regex RepeatedCause();
 
     [GeneratedRegex(@"\A(?<key>[^/ ]+)(?:/(?<part>.+)| (?<part>pools|nodes|guests))?\z")]
     private static partial Regex SourceName();

@@ -6,6 +6,7 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Matching;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
@@ -148,7 +149,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
         {
             ToolStatus.Refused => $"I was not allowed to look that up: {answer.Text}",
             ToolStatus.Running => "The lookup is still running.",
-            _ => $"The lookup failed: {ReadErrorText.Simplify(answer.Text ?? "")}",
+            _ => $"The lookup failed: {RequestErrorText.Simplify(answer.Text ?? "")}",
         };
 
     private string DescribeReadResults(List<ToolAnswer> answers)

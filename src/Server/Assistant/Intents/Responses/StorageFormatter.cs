@@ -54,11 +54,13 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
             .Select(use =>
                 $"{use.ReadString("description")}{(use.ReadBoolean("createdByJarvis") is true ? " by Jarvis" : "")}"
             );
+        var storage = $"{result.ReadString("storage")}{result.InCluster()}";
+        var notShown = (int)(result.ReadNumber("notShown") ?? 0);
         string?[] sentences =
         [
             uses.Contains(false)
-                ? $"The largest uses of {result.ReadString("storage")}{result.InCluster()}: {DisplayFormat.List(largest, DisplayFormat.MaxListed, (int)(result.ReadNumber("notShown") ?? 0))}."
-                : $"Proxmox lists no volumes on {result.ReadString("storage")}{result.InCluster()}.",
+                ? $"The largest uses of {storage}: {DisplayFormat.List(largest, DisplayFormat.MaxListed, notShown)}."
+                : $"Proxmox lists no volumes on {storage}.",
             uses.Contains(true) ? $"Snapshots: {DisplayFormat.List(snapshots, DisplayFormat.MaxListed)}." : null,
             .. result.ReadRows("notes").Concat(result.ReadRows("advice")).Select(text => text.ToString()),
         ];
