@@ -40,10 +40,12 @@ internal sealed class ChatMessageInterpreter(
         var caller = request.Caller;
         var context = PageContext.Apply(request.Page, contexts.Take(id, isEdit: request.From is not null));
         List<ClusterView> views = [.. clusters.All.Select(c => c.Current.View)];
-        var message = new Utterance(ReferenceResolver.NamePageSubject(request.Message, context, views), views)
+        var typed = new Utterance(ReferenceResolver.NamePageSubject(request.Message, context, views), views)
         {
             TimeZone = request.TimeZone,
         };
+        var message = AmbiguousName.ApplyClusterAnswer(typed, context);
+        context = context with { Message = message.Tokenized.Text };
         var retraction = Retraction.Find(message);
         if (retraction is not null)
         {

@@ -121,7 +121,7 @@ internal sealed class ChatOrchestrator(
         try
         {
             var message = await interpreter.InterpretAsync(request, id, stored, questionSaved, cancellationToken);
-            var builtInMessage = message with { Intent = VmUpdateOffer.Resolve(message.Utterance, message.Intent) };
+            var builtInMessage = message with { Intent = GuestUpdateOffer.Resolve(message.Utterance, message.Intent) };
             using var chatClient = new RuleBasedChatClient(
                 clusters,
                 async token =>

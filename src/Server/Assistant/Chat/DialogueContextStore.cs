@@ -13,20 +13,20 @@ internal sealed class DialogueContextStore(TimeProvider time)
     );
 
     /// <summary>
-    /// Returns the dialog context and clears its proposal, which is valid for the next message only. Editing an earlier
-    /// message discards the proposal.
+    /// Returns the dialog context and clears its proposal and its open request, which are valid for the next message only.
+    /// Editing an earlier message discards them.
     /// </summary>
     public DialogueContext Take(string id, bool isEdit)
     {
         var context = _contexts.GetValueOrDefault(id).Context ?? DialogueContext.Empty;
-        if (context.Proposal is null)
+        if (context is { Proposal: null, RequestWithoutCluster: null })
         {
             return context;
         }
 
-        var withoutProposal = context with { Proposal = null };
-        Save(id, withoutProposal);
-        return isEdit ? withoutProposal : context;
+        var cleared = context with { Proposal = null, RequestWithoutCluster = null };
+        Save(id, cleared);
+        return isEdit ? cleared : context;
     }
 
     /// <summary>Saves a context, and evicts the least recently used one when the store is full.</summary>

@@ -10,7 +10,7 @@ internal sealed class GuestUpdateOfferCheck(LiveClusters clusters, IGuestUpdateO
     /// <summary>Returns any other intent unchanged.</summary>
     public async Task<Intent> ApplyAsync(Intent intent, CancellationToken cancellationToken)
     {
-        if (intent is not Intent.Suggestion { Offer.Tool: VmUpdateOffer.Tool } suggestion)
+        if (intent is not Intent.Suggestion { Offer.Tool: GuestUpdateOffer.Tool } suggestion)
         {
             return intent;
         }

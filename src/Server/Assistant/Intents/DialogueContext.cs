@@ -33,6 +33,12 @@ internal sealed record DialogueContext
     /// <summary>The template of the previous request, if the answer asked for a missing name.</summary>
     public string? IncompleteTemplate { get; init; }
 
+    /// <summary>The text of the message that is being answered.</summary>
+    public string? Message { get; init; }
+
+    /// <summary>The previous message, if the answer asked for its cluster.</summary>
+    public string? RequestWithoutCluster { get; init; }
+
     /// <summary>Set if the previous answer came from the capability index.</summary>
     public MatchState? Match { get; init; }
 
@@ -52,6 +58,8 @@ internal sealed record DialogueContext
             Proposal = null,
             Previous = null,
             IncompleteTemplate = null,
+            Message = null,
+            RequestWithoutCluster = null,
             Match = null,
             Withdrawn = [],
             Cancellation = null,
@@ -74,6 +82,7 @@ internal sealed record DialogueContext
             {
                 Target = reply.Subject ?? Target,
                 IncompleteTemplate = reply.Template,
+                RequestWithoutCluster = reply.AsksForCluster ? Message : null,
             },
             Intent.Suggestion suggestion => next with { Target = suggestion.Subject, OtherTargets = [] },
             // After a miss, "it" must not refer to the subject of an earlier message.

@@ -86,7 +86,11 @@ internal abstract record Intent
     }
 
     /// <summary>A reply that needs no tool call, such as a question about missing information.</summary>
-    public sealed record DirectReply(string Text) : Intent;
+    public sealed record DirectReply(string Text) : Intent
+    {
+        /// <summary>Whether a cluster's name alone answers the reply.</summary>
+        public bool AsksForCluster { get; init; }
+    }
 
     /// <summary>A reply with buttons. An offer opens a dialog, and no later message can confirm it.</summary>
     public sealed record Suggestion(string Text) : Intent

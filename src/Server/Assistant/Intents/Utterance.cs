@@ -17,6 +17,9 @@ internal sealed class Utterance(string text, IReadOnlyList<ClusterView> clusters
 
     public IReadOnlyList<ClusterView> Clusters => clusters;
 
+    /// <summary>The key of the cluster in which the names are meant, if the user gave it outside this text.</summary>
+    public string? ChosenCluster { get; init; }
+
     public Lexicon Lexicon { get; init; } = Lexicon.Default;
 
     /// <summary>The user's time zone, if it is known.</summary>
@@ -27,7 +30,11 @@ internal sealed class Utterance(string text, IReadOnlyList<ClusterView> clusters
         TimeZone is null ? time : TimeZoneInfo.ConvertTime(time, TimeZones.Parse(TimeZone));
 
     /// <summary>The cluster resources that the message names exactly.</summary>
-    public IReadOnlyList<Mention> NamedResources => field ??= MentionFinder.FindAll(Tokenized, clusters);
+    public IReadOnlyList<Mention> NamedResources =>
+        field ??= MentionFinder.FindAll(
+            Tokenized,
+            [.. clusters.Where(c => ChosenCluster is null || c.Key == ChosenCluster)]
+        );
 
     /// <summary>The words with the names masked.</summary>
     public TokenizedText Masked => field ??= Tokenized.MaskNames(NamedResources);
@@ -42,7 +49,13 @@ internal sealed class Utterance(string text, IReadOnlyList<ClusterView> clusters
                 ? SentenceType.Request
                 : SentenceTypeClassifier.Classify(Vocabulary.NormalizeActionVerbs(Corrected)).Type;
 
-    public Utterance WithText(string other) => new(other, clusters) { Lexicon = Lexicon, TimeZone = TimeZone };
+    public Utterance WithText(string other, string? chosenCluster = null) =>
+        new(other, clusters)
+        {
+            Lexicon = Lexicon,
+            TimeZone = TimeZone,
+            ChosenCluster = chosenCluster ?? ChosenCluster,
+        };
 
     /// <summary>A part of this message as a message of its own, with the same politeness and question mark.</summary>
     public Utterance WithTokens(IEnumerable<Token> tokens) =>

@@ -119,6 +119,23 @@ internal sealed class Candidate
             _ => true,
         };
 
+    /// <summary>Whether a change of the previous subject has a word that may be its real target: "clone foobar".</summary>
+    public bool MayHaveWrongTarget
+    {
+        get
+        {
+            if (!IsChange || !Request.IsSubjectAssumed)
+            {
+                return false;
+            }
+
+            var namePositions = Request.Message.Lexicon.Mark(Request.Tokens, "name-position");
+            return Request
+                .Tokens.Where((_, index) => namePositions.Contains(index) || !Arguments.UsedTokens.Contains(index))
+                .Any(token => token.Classes.Contains("<unknown>") && !Vocabulary.Contains(token.Text));
+        }
+    }
+
     /// <summary>Whether a read that lacks only a node can be run for every node.</summary>
     public bool CoversAllNodes =>
         !IsChange && Arguments.Missing is [{ Kind: ParameterKind.Node }] && UnusedNames.Count == 0;

@@ -64,9 +64,16 @@ internal sealed class CapabilityMatcher(
             return intent;
         }
 
-        if (new ClusterScope(message).AskForKey() is { } question)
+        var scope = new ClusterScope(message);
+        if (scope.AskForKey() is { } question)
         {
             return question;
+        }
+
+        // In "put db on VLAN 20 in Office", the cluster only selects the guest.
+        if (scope.RemovePlace() is var withoutPlace && withoutPlace.NamedResources.Any(m => m.Guest is not null))
+        {
+            message = withoutPlace;
         }
 
         var miss = intent as Intent.Unrecognized;
@@ -93,6 +100,11 @@ internal sealed class CapabilityMatcher(
         if (best.IsRuledOut || lacksNamedTarget || isOnlyAnotherLookup)
         {
             return intent;
+        }
+
+        if (best.IsChange && best.FitsSentenceType && AmbiguousName.AskForCluster(message) is { } clusterQuestion)
+        {
+            return clusterQuestion;
         }
 
         if (IsConfident(best, ranked))
@@ -156,7 +168,7 @@ internal sealed class CapabilityMatcher(
                         request,
                         parsedTool
                     ))
-                    .Where(FitsGuestType)
+                    .Where(candidate => FitsGuestType(candidate) && !candidate.MayHaveWrongTarget)
             );
         }
 

@@ -194,7 +194,14 @@ internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller c
     {
         var missing = change
             .Arguments.Missing.Where(p => !values.ContainsKey(p.Name))
-            .Select(p => p.Label is "id" ? "ID" : p.Label)
+            .Select(p =>
+                p.Label switch
+                {
+                    "id" => "ID",
+                    "add" => "size to add",
+                    var label => label,
+                }
+            )
             .ToList();
         var step = missing.Count == 0 ? "review and run it" : $"enter the {DisplayFormat.List(missing)}, and run it";
         var guess = TargetArguments.DescribeGuess(change.Arguments.Targets);

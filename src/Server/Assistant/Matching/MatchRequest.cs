@@ -16,6 +16,9 @@ internal sealed record MatchRequest(
 
     public IReadOnlyList<Token> Tokens { get; } = Token.Split(Message, Mentions);
 
+    /// <summary>Whether the subject is that of the previous message, although no word refers to it.</summary>
+    public bool IsSubjectAssumed { get; init; }
+
     public Mention? FirstMention => Mentions.Count > 0 ? Mentions[0] : null;
 
     /// <summary>The message with its names and numbers replaced by the placeholders that the examples use.</summary>
@@ -47,7 +50,10 @@ internal sealed record MatchRequest(
         if (mentions.Count == 0 && context.Target is { } subject && message.Tokenized.Words.Count <= MaxFollowUpWords)
         {
             // "Any updates?" after a question about a node.
-            yield return new(message, [subject with { At = 0, Length = 0 }], homeNames, now);
+            yield return new(message, [subject with { At = 0, Length = 0 }], homeNames, now)
+            {
+                IsSubjectAssumed = true,
+            };
         }
 
         yield return new(message, mentions, homeNames, now);

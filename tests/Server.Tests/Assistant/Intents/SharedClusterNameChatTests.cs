@@ -37,6 +37,18 @@ public sealed class SharedClusterNameChatTests
     }
 
     [Fact]
+    public async Task A_key_that_is_also_the_shared_name_is_not_suggested()
+    {
+        await using var rig = await BuiltInChat.StartAsync("Lab1", "Lab1");
+
+        Assert.Equal(
+            "Several clusters are named Lab1, so nothing was done. Ask again with the cluster's key: lab2. "
+                + "The key lab1 is also the shared name: to use that cluster, rename the other one in Settings → Clusters.",
+            (await rig.ChatAsync("start spare in lab1")).Text
+        );
+    }
+
+    [Fact]
     public async Task An_app_in_a_name_that_two_clusters_share_is_not_restarted_in_the_first()
     {
         await using var rig = await BuiltInChat.StartAsync("Twin", "Twin");

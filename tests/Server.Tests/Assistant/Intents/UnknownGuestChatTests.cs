@@ -52,6 +52,22 @@ public sealed class UnknownGuestChatTests
     }
 
     [Fact]
+    public async Task An_unknown_name_is_not_replaced_by_the_previous_guest()
+    {
+        await using var rig = await BuiltInChat.StartAsync("Home Lab");
+
+        foreach (var verb in (string[])["clone", "resize", "back up"])
+        {
+            var answer = await rig.ChatAsync($"how is db >> {verb} foobar");
+
+            Assert.DoesNotContain("db", answer.Text, StringComparison.Ordinal);
+            Assert.All(answer.Proposals, offer =>
+                Assert.False(offer.GetProperty("args").TryGetProperty("guest", out _))
+            );
+        }
+    }
+
+    [Fact]
     public async Task A_number_that_is_a_value_still_applies_to_the_previous_guest()
     {
         await using var rig = await BuiltInChat.StartAsync("Home Lab");

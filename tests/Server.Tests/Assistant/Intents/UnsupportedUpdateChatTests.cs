@@ -32,4 +32,17 @@ public sealed class UnsupportedUpdateChatTests
         Assert.Equal("""{"guest":102,"cluster":"lab2"}""", offer.GetProperty("args").GetRawText());
         Assert.Empty((await rig.ChatAsync("update db in office site?")).Proposals);
     }
+
+    [Fact]
+    public async Task The_update_of_a_template_is_refused_and_a_wrong_guest_type_is_ignored()
+    {
+        await using var rig = await BuiltInChat.StartAsync("Home Lab");
+
+        var template = await rig.ChatAsync("update debian-template");
+        var container = Assert.Single((await rig.ChatAsync("update vm 101")).Proposals);
+
+        Assert.Equal("Cannot update debian-template (900). It is a template and cannot run.", template.Text);
+        Assert.Empty(template.Proposals);
+        Assert.Equal("""{"guest":101,"cluster":"lab1"}""", container.GetProperty("args").GetRawText());
+    }
 }

@@ -4,7 +4,7 @@ using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 
-public sealed class VmUpdateOfferTests
+public sealed class GuestUpdateOfferTests
 {
     [Theory]
     [InlineData("update db")]
@@ -41,6 +41,6 @@ public sealed class VmUpdateOfferTests
     private static Intent Resolve(string text, IReadOnlyList<ClusterView>? clusters = null)
     {
         var message = new Utterance(text, clusters ?? Lab.Clusters);
-        return VmUpdateOffer.Resolve(message, IntentParser.Parse(message, DialogueContext.Empty, Lab.Now));
+        return GuestUpdateOffer.Resolve(message, IntentParser.Parse(message, DialogueContext.Empty, Lab.Now));
     }
 }

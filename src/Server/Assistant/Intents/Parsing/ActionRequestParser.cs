@@ -1,5 +1,4 @@
 using Jarvis.Server.Assistant.Intents.Calls.Actions;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing;
@@ -42,7 +41,7 @@ internal static class ActionRequestParser
         var included = mentions.Where(m => !IsExcluded(input, first.At, m)).ToList();
         if (included.FirstOrDefault(m => m.Or.Any(o => o.Guest is not null || o.Node is not null)) is { } ambiguous)
         {
-            return new Intent.DirectReply(AskToDisambiguate(ambiguous, clusters));
+            return AmbiguousName.Ask(ambiguous, clusters);
         }
 
         if (
@@ -208,18 +207,4 @@ internal static class ActionRequestParser
             .Words.Take(mention.At)
             .Skip(actionIndex + 1)
             .Any(w => w is "not" or "never" or "except" or "excluding" or "but" or "besides");
-
-    private static string AskToDisambiguate(Mention mention, IReadOnlyList<ClusterView> clusters)
-    {
-        var candidates = mention.Or.Prepend(mention).ToList();
-        var hasDuplicateNames =
-            candidates.Select(m => m.Called).Distinct(StringComparer.Ordinal).Count() < candidates.Count;
-        var spansClusters = candidates.Exists(m => m.Cluster != mention.Cluster);
-        var names = candidates.Select(m =>
-        {
-            var name = hasDuplicateNames && m.Guest is { } guest ? $"{guest.DisplayName} on {guest.Node}" : m.Called;
-            return spansClusters ? $"{name} in {ClusterLabels.Find(clusters, m.Cluster)}" : name;
-        });
-        return $"Which one do you mean: {string.Join(" or ", names)}?";
-    }
 }

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing;
@@ -47,9 +48,16 @@ internal sealed class ClusterScope
             return null;
         }
 
-        var keys = string.Join(" or ", shared.Select(cluster => cluster.Key));
+        var name = shared.First().Header.Name;
+        var keys = shared
+            .Select(cluster => cluster.Key)
+            .ToLookup(key => FuzzyMatcher.Normalize(key) == FuzzyMatcher.Normalize(name));
+        var sameAsName = keys[true].FirstOrDefault() is { } same
+            ? $" The key {same} is also the shared name: to use that cluster, rename the other one in Settings → Clusters."
+            : "";
         return new(
-            $"Several clusters are named {shared.First().Header.Name}, so nothing was done. Ask again with the cluster's key: {keys}."
+            $"Several clusters are named {name}, so nothing was done. "
+                + $"Ask again with the cluster's key: {string.Join(" or ", keys[false])}.{sameAsName}"
         );
     }
 
@@ -72,6 +80,9 @@ internal sealed class ClusterScope
             ? new(
                 $"“{group.Called}” exists in several clusters, so nothing was done. Ask again with the cluster: {string.Join(" or ", labels)}."
             )
+            {
+                AsksForCluster = true,
+            }
             : null;
     }
 
@@ -89,8 +100,7 @@ internal sealed class ClusterScope
         var tokens = Token
             .Split(_message, [])
             .Where(t => t.Position < name.At - 1 || t.Position >= name.At + name.Length);
-        var text = _message.WithTokens([.. tokens]).Tokenized.Text;
-        return new(text, [cluster]) { Lexicon = _message.Lexicon, TimeZone = _message.TimeZone };
+        return _message.WithText(_message.WithTokens([.. tokens]).Tokenized.Text, cluster.Key);
     }
 
     /// <summary>Returns null if the message names no cluster, or is no lookup that can be limited to one.</summary>

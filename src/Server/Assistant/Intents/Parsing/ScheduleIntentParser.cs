@@ -10,6 +10,8 @@ namespace Jarvis.Server.Assistant.Intents.Parsing;
 /// <summary>Turns an action with a time, such as "reboot it at 3", into a request for a schedule.</summary>
 internal static partial class ScheduleIntentParser
 {
+    public const string UpdateTool = "safe_update_guest";
+
     public const string Tool = "create_schedule";
 
     /// <summary>Returns null if the message is not an action with a time.</summary>
@@ -45,7 +47,7 @@ internal static partial class ScheduleIntentParser
             var request = message.WithText(sentence.Action + (isQuestion ? "?" : ""));
             if (
                 !Description.IsMatch(sentence.Action)
-                && (ParseGuestTask(request) ?? parseAction(request))
+                && (ParseGuestTask(new ClusterScope(request).RemovePlace()) ?? parseAction(request))
                     is Intent.ToolCalls
                     {
                         Action: not (null or ActionKind.Remember or ActionKind.Forget),
@@ -60,6 +62,7 @@ internal static partial class ScheduleIntentParser
 
             if (whole is Intent.Unrecognized { DefersAction: true, Miss.Kind: MissKind.Time } miss)
             {
+                fallback ??= AmbiguousName.AskForCluster(message);
                 var example = names.FirstOrDefault() is { } name ? $", such as “reboot {name} tomorrow at 3”" : "";
                 fallback ??= miss with
                 {
@@ -74,24 +77,34 @@ internal static partial class ScheduleIntentParser
     }
 
     /// <summary>Parses the update of a VM and the restore drill, which the action parser does not know.</summary>
-    public static Intent.ToolCalls? ParseGuestTask(Utterance request)
+    private static Intent.ToolCalls? ParseGuestTask(Utterance request)
     {
         if (
             request is not { NamedResources: [{ Guest: { Template: false } guest, Or: [] } target] }
-            || GuestTask.Match(string.Join(' ', request.Masked.Words).Trim()) is not { Success: true } task
-            || (request.Tokenized.HasQuestionMark && !task.Groups["polite"].Success)
-            || (task.Groups["update"].Success && guest.Type is GuestType.Container)
+            || FindGuestTool(request) is not { } tool
+            || (tool is UpdateTool && guest.Type is GuestType.Container)
         )
         {
             return null;
         }
 
-        var tool = task.Groups["update"].Success ? "safe_update_guest" : "test_restore";
         return new([new(tool, TargetArguments.ForGuest(target, request.Clusters))], Topic.Action, IsExact: true)
         {
             Target = target,
             Action = ActionKind.Change,
         };
+    }
+
+    /// <summary>Returns the tool that the words of an update or a restore drill ask for, whatever their target is.</summary>
+    public static string? FindGuestTool(Utterance request)
+    {
+        var task = GuestTask.Match(string.Join(' ', request.Masked.Words).Trim());
+        if (!task.Success || (request.Tokenized.HasQuestionMark && !task.Groups["polite"].Success))
+        {
+            return null;
+        }
+
+        return task.Groups["update"].Success ? UpdateTool : "test_restore";
     }
 
     private static Intent CreateIntent(
@@ -207,7 +220,7 @@ internal static partial class ScheduleIntentParser
 
     [GeneratedRegex(
         @"\A(?<polite>(?:can|could|would) you )?(?:(?<update>update|upgrade|patch)|(?:(?:run|do) )?(?:an? )?"
-            + @"(?:restore drill|restore test|test restore)(?: of| for| on)?)(?: the)?(?: vm| guest)? +·\z"
+            + @"(?:restore drill|restore test|test restore)(?: of| for| on)?)(?: the)?(?: vm| container| guest)? +·\z"
     )]
     private static partial Regex GuestTask { get; }
 

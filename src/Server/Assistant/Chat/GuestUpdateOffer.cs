@@ -5,19 +5,32 @@ using Jarvis.Server.Assistant.Intents.Parsing;
 
 namespace Jarvis.Server.Assistant.Chat;
 
-/// <summary>Answers "update postgres" for a VM without a model. The parser only upgrades containers.</summary>
-internal static class VmUpdateOffer
+/// <summary>Answers "update postgres" without a model, if the parser has no action for it.</summary>
+internal static class GuestUpdateOffer
 {
-    public const string Tool = "safe_update_guest";
+    public const string Tool = ScheduleIntentParser.UpdateTool;
 
     /// <summary>Returns the offer, or <paramref name="parsed"/> if the message has another meaning.</summary>
     public static Intent Resolve(Utterance message, Intent parsed)
     {
         var isUnanswered = parsed is Intent.Unrecognized or Intent.DirectReply { IsDeadEnd: true };
-        var task = isUnanswered ? ScheduleIntentParser.ParseGuestTask(new ClusterScope(message).RemovePlace()) : null;
-        if (task is not { Requests: [{ Tool: Tool }], Target: { Guest: { } guest } target })
+        if (!isUnanswered)
         {
             return parsed;
+        }
+
+        var request = new ClusterScope(message).RemovePlace();
+        if (
+            request.NamedResources is not [{ Guest: { } guest } target]
+            || ScheduleIntentParser.FindGuestTool(request) is not Tool
+        )
+        {
+            return parsed;
+        }
+
+        if (target.Or.Count > 0)
+        {
+            return AmbiguousName.Ask(target, message.Clusters);
         }
 
         var arguments = new JsonObject { ["guest"] = guest.Vmid, ["cluster"] = target.Cluster };

@@ -1,0 +1,75 @@
+using Jarvis.Server.Tests.Consistency;
+
+namespace Jarvis.Server.Tests.Assistant.Intents;
+
+public sealed class ClusterAnswerChatTests
+{
+    [Fact]
+    public async Task The_name_of_a_cluster_answers_the_question_which_guest_is_meant()
+    {
+        await using var rig = await BuiltInChat.StartAsync("Home", "Office Site");
+
+        Assert.Equal(
+            "Which one do you mean: db (102) on pve2 in Home or db (102) on pve2 in Office Site?",
+            (await rig.ChatAsync("update db")).Text
+        );
+        var offer = Assert.Single((await rig.ChatAsync("update db >> the one in home")).Proposals);
+        var start = Assert.Single((await rig.ChatAsync("start spare. >> Office Site")).Tools);
+        var bulk = Assert.Single((await rig.ChatAsync("snapshot all vms tagged prod >> in office site")).Tools);
+
+        Assert.Equal("""{"guest":102,"cluster":"lab1"}""", offer.GetProperty("args").GetRawText());
+        Assert.Equal("""{"guest":"spare","cluster":"lab2"}""", start.GetProperty("args").GetRawText());
+        Assert.Equal("lab2", bulk.GetProperty("args").GetText("cluster"));
+    }
+
+    [Fact]
+    public async Task The_answer_keeps_the_time_and_the_values_of_the_request()
+    {
+        await using var rig = await BuiltInChat.StartAsync("Home", "Office Site");
+
+        var schedule = Assert.Single((await rig.ChatAsync("start spare tomorrow at 3 >> office site")).Tools);
+        var offer = Assert.Single((await rig.ChatAsync("put db on vlan 20 >> office site")).Proposals);
+
+        Assert.Equal("create_schedule", schedule.GetText("name"));
+        Assert.Contains("lab2", schedule.GetProperty("args").ListStrings());
+        Assert.Equal(20, offer.GetProperty("args").GetProperty("vlan").GetInt32());
+        Assert.Equal("lab2", offer.GetProperty("args").GetText("cluster"));
+    }
+
+    [Fact]
+    public async Task A_scheduled_update_and_a_matched_change_can_name_their_cluster()
+    {
+        await using var rig = await BuiltInChat.StartAsync("Home", "Office Site");
+
+        var schedule = Assert.Single((await rig.ChatAsync("update db in office site every sunday at 4")).Tools);
+        var offer = Assert.Single((await rig.ChatAsync("put db on vlan 20 in lab2")).Proposals);
+
+        Assert.Equal(
+            """{"guest":"db","cluster":"lab2"}""",
+            schedule.GetProperty("args").GetProperty("args").GetRawText()
+        );
+        Assert.Equal("lab2", offer.GetProperty("args").GetText("cluster"));
+    }
+
+    [Fact]
+    public async Task No_other_message_runs_the_request()
+    {
+        await using var rig = await BuiltInChat.StartAsync("Home", "Office Site");
+        string[] conversations =
+        [
+            "start spare >> office site?",
+            "start spare >> not in office site",
+            "start spare >> how is office site",
+            "start spare >> home office site",
+            "start spare >> thanks >> office site",
+            "start spare >> cancel >> office site",
+        ];
+
+        foreach (var conversation in conversations)
+        {
+            var answer = await rig.ChatAsync(conversation);
+
+            Assert.DoesNotContain("start_vm", answer.Json.GetProperty("tools").ListStrings());
+        }
+    }
+}
