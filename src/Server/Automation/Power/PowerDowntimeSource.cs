@@ -15,7 +15,7 @@ internal sealed class PowerDowntimeSource(
     PowerSettingsStore settings,
     PowerSequenceTracker tracker,
     TimeProvider time
-) : IPlannedDowntimeSource
+) : IPlannedDowntimeSource, IOpenShutdownSource
 {
     /// <summary>The time for Proxmox's statistics and the poller to catch up with a run.</summary>
     private static readonly TimeSpan SettleTime = TimeSpan.FromMinutes(2);
@@ -82,6 +82,7 @@ internal sealed class PowerDowntimeSource(
         var whole = open.Find(s => s.AffectsAll(cluster));
         return new(Describe(whole ?? open[0]), open.SelectMany(ListExpectedNodes).ToHashSet(StringComparer.Ordinal))
         {
+            OffNodes = [.. open.SelectMany(sequence => sequence.ListOffNodes())],
             ExplainsQuorumLoss = whole is not null && ListExpectedNodes(whole).Count > 0,
             ExplainsSilence =
                 whole?.ExplainsSilence(cluster) is true && !whole.Nodes.Any(node => node.IsPowerOffUnconfirmed),

@@ -1,5 +1,6 @@
 using Jarvis.Server.Automation.Power.Plans;
 using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Persistence;
@@ -32,6 +33,7 @@ internal static class PowerSetup
             .AddSingleton<IRunReconciler, PowerSequenceReconciler>()
             .AddSingleton<PowerDowntimeSource>()
             .AddSingleton<IPlannedDowntimeSource>(services => services.GetRequiredService<PowerDowntimeSource>())
+            .AddSingleton<IOpenShutdownSource>(services => services.GetRequiredService<PowerDowntimeSource>())
             .AddSingleton<PowerPlanInvoker>()
             .AddSingleton<PowerPlanReadiness>()
             .AddSingleton<PowerService>()

@@ -76,7 +76,7 @@ internal sealed class ActivityGrouper(
 
         var cause = actions
             .Where(action => Explains(action, row))
-            .MinBy(action => (row.At - (action.EndedAt ?? row.At)).Duration());
+            .MinBy(action => (GetTime(row) - (action.EndedAt ?? GetTime(row))).Duration());
         return cause is null ? new(FormattableString.Invariant($"event/{row.Id}")) : ForAction(cause);
     }
 
@@ -97,6 +97,8 @@ internal sealed class ActivityGrouper(
         task.Add(row);
         return task;
     }
+
+    private static DateTimeOffset GetTime(EventRow row) => BootEventData.ReadTime(row.Event.Data) ?? row.At;
 
     private static bool IsEdit(ActionRecord action, EventRow row) =>
         action.Tasks.Count == 0
@@ -122,7 +124,7 @@ internal sealed class ActivityGrouper(
         if (NodeRestartEvents.Contains(change.Type))
         {
             return action.MayBeIn(change.Cluster)
-                && action.WasRunningAt(row.At, TimeSpan.Zero, ObservedTask.MaxObservationDelay)
+                && action.WasRunningAt(GetTime(row), TimeSpan.Zero, ObservedTask.MaxObservationDelay)
                 && ActionHistory.RestartsNode(action, change.Node);
         }
 

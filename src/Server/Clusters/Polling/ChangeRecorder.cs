@@ -14,7 +14,8 @@ internal sealed class ChangeRecorder(
     MetricHistory history,
     ClusterStateHistory stateHistory,
     GuestFileSystems fileSystems,
-    TimeProvider clock
+    TimeProvider clock,
+    IOpenShutdownSource? shutdowns = null
 ) : IClusterData
 {
     private static readonly TimeSpan FailureReportInterval = TimeSpan.FromMinutes(5);
@@ -29,9 +30,12 @@ internal sealed class ChangeRecorder(
 
     public void Record(ClusterChange change, bool hasNewMetrics)
     {
+        var shutdown = shutdowns?.FindOpenShutdown(change.Cluster);
         foreach (var newEvent in ChangeEventFactory.Create(change))
         {
-            events.TryPost(newEvent);
+            events.TryPost(
+                shutdown is null ? newEvent : ShutdownEvents.Explain(newEvent, shutdown, change.After.View.Header.Name)
+            );
         }
 
         stateHistory.Record(change.After.View);
@@ -52,6 +56,11 @@ internal sealed class ChangeRecorder(
         LiveCluster cluster,
         CancellationToken cancellationToken
     ) => stateHistory.GetGuestNamesAsync(cluster, cancellationToken);
+
+    /// <summary>Whether a shutdown explains a failed read of this node, or with null of the whole cluster.</summary>
+    public bool IsFailureExpected(LiveCluster cluster, string? node) =>
+        shutdowns?.FindOpenShutdown(cluster) is { } shutdown
+        && (shutdown.ExplainsSilence || (node is not null && shutdown.OffNodes.Contains(node)));
 
     /// <summary>
     /// Reports the first failure of a read immediately. Further failures within five minutes are reported as a count.

@@ -332,6 +332,7 @@ internal sealed partial class ClusterPoller(
                     await TryReadAsync(
                         $"ZFS cache size of {request.Node}",
                         ct => _client.GetNodeRrdAsync(request.Node, RrdSpan.Hour, RrdFold.Average, ct),
+                        request.Node,
                         cancellationToken
                     )
                 ).Value
@@ -342,6 +343,7 @@ internal sealed partial class ClusterPoller(
                     await TryReadAsync(
                         $"status of {request.Node}",
                         ct => _client.GetNodeStatusAsync(request.Node, TimeSpan.Zero, ct),
+                        request.Node,
                         cancellationToken
                     )
                 ).Value,
@@ -369,9 +371,17 @@ internal sealed partial class ClusterPoller(
         );
     }
 
+    private Task<(T? Value, ProxmoxException? Error)> TryReadAsync<T>(
+        string subject,
+        Func<CancellationToken, Task<T>> read,
+        CancellationToken cancellationToken
+    )
+        where T : class => TryReadAsync(subject, read, node: null, cancellationToken);
+
     private async Task<(T? Value, ProxmoxException? Error)> TryReadAsync<T>(
         string subject,
         Func<CancellationToken, Task<T>> read,
+        string? node,
         CancellationToken cancellationToken
     )
         where T : class
@@ -385,7 +395,11 @@ internal sealed partial class ClusterPoller(
         catch (ProxmoxException failure)
         {
             LogReadFailed(cluster.Key, subject, failure.Kind, failure.Message);
-            recorder.RecordReadFailure(cluster.Key, subject, failure.Message);
+            if (!recorder.IsFailureExpected(cluster, node))
+            {
+                recorder.RecordReadFailure(cluster.Key, subject, failure.Message);
+            }
+
             return (null, failure);
         }
     }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Investigation.Diagnosis.Reboots;
@@ -59,6 +60,7 @@ internal sealed class RebootRecorder(RebootReader reader, ConfigVersionStore sto
                 Cluster = cluster.Key,
                 Node = boot.Name,
                 Target = ResourceRef.Node(boot.Name),
+                Data = BootEventData.Create(boot.At),
             }
         );
     }

@@ -14,23 +14,11 @@ internal sealed record PlannedDowntime(bool IsWholeCluster, IReadOnlySet<string>
         || (ResourceRef.Parse(target).Vmid is { } vmid && Guests.Contains(vmid));
 }
 
-/// <summary>What the health state needs to know about the shutdowns that are not undone yet.</summary>
-/// <param name="Summary">One sentence for the health state.</param>
-/// <param name="Nodes">The nodes that are expected to be off, or on their way down or up.</param>
-internal sealed record OpenShutdown(string Summary, IReadOnlySet<string> Nodes)
-{
-    public bool ExplainsQuorumLoss { get; init; }
-    public bool ExplainsSilence { get; init; }
-}
-
 /// <summary>Tells the monitor what is off on purpose.</summary>
 internal interface IPlannedDowntimeSource
 {
     /// <summary>Returns null if nothing is off on purpose, or if that cannot be read.</summary>
     Task<PlannedDowntime?> FindAsync(LiveCluster cluster, CancellationToken cancellationToken);
-
-    /// <summary>Returns null if every shutdown is undone. Reads only from memory.</summary>
-    OpenShutdown? FindOpenShutdown(LiveCluster cluster);
 
     /// <summary>Whether the node was off on purpose at that time, or on its way down or up.</summary>
     Task<bool> WasOffAsync(LiveCluster cluster, string node, DateTimeOffset at, CancellationToken cancellationToken);

@@ -2,7 +2,6 @@ using System.Globalization;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Problems;
 

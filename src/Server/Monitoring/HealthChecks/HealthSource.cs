@@ -18,10 +18,10 @@ internal sealed class HealthSource(
     UncheckedItems uncheckedItems,
     FirstCheckTracker checkTracker,
     ExpectedStorageStates expectedStates,
-    IPlannedDowntimeSource plannedDowntime,
     SimulatedSources demo,
     WorkerSupervisor workers,
-    TimeProvider time
+    TimeProvider time,
+    IOpenShutdownSource? shutdowns = null
 ) : IHealthSource
 {
     public HealthDetails GetHealth(LiveCluster cluster) => HealthEvaluator.Evaluate(GetInputs(cluster));
@@ -78,7 +78,7 @@ internal sealed class HealthSource(
                     byOwner[owner].Where(alert => alert.Cluster != owner || IsShownWith(alert, cluster))
                 )
             ),
-            OpenShutdown = plannedDowntime.FindOpenShutdown(cluster),
+            OpenShutdown = shutdowns?.FindOpenShutdown(cluster),
             FailingJobs = workers.FailingJobs,
             Unchecked = uncheckedItems.List(cluster),
             IsExpected = (kind, target) => expectedStates.Explains(cluster, kind, target),

@@ -39,6 +39,7 @@ internal static class ToolTitles
             ["shutdown_container"] = "Shut down container",
             ["shutdown_node"] = "Shut down node",
             ["shutdown_vm"] = "Shut down VM",
+            ["start_cluster"] = "Start after shutdown",
             ["suspend_vm"] = "Pause VM",
             ["test_restore"] = "Run restore test",
             ["update_backup_job"] = "Change backup job",

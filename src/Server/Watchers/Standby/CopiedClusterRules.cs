@@ -49,8 +49,6 @@ internal sealed class CopiedClusterRules(WatcherFiles files, LiveClusters cluste
     public Task<PlannedDowntime?> FindAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
         Task.FromResult<PlannedDowntime?>(null);
 
-    public OpenShutdown? FindOpenShutdown(LiveCluster cluster) => null;
-
     public Task<bool> WasOffAsync(
         LiveCluster cluster,
         string node,

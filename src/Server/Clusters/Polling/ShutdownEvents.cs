@@ -1,0 +1,25 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Clusters.Polling;
+
+/// <summary>Records the effects of a shutdown by Jarvis as information instead of as faults.</summary>
+internal static class ShutdownEvents
+{
+    /// <summary>Returns any event that the shutdown does not explain unchanged.</summary>
+    public static NewEvent Explain(NewEvent change, OpenShutdown shutdown, string clusterName)
+    {
+        var isNodeOff = change.Node is { } node && shutdown.OffNodes.Contains(node);
+        var summary = change.Type switch
+        {
+            "cluster.blind" when shutdown.ExplainsSilence => $"{clusterName} is off after its shutdown.",
+            "quorum.lost" when shutdown is { ExplainsQuorumLoss: true, OffNodes.Count: > 0 } =>
+                $"{clusterName} has no quorum, because its nodes were shut down.",
+            "node.offline" when isNodeOff => $"Node {change.Node} is off after its shutdown.",
+            "node.unknown" or "storage.unavailable" or "storage.unknown" or "guest.unknown" when isNodeOff =>
+                change.Summary,
+            _ => null,
+        };
+        return summary is null ? change : change with { Severity = Severity.Info, Summary = summary };
+    }
+}
