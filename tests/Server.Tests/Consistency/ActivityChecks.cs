@@ -26,6 +26,7 @@ internal static class ActivityChecks
             {
                 ["schedule", ..] => "A schedule of ",
                 ["runbook", ..] => "An automatic fix ",
+                ["model", var user] => $"The assistant, on behalf of {user}, ",
                 ["power-plan", ..] => "The power plan ",
                 var parts => $"{parts[^1]} ",
             };

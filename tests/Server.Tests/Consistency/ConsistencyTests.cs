@@ -101,6 +101,16 @@ public sealed class ConsistencyTests
             TelegramSteps.RequestWithApiKeyAsync
         );
 
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public Task The_start_of_a_node_has_its_boot_but_no_console_in_its_Activity_row() =>
+        PlaySequenceAsync(PowerSteps.OpenConsoleDuringStartAsync);
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public Task The_chat_acts_only_on_the_guest_and_the_cluster_that_the_user_means() =>
+        PlaySequenceAsync(ChatSteps.NameUnknownGuestAsync, ChatSteps.StartGuestInOneOfTwoClustersAsync);
+
     private static async Task PlaySequenceAsync(params Func<ConsistencyWorld, Task<string?>>[] steps)
     {
         await using var world = await ConsistencyWorld.StartAsync(seed: 1);

@@ -149,7 +149,13 @@ internal sealed class ConsistencyWorld(
     }
 
     /// <summary>Runs a call that needs an approval. Returns the ended run, or null if the gate refuses the call.</summary>
-    public async Task<JsonElement?> TryApproveAsync(string tool, object arguments)
+    public async Task<JsonElement?> TryApproveAsync(string tool, object arguments) =>
+        await TryStartApprovedAsync(tool, arguments) is { } run
+            ? await rig.Tools.WaitForRunAsync(run, TimeSpan.FromSeconds(3), await GetTokenAsync("admin"))
+            : null;
+
+    /// <summary>Like <see cref="TryApproveAsync"/>, but does not wait for the end of the run.</summary>
+    public async Task<JsonElement?> TryStartApprovedAsync(string tool, object arguments)
     {
         await SetPassphraseAsync();
         var bearer = await GetTokenAsync("admin");
@@ -163,7 +169,7 @@ internal sealed class ConsistencyWorld(
         var decision = JsonSerializer.Serialize(new { decision = "approve", keyword = DeletionRig.Passphrase });
         var path = $"/api/approvals/{waiting.GetProperty("approval").GetText("id")}/decide";
         var (_, run) = await rig.Tools.SendAsync(decision, bearer, path, respondAsync: true);
-        return await rig.Tools.WaitForRunAsync(run, TimeSpan.FromSeconds(3), bearer);
+        return run;
     }
 
     public async Task SetPassphraseAsync()

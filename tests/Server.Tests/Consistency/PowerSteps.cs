@@ -1,7 +1,9 @@
 using System.Text.Json;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Tests.Automation.Power;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Consistency;
 
@@ -19,6 +21,7 @@ internal static class PowerSteps
             return null;
         }
 
+        var since = world.Rig.Now;
         if (!await TryRunAsync(world, "shutdown_node", new { node = "pve3" }))
         {
             return null;
@@ -26,6 +29,7 @@ internal static class PowerSteps
 
         await world.Rig.AdvanceAsync(downtime, 3);
         Assert.DoesNotContain(await world.ListAsync("/api/problems"), p => p.GetText("kind") is AlertKinds.NodeOffline);
+        await AssertNoFaultEventAsync(world, since);
         Assert.True(await TryRunAsync(world, "start_cluster", new { node = "pve3" }));
         return "a user shuts down pve3 and starts it again";
     }
@@ -66,10 +70,12 @@ internal static class PowerSteps
     public static async Task<string?> FailAfterClusterShutdownAsync(ConsistencyWorld world)
     {
         var rig = world.Rig;
+        var since = rig.Now;
         Assert.True(await TryRunAsync(world, "shutdown_cluster", new { }));
         await AssertStateAsync(isShutDown: true);
         await rig.AdvanceAsync(TimeSpan.FromMinutes(3), 3);
         await AssertStateAsync(isShutDown: true);
+        await AssertNoFaultEventAsync(world, since);
 
         world.Faulted.Add(ResourceRef.Cluster);
         SimulatedState.Boot(rig.Simulator, "pve1", "pve2", "pve3");
@@ -80,6 +86,7 @@ internal static class PowerSteps
         await rig.AdvanceAsync(TimeSpan.FromMinutes(3), 3);
         await AssertStateAsync(isShutDown: false);
         Assert.True(await IsOutageReportedAsync());
+        Assert.Equal("critical", (await world.ListAsync("/api/events?type=cluster.blind"))[0].GetText("severity"));
 
         await rig.RemoveFaultAsync(outage);
         await rig.AdvanceAsync(TimeSpan.FromMinutes(1), 3);
@@ -98,6 +105,40 @@ internal static class PowerSteps
             (await world.ListAsync("/api/problems")).Exists(p => p.GetText("kind") == AlertKinds.ClusterUnreachable);
     }
 
+    /// <summary>The console's task has Jarvis's token and runs on a node that the action starts.</summary>
+    public static async Task<string?> OpenConsoleDuringStartAsync(ConsistencyWorld world)
+    {
+        var rig = world.Rig;
+        Assert.True(await TryRunAsync(world, "shutdown_node", new { node = "pve3" }));
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(3), 3);
+        var token = rig
+            .Cluster.Server.Services.GetRequiredService<LookupService>()
+            .GetTokenId(rig.Cluster.Clusters.Find(rig.Lab)!);
+        var bearer = await world.GetTokenAsync("admin");
+        var run = await world.TryStartApprovedAsync("start_cluster", new { node = "pve3" });
+        await rig.WaitUntilAsync(() => rig.Snapshot.Node("pve3")!.Status is NodeStatus.Online, "the boot of pve3");
+
+        var console = SimulatedState.OpenNodeConsole(rig.Simulator, "pve3", token);
+        var ended = await rig.Tools.WaitForRunAsync(run!.Value, TimeSpan.FromSeconds(3), bearer);
+        await rig.Tools.WaitForSuccessAsync(ended, bearer);
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(10), 3);
+
+        var rows = await world.ListAsync("/api/activity?limit=1000");
+        Assert.Null(
+            Assert.Single(rows, row => row.GetProperty("tasks").ListStrings().Contains(console)).GetText("auditId")
+        );
+        Assert.NotNull(
+            Assert
+                .Single(rows, row => row.GetProperty("events").EnumerateArray().Any(IsBootOfShutdown))
+                .GetText("auditId")
+        );
+        return "a user opens a shell on pve3 while Jarvis starts that node";
+
+        static bool IsBootOfShutdown(JsonElement change) =>
+            change.GetText("type") is "node.reboot-classified"
+            && change.GetText("summary")!.StartsWith("Node pve3 was shut down", StringComparison.Ordinal);
+    }
+
     /// <summary>Compares the Power page's records with the nodes.</summary>
     public static async Task<List<string>> CheckAsync(ConsistencyWorld world) =>
         [
@@ -110,6 +151,16 @@ internal static class PowerSteps
                     $"the Power page shows an unfinished shutdown of a running node: {sequence.GetText("message")}"
                 ),
         ];
+
+    /// <summary>An error or a critical event would show a toast.</summary>
+    private static async Task AssertNoFaultEventAsync(ConsistencyWorld world, DateTimeOffset since) =>
+        Assert.Empty(
+            from row in await world.ListAsync("/api/events?limit=1000")
+            where row.GetProperty("at").GetDateTimeOffset() > since
+            where row.GetText("type") is "node.offline" or "quorum.lost" or "cluster.blind" or "poll.failed"
+            where row.GetText("severity") is not "info"
+            select row.GetText("summary")
+        );
 
     /// <summary>Returns false if the gate refuses the call in the cluster's present state.</summary>
     private static async Task<bool> TryRunAsync(ConsistencyWorld world, string tool, object arguments)

@@ -85,4 +85,14 @@ internal static class SimulatedState
             cluster.NodeLifecycle.Boot(cluster.Nodes[node]);
         }
     }
+
+    /// <summary>Returns the UPID of the console's task, which ends after a minute.</summary>
+    public static string OpenNodeConsole(SimulatorHost simulator, string node, string user)
+    {
+        var cluster = simulator.Cluster;
+        using var scope = cluster.Enter();
+        return cluster.Tasks.Launch(cluster.Nodes[node], "vncshell", "", user, run =>
+            run.After(TimeSpan.FromMinutes(1), () => run.Complete())
+        );
+    }
 }
