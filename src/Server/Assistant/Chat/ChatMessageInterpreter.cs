@@ -81,7 +81,9 @@ internal sealed class ChatMessageInterpreter(
         else if (retraction is null)
         {
             var canCreateJobs = caller.Access?.HasWholeClusters() is not false;
-            intent = ScheduleIntentParser.Parse(message, intent, Parse, now, canCreateJobs) ?? intent;
+            // A schedule's time is expected at the start or the end, where a cluster's name can also be.
+            var timed = new ClusterScope(message).RemoveFinalPlace() ?? message;
+            intent = ScheduleIntentParser.Parse(timed, intent, Parse, now, canCreateJobs) ?? intent;
             foreach (var source in intent.BypassesModel ? [] : intentSources)
             {
                 intent = await source.ResolveAsync(message, intent, context, cancellationToken) ?? intent;

@@ -2,6 +2,8 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Chat;
 
@@ -33,14 +35,24 @@ internal static class GuestUpdateOffer
             return AmbiguousName.Ask(target, message.Clusters);
         }
 
+        if (guest.Template)
+        {
+            return RefuseTemplate(guest);
+        }
+
         var arguments = new JsonObject { ["guest"] = guest.Vmid, ["cluster"] = target.Cluster };
-        var title = $"Update the packages of {guest.DisplayName}";
-        return new Intent.Suggestion(
-            $"Nothing has changed yet: use the button to review and run the update of {guest.DisplayName}."
-        )
+        var name =
+            message.Clusters.Count > 1
+                ? $"{guest.DisplayName} in {ClusterLabels.Find(message.Clusters, target.Cluster)}"
+                : guest.DisplayName;
+        var title = $"Update the packages of {name}";
+        return new Intent.Suggestion($"Nothing has changed yet: use the button to review and run the update of {name}.")
         {
             Offer = new(Tool, JsonElement.Parse(arguments.ToJsonString()), title),
             Subject = target,
         };
     }
+
+    public static Intent.DirectReply RefuseTemplate(GuestView template) =>
+        new($"Cannot update {template.DisplayName}. It is a template and cannot run.");
 }

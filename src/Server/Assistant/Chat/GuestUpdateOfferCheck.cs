@@ -20,6 +20,11 @@ internal sealed class GuestUpdateOfferCheck(LiveClusters clusters, IGuestUpdateO
             return intent;
         }
 
+        if (guest.Template)
+        {
+            return GuestUpdateOffer.RefuseTemplate(guest);
+        }
+
         return await obstacles.FindAsync(cluster, guest, cancellationToken) is { } obstacle
             ? new Intent.Suggestion($"Cannot update {guest.DisplayName}. {obstacle}") { Subject = suggestion.Subject }
             : intent;

@@ -11,11 +11,6 @@ internal sealed class GuestUpdateObstacles(TargetResolver resolver) : IGuestUpda
 {
     public async Task<string?> FindAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
     {
-        if (guest.Template)
-        {
-            return "It is a template and cannot run.";
-        }
-
         var type = LookupService.GetApiGuestType(guest);
         try
         {

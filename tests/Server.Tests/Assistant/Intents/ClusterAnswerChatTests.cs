@@ -52,6 +52,47 @@ public sealed class ClusterAnswerChatTests
     }
 
     [Fact]
+    public async Task A_value_that_is_also_a_cluster_name_does_not_choose_the_cluster()
+    {
+        await using var rig = await BuiltInChat.StartAsync("Home", "Office Site");
+        string[] messages =
+        [
+            "snapshot db called home",
+            "snapshot db called lab2",
+            "tag db with home",
+            "rename db to home",
+            "snapshot all vms tagged prod called home",
+        ];
+
+        foreach (var message in messages)
+        {
+            Assert.Empty((await rig.ChatAsync(message)).Tools);
+        }
+
+        var answer = await rig.ChatAsync("snapshot db in office site called home");
+
+        Assert.Equal(
+            """{"guest":"db","name":"home","cluster":"lab2"}""",
+            Assert.Single(answer.Tools).GetProperty("args").GetRawText()
+        );
+        Assert.StartsWith("In Office Site: ", answer.Text, StringComparison.Ordinal);
+        Assert.StartsWith("In Home: ", (await rig.ChatAsync("status of db")).Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("update db tomorrow at 3 >> office site")]
+    [InlineData("update db every sunday at 3:30am in Office Site")]
+    [InlineData("restart db every night at 2 in lab2")]
+    public async Task A_schedule_gets_its_cluster_after_the_time(string conversation)
+    {
+        await using var rig = await BuiltInChat.StartAsync("Home", "Office Site");
+
+        var schedule = Assert.Single((await rig.ChatAsync(conversation)).Tools).GetProperty("args");
+
+        Assert.Equal("""{"guest":"db","cluster":"lab2"}""", schedule.GetProperty("args").GetRawText());
+    }
+
+    [Fact]
     public async Task No_other_message_runs_the_request()
     {
         await using var rig = await BuiltInChat.StartAsync("Home", "Office Site");

@@ -12,15 +12,41 @@ internal sealed record ClusterMention(int At, int Length)
     /// Returns the last mention, or null. Case and separators do not matter. A part of another cluster's longer name,
     /// such as "lab" in "home lab", is no mention.
     /// </summary>
-    public static ClusterMention? Find(TokenizedText input, ClusterView cluster, IEnumerable<ClusterView> clusters)
+    public static ClusterMention? Find(TokenizedText input, ClusterView cluster, IEnumerable<ClusterView> clusters) =>
+        List(input, cluster, clusters).FirstOrDefault();
+
+    /// <summary>
+    /// Whether the message says that the resource is in this cluster: "db in office", "office db". In "snapshot db
+    /// called office", the name is a value.
+    /// </summary>
+    public static bool IsPlaceOf(Mention resource, TokenizedText input, IReadOnlyList<ClusterView> clusters) =>
+        List(input, clusters.First(c => c.Key == resource.Cluster), clusters)
+            .Any(name =>
+                name.At == 0
+                || name.At + name.Length == resource.At
+                || input.Words.ElementAtOrDefault(name.At + name.Length) is "cluster"
+                || input.Words.Take(name.At).LastOrDefault(word => word is not ("the" or "my"))
+                    is "in"
+                        or "on"
+                        or "at"
+                        or "of"
+                        or "from"
+                        or "cluster"
+            );
+
+    public bool ContainsWord(TokenizedText input, string word) => input.Words.Skip(At).Take(Length).Contains(word);
+
+    private static IEnumerable<ClusterMention> List(
+        TokenizedText input,
+        ClusterView cluster,
+        IEnumerable<ClusterView> clusters
+    )
     {
         var words = input.Words.Select(FuzzyMatcher.Normalize).ToArray();
         var others = clusters.Where(c => c.Key != cluster.Key);
         return FindAll(words, cluster)
-            .FirstOrDefault(mention => !others.SelectMany(c => FindAll(words, c)).Any(mention.IsPartOf));
+            .Where(mention => !others.SelectMany(c => FindAll(words, c)).Any(mention.IsPartOf));
     }
-
-    public bool ContainsWord(TokenizedText input, string word) => input.Words.Skip(At).Take(Length).Contains(word);
 
     private static IEnumerable<ClusterMention> FindAll(string[] words, ClusterView cluster)
     {

@@ -66,7 +66,7 @@ internal sealed class ClusterScope
     {
         var isBulk = intent is Intent.ToolCalls calls && calls.Requests.Any(call => call.Tool is "bulk_guests");
         var group = _message.NamedResources.FirstOrDefault(m => m is { Guest: null, Node: null, Storage: null });
-        if (!isBulk || group is null || _names.Count > 0)
+        if (!isBulk || group is null)
         {
             return null;
         }
@@ -101,6 +101,23 @@ internal sealed class ClusterScope
             .Split(_message, [])
             .Where(t => t.Position < name.At - 1 || t.Position >= name.At + name.Length);
         return _message.WithText(_message.WithTokens([.. tokens]).Tokenized.Text, cluster.Key);
+    }
+
+    /// <summary>
+    /// Like <see cref="RemovePlace"/> for a message that ends with the cluster, but keeps the rest exactly as it was
+    /// typed. Returns null for any other message.
+    /// </summary>
+    public Utterance? RemoveFinalPlace()
+    {
+        var input = _message.Tokenized;
+        var end = input.Text.LastIndexOf(" in ", StringComparison.OrdinalIgnoreCase);
+        return
+            _names is [var (cluster, name)]
+            && end > 0
+            && name.At + name.Length == input.Words.Count
+            && input.Words.ElementAtOrDefault(name.At - 1) is "in"
+            ? _message.WithText(input.Text[..end] + (input.HasQuestionMark ? "?" : ""), cluster.Key)
+            : null;
     }
 
     /// <summary>Returns null if the message names no cluster, or is no lookup that can be limited to one.</summary>

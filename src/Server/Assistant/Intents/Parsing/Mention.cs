@@ -201,7 +201,7 @@ internal static class MentionFinder
             .Or.Prepend(mention)
             .Where(m =>
                 mentions.Any(n => n.Node is { } node && n != mention && node.Name == m.Guest?.Node)
-                || ClusterMention.Find(input, clusters.First(c => c.Key == m.Cluster), clusters) is not null
+                || ClusterMention.IsPlaceOf(m with { At = mention.At }, input, clusters)
             )
             .ToList();
         return matching is [var only] ? only with { At = mention.At, Length = mention.Length, Or = [] } : mention;

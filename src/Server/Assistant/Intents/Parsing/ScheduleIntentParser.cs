@@ -60,9 +60,13 @@ internal static partial class ScheduleIntentParser
                 return CreateIntent(message, whole, sentence, action, now, canCreateJobs);
             }
 
-            if (whole is Intent.Unrecognized { DefersAction: true, Miss.Kind: MissKind.Time } miss)
+            if (whole is Intent.Unrecognized { DefersAction: true } || FindGuestTool(request) is not null)
             {
                 fallback ??= AmbiguousName.AskForCluster(message);
+            }
+
+            if (whole is Intent.Unrecognized { DefersAction: true, Miss.Kind: MissKind.Time } miss)
+            {
                 var example = names.FirstOrDefault() is { } name ? $", such as “reboot {name} tomorrow at 3”" : "";
                 fallback ??= miss with
                 {

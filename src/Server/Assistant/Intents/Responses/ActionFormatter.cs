@@ -4,6 +4,7 @@ using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
@@ -21,6 +22,7 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
     {
         var phrase = CreatePhrase(call ?? new(answer.Tool, []), isProposal: false);
         var description = phrase.Imperative;
+        answer = answer with { Text = answer.Text is { } text ? RequestErrorText.Simplify(text) : null };
         return answer.Status switch
         {
             ToolStatus.Completed when answer.IsUnconfirmed => $"Tried to {description}.{answer.VerificationNote}",

@@ -24,8 +24,15 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
             return DescribeParts(answers);
         }
 
-        return (intent.Target is null ? GetClusterHeading(intent) : "") + Describe(answers);
+        var needsHeading =
+            intent is { Target: null } or { Action: not null }
+            || intent.Target.Or.Any(other => other.Cluster != intent.Target.Cluster);
+        return (needsHeading ? GetClusterHeading(intent) : "") + Describe(answers);
     }
+
+    /// <summary>Asks whether to run the action.</summary>
+    public string FormatProposal() =>
+        GetClusterHeading(intent) + new ActionFormatter(intent, Clusters).DescribeProposal();
 
     private string Describe(IReadOnlyList<ToolAnswer> answers)
     {
@@ -139,7 +146,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
     // A cluster's status already has its name.
     private string GetClusterHeading(Intent.ToolCalls calls) =>
         Clusters.Count > 1
-        && calls is { Action: null, Requests: [{ Tool: not "get_cluster_status" }, ..] }
+        && calls is { Requests: [{ Tool: not "get_cluster_status" }, ..] }
         && ClusterLabels.Find(Clusters, FindOnlyCluster(calls)) is { } label
             ? $"In {label}: "
             : "";
