@@ -6,6 +6,7 @@ using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 
@@ -265,7 +266,7 @@ internal sealed class FileRestoreService(ClusterClients clients, EventLog events
                 "FILE_RESTORE_PENDING",
                 "Proxmox is still opening the backup. Try again in a few seconds."
             ),
-            _ => new(StatusCodes.Status502BadGateway, "PROXMOX_FAILED", failure.Message),
+            _ => new(StatusCodes.Status502BadGateway, "PROXMOX_FAILED", RequestErrorText.Simplify(failure.Message)),
         };
 
     private static ApiError CreateTooLargeError() =>

@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Backups.Jobs;
 
@@ -40,7 +41,7 @@ internal sealed class BackupJobService(LookupService lookupService, BackupStatus
             }
             else
             {
-                unavailable.Add(new(cluster.Key, null, result.Error!.Detail));
+                unavailable.Add(new(cluster.Key, null, RequestErrorText.Simplify(result.Error!.Detail)));
             }
         }
 

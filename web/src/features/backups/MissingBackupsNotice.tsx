@@ -3,6 +3,7 @@ import type { GuestBackupCoverage } from '../../contract/rest.gen.ts'
 import { formatCount } from '../../lib/format.ts'
 import { ActionButton } from '../actions/ActionButton.tsx'
 import { useHasRole } from '../auth/store.ts'
+import { useClusterStore } from '../clusters/store.ts'
 import type { AddToJobTarget } from './jobs/AddToJobDialog.tsx'
 
 /** The most guests that `add_to_backup_job` and `bulk_guests` accept. */
@@ -50,12 +51,14 @@ function BackUpGuestsButton({
 /** Counts the guests without a backup, and offers to back them up and to add those without a job to one. */
 export function MissingBackupsNotice({ items, showCluster, onAddToJob }: Props) {
   const isOperator = useHasRole('operator')
+  const clusters = useClusterStore((store) => store.clusters)
   const missing = items.filter(({ protection }) => protection === 'none')
   if (missing.length === 0) {
     return null
   }
   const withoutJob = missing.filter(({ causes }) => causes.some(({ kind }) => kind === 'noJob'))
-  const getSuffix = ({ cluster }: AddToJobTarget) => (showCluster ? ` of ${cluster}` : '')
+  const getSuffix = ({ cluster }: AddToJobTarget) =>
+    showCluster ? ` of ${clusters[cluster]?.header.name ?? cluster}` : ''
   return (
     <Notice title={`${formatCount(missing.length, 'guest has', 'guests have')} no backup`} tone="bad" banner>
       {isOperator && (
