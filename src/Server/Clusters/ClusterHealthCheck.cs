@@ -5,19 +5,18 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace Jarvis.Server.Clusters;
 
 /// <summary>Reports whether each cluster is reachable and whether metric history is being stored.</summary>
-internal sealed class ClusterHealthCheck(LiveClusters clusters, MetricHistory history) : IHealthCheck
+internal sealed class ClusterHealthCheck(
+    LiveClusters clusters,
+    MetricHistory history,
+    IOpenShutdownSource? shutdowns = null
+) : IHealthCheck
 {
     public Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context,
         CancellationToken cancellationToken = default
     )
     {
-        var problems = clusters
-            .All.Where(c => !c.Entry.Paused)
-            .Select(c => c.Current.View)
-            .Select(DescribeProblem)
-            .OfType<string>()
-            .ToList();
+        var problems = clusters.All.Where(c => !c.Entry.Paused).Select(DescribeProblem).OfType<string>().ToList();
         if (history.Health is { Available: false, Error: var reason })
         {
             problems.Add($"metric history is not being stored: {reason}");
@@ -34,13 +33,15 @@ internal sealed class ClusterHealthCheck(LiveClusters clusters, MetricHistory hi
         );
     }
 
-    private static string? DescribeProblem(ClusterView view) =>
-        view.Header switch
+    private string? DescribeProblem(LiveCluster cluster) =>
+        cluster.Current.View.Header switch
         {
+            { UnreachableSince: not null } when shutdowns?.FindOpenShutdown(cluster) is { ExplainsSilence: true } =>
+                $"{cluster.Key} was shut down",
             { UnreachableSince: { } since } header =>
-                $"{view.Key} has been unreachable since {since:u}: {header.Error}",
+                $"{cluster.Key} has been unreachable since {since:u}: {header.Error}",
             { ObservedAt: null } header =>
-                $"{view.Key} has not been polled yet{(header.Error is { } error ? $": {error}" : "")}",
+                $"{cluster.Key} has not been polled yet{(header.Error is { } error ? $": {error}" : "")}",
             _ => null,
         };
 }

@@ -29,8 +29,8 @@ internal static class PowerSteps
 
         await world.Rig.AdvanceAsync(downtime, 3);
         Assert.DoesNotContain(await world.ListAsync("/api/problems"), p => p.GetText("kind") is AlertKinds.NodeOffline);
-        await AssertNoFaultEventAsync(world, since);
         Assert.True(await TryRunAsync(world, "start_cluster", new { node = "pve3" }));
+        await AssertNoFaultEventAsync(world, since);
         return "a user shuts down pve3 and starts it again";
     }
 
@@ -98,6 +98,12 @@ internal static class PowerSteps
             var health = (await world.ListAsync("/api/monitor/health"))[0].GetProperty("state");
             Assert.NotEqual("healthy", health.GetText("level"));
             Assert.Equal(isShutDown, (await world.GetAsync("/api/power")).GetText("powerOffId") is not null);
+            var scoped = (await world.ListAsync("/api/monitor/health", ConsistencyWorld.ScopedUser))[0]
+                .GetProperty("state");
+            Assert.Equal(
+                isShutDown && rig.Snapshot.View.Header.UnreachableSince is not null,
+                scoped.GetProperty("isShutDown").GetBoolean()
+            );
             Assert.False(isShutDown && await IsOutageReportedAsync());
         }
 

@@ -13120,6 +13120,8 @@ export interface components {
              * @description Items that could not be checked, whether or not the cause is an error.
              */
             readonly uncheckedCount: number;
+            /** @description Whether the cluster is unreachable because Jarvis has shut it down. */
+            readonly isShutDown: boolean;
         };
         /** @enum {string} */
         readonly HealthStatus: "unhealthy" | "degraded" | "healthy";

@@ -25,6 +25,7 @@ export const healthDetails = (
     incidentCount: 0,
     pendingFixCount: 0,
     uncheckedCount: 0,
+    isShutDown: false,
     ...state,
   },
   problems: [],

@@ -80,9 +80,11 @@ internal sealed class PowerDowntimeSource(
         }
 
         var whole = open.Find(s => s.AffectsAll(cluster));
-        return new(Describe(whole ?? open[0]), open.SelectMany(ListExpectedNodes).ToHashSet(StringComparer.Ordinal))
+        return new(
+            Describe(whole ?? open[0], cluster),
+            open.SelectMany(ListExpectedNodes).ToHashSet(StringComparer.Ordinal)
+        )
         {
-            OffNodes = [.. open.SelectMany(sequence => sequence.ListOffNodes())],
             ExplainsQuorumLoss = whole is not null && ListExpectedNodes(whole).Count > 0,
             ExplainsSilence =
                 whole?.ExplainsSilence(cluster) is true && !whole.Nodes.Any(node => node.IsPowerOffUnconfirmed),
@@ -131,9 +133,9 @@ internal sealed class PowerDowntimeSource(
                 is { Mode: PowerPlanMode.Armed, DisabledReason: null };
     }
 
-    private static string Describe(PowerSequence sequence)
+    private static string Describe(PowerSequence sequence, LiveCluster cluster)
     {
-        var subject = sequence.Node is null ? "The cluster" : "A node";
+        var subject = sequence.Node is null || sequence.AffectsAll(cluster) ? "The cluster" : "A node";
         return sequence.State switch
         {
             PowerSequenceState.ShuttingDown when !sequence.IsEarlyStop => $"{subject} is shutting down.",

@@ -60,7 +60,7 @@ internal sealed class ChangeRecorder(
     /// <summary>Whether a shutdown explains a failed read of this node, or with null of the whole cluster.</summary>
     public bool IsFailureExpected(LiveCluster cluster, string? node) =>
         shutdowns?.FindOpenShutdown(cluster) is { } shutdown
-        && (shutdown.ExplainsSilence || (node is not null && shutdown.OffNodes.Contains(node)));
+        && (shutdown.ExplainsSilence || (node is not null && shutdown.Nodes.Contains(node)));
 
     /// <summary>
     /// Reports the first failure of a read immediately. Further failures within five minutes are reported as a count.

@@ -9,14 +9,17 @@ internal static class ShutdownEvents
     /// <summary>Returns any event that the shutdown does not explain unchanged.</summary>
     public static NewEvent Explain(NewEvent change, OpenShutdown shutdown, string clusterName)
     {
-        var isNodeOff = change.Node is { } node && shutdown.OffNodes.Contains(node);
+        var isOnItsNode = change.Node is { } node && shutdown.Nodes.Contains(node);
         var summary = change.Type switch
         {
             "cluster.blind" when shutdown.ExplainsSilence => $"{clusterName} is off after its shutdown.",
-            "quorum.lost" when shutdown is { ExplainsQuorumLoss: true, OffNodes.Count: > 0 } =>
+            "quorum.lost" when shutdown.ExplainsQuorumLoss =>
                 $"{clusterName} has no quorum, because its nodes were shut down.",
-            "node.offline" when isNodeOff => $"Node {change.Node} is off after its shutdown.",
-            "node.unknown" or "storage.unavailable" or "storage.unknown" or "guest.unknown" when isNodeOff =>
+            "node.offline" when isOnItsNode => $"Node {change.Node} is off after its shutdown.",
+            "node.unknown" or "storage.unavailable" or "storage.unknown" or "guest.unknown" when isOnItsNode =>
+                change.Summary,
+            // Jarvis and the node's "Start at boot" can start the same guest at the same moment.
+            "task.failed" when isOnItsNode && change.Summary.EndsWith(" already running", StringComparison.Ordinal) =>
                 change.Summary,
             _ => null,
         };

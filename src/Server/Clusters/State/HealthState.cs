@@ -37,7 +37,11 @@ public sealed record HealthState(
     int IncidentCount,
     int PendingFixCount,
     int UncheckedCount
-);
+)
+{
+    /// <summary>Whether the cluster is unreachable because Jarvis has shut it down.</summary>
+    public bool IsShutDown { get; init; }
+}
 
 /// <summary>One reason why a cluster is not healthy.</summary>
 /// <param name="Level">Warning or critical.</param>

@@ -5,8 +5,6 @@ namespace Jarvis.Server.Clusters.State;
 /// <param name="Nodes">The nodes that are expected to be off, or on their way down or up.</param>
 internal sealed record OpenShutdown(string Summary, IReadOnlySet<string> Nodes)
 {
-    /// <summary>The nodes that were asked to power off, and that have not run since.</summary>
-    public IReadOnlyList<string> OffNodes { get; init; } = [];
     public bool ExplainsQuorumLoss { get; init; }
     public bool ExplainsSilence { get; init; }
 }

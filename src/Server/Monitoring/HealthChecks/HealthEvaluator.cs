@@ -64,7 +64,11 @@ internal static class HealthEvaluator
             inputs.Incidents.Count,
             fixes.Count,
             inputs.Unchecked.Count
-        );
+        )
+        {
+            IsShutDown =
+                inputs is { Snapshot.View.Header.UnreachableSince: not null, OpenShutdown.ExplainsSilence: true },
+        };
         return new(state, [.. problems.Take(MaxListed).Select(ToHealthProblem)], [.. fixes.Take(MaxListed)]);
     }
 

@@ -85,6 +85,24 @@ public sealed class OutageAfterShutdownTests
         Assert.Contains(AlertKinds.ClusterUnreachable, ListAlerts(rig));
     }
 
+    [Fact]
+    public async Task Neither_a_shutdown_nor_its_start_records_a_critical_event()
+    {
+        await using var rig = await PowerRig.StartAsync(withMonitor: true);
+
+        await rig.CompleteAsync("shutdown_cluster");
+        await rig.AdvanceAsync(DetectionTime);
+        await rig.CompleteAsync("start_cluster");
+        await rig.AdvanceAsync(DetectionTime);
+
+        var page = await rig.SendAsync(HttpMethod.Get, "/api/events?limit=1000", null, HttpStatusCode.OK);
+        var events = page.GetProperty("items").EnumerateArray().ToList();
+        Assert.Contains(events, row => row.GetText("summary") == "lab1 is off after its shutdown.");
+        Assert.Empty(
+            events.Where(row => row.GetText("severity") is "critical" or "error").Select(row => row.GetText("summary"))
+        );
+    }
+
     private static async Task PowerOnAsync(PowerRig rig)
     {
         await rig.AdvanceAsync(DetectionTime);

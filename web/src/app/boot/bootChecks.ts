@@ -1,6 +1,7 @@
 import type { HealthStatus } from '../../contract/rest.gen.ts'
 import { isScopedUser } from '../../features/auth/store.ts'
 import { formatResourceCounts } from '../../features/clusters/formatResourceCounts.ts'
+import { selectIsShutDown, useHealthStore } from '../../features/clusters/healthStore.ts'
 import { useClusterStore } from '../../features/clusters/store.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { capitalize } from '../../lib/format.ts'
@@ -96,7 +97,9 @@ function reportClusters(startedAt: number): void {
     if (useBootStore.getState().checks.some((check) => check.id === id && check.state === 'good')) {
       continue
     }
-    if (unreachableSince !== null) {
+    if (unreachableSince !== null && selectIsShutDown(useHealthStore.getState(), cluster.key)) {
+      setBootCheck({ id, name, state: 'warn', message: 'Shut down', durationMs })
+    } else if (unreachableSince !== null) {
       setBootCheck({ id, name, state: 'bad', message: error ?? 'Proxmox is unreachable', durationMs })
     } else if (observedAt === null) {
       setBootCheck({ id, name, state: 'running', message: 'Loading…', durationMs: null })
@@ -111,8 +114,9 @@ export async function runBootChecks(signal: AbortSignal): Promise<void> {
   const startedAt = Date.now()
   useBootStore.setState({ checks: [], finished: false })
   reportClusters(startedAt)
-  const unsubscribe = useClusterStore.subscribe(() => reportClusters(startedAt))
-  signal.addEventListener('abort', unsubscribe)
+  const report = () => reportClusters(startedAt)
+  signal.addEventListener('abort', useClusterStore.subscribe(report))
+  signal.addEventListener('abort', useHealthStore.subscribe(report))
   await Promise.all([waitForHealthyServer(signal), waitForConnection(startedAt, signal)])
   if (
     await waitForState(useBootStore, ({ checks }) => checks.every(({ state }) => state !== 'bad'), signal)

@@ -1,6 +1,7 @@
 import { Link } from '@tanstack/react-router'
 import { CommandSnippet } from '../../components/CommandSnippet.tsx'
 import { Popover } from '../../components/Popover.tsx'
+import { selectIsShutDown, useHealthStore } from '../../features/clusters/healthStore.ts'
 import { useLiveStatus } from '../../features/clusters/liveStatus.ts'
 import { useClusterStore, useLastUpdateStore } from '../../features/clusters/store.ts'
 import { useClusterShutdown } from '../../features/power/api.ts'
@@ -39,6 +40,7 @@ function UnreachableBanner({ cluster, prefix }: Props) {
   const header = useClusterStore(({ clusters }) => clusters[cluster]?.header)
   const now = useClockStore((state) => Math.floor(state.now / 10_000) * 10_000)
   const shutdown = useClusterShutdown(cluster)
+  const isShutDown = useHealthStore((store) => selectIsShutDown(store, cluster))
   if (!header?.blindSince) {
     return null
   }
@@ -57,6 +59,13 @@ function UnreachableBanner({ cluster, prefix }: Props) {
         }
       >
         {unconfirmed.length > 0 && `${unconfirmed.join(', ')} did not confirm the power-off and may be on. `}
+        No response since {formatTimestamp(header.blindSince)}. Showing the last known state.
+      </Banner>
+    )
+  }
+  if (isShutDown) {
+    return (
+      <Banner tone="warn" title={`${prefix}Cluster shut down.`}>
         No response since {formatTimestamp(header.blindSince)}. Showing the last known state.
       </Banner>
     )

@@ -6,10 +6,12 @@ import {
   buildNode,
   clusterHeader,
 } from '../../../tests/support/clusterFixtures.ts'
+import { healthDetails } from '../../../tests/support/health.ts'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { useSessionStore } from '../../features/auth/store.ts'
 import { useClusterListStore } from '../../features/clusters/clusterListStore.ts'
 import { clusterFromView } from '../../features/clusters/clusterState.ts'
+import { useHealthStore } from '../../features/clusters/healthStore.ts'
 import { markClusterUpdated, setCluster, useClusterStore } from '../../features/clusters/store.ts'
 import { useQueryParams } from '../../hooks/useQueryParams.ts'
 import { useConnectionStore } from '../../lib/connectionStore.ts'
@@ -143,6 +145,20 @@ it('names the node that did not confirm its power-off', async () => {
   expect(screen.getByText(/pve1 did not confirm the power-off and may be on/).textContent).not.toContain(
     'pve2',
   )
+})
+
+it('takes the shutdown from the health state if the Power page cannot be read', async () => {
+  await open('/c/east/guests')
+  const header = { ...clusterHeader, blindSince: '2026-01-31T12:00:00Z' }
+  act(() => {
+    setCluster(clusterFromView(buildClusterView('east', [], { header }), 2))
+    useHealthStore.setState({
+      all: { east: healthDetails({ cluster: 'east', isShutDown: true }) },
+      failed: false,
+    })
+  })
+  await screen.findByText('Cluster shut down.')
+  expect(screen.queryByText(/^Cluster unreachable since/)).toBeNull()
 })
 
 it('keeps query parameters as plain strings', async () => {

@@ -18,6 +18,8 @@ export interface HealthNotice {
 export interface HealthSummary {
   readonly level: 'good' | 'warning' | 'critical' | 'unknown'
   readonly summary: string
+  /** Set if the cluster is unreachable because Jarvis has shut it down. */
+  readonly isShutDown?: true
   /** The targets of the worst problems, such as `node/pve1`. */
   readonly problemTargets: readonly string[]
   readonly notices: readonly HealthNotice[]
@@ -40,6 +42,10 @@ export const selectHealth = ({ all, failed }: HealthStore, cluster: string | und
 
 export const useServerHealth = (cluster: string | undefined): ServerHealth =>
   useHealthStore((store) => selectHealth(store, cluster))
+
+/** Whether Jarvis has shut the cluster down. A user with a scope can read this too. */
+export const selectIsShutDown = (store: HealthStore, cluster: string): boolean =>
+  !store.failed && store.all[cluster]?.state.isShutDown === true
 
 export interface ProposedFixes {
   readonly cluster: string
@@ -137,6 +143,10 @@ export function summarizeHealth(
   const details = server === 'failed' ? null : server
   const notices = cluster ? listNotices(cluster, details) : []
   const problemTargets = details?.problems.map(({ target }) => target) ?? []
+  if (live === 'unreachable' && details?.state.isShutDown) {
+    const summary = 'The cluster was shut down. Showing the last known state.'
+    return { level: 'unknown', summary, isShutDown: true, problemTargets, notices }
+  }
   const notLiveSummary = getNotLiveSummary(cluster, live)
   if (!cluster || notLiveSummary || !details) {
     const fallback = server === 'failed' ? 'Cannot load the health state.' : 'Loading the health state…'

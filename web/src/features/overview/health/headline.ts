@@ -12,6 +12,9 @@ const SEVERITY = { critical: 3, warning: 2, unknown: 1, good: 0 } as const
 
 export function getHeadline({ live, health }: ClusterStatus): Headline {
   const { level, summary } = health
+  if (health.isShutDown) {
+    return { level, label: 'Shut down', text: summary }
+  }
   if (live === 'unreachable') {
     return { level: 'critical', label: 'Unreachable', text: summary }
   }
