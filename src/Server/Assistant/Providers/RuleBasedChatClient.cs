@@ -245,7 +245,8 @@ internal sealed class RuleBasedChatClient(
     }
 
     private string DescribeProposal(Intent.ToolCalls calls) =>
-        $"{new ResponseFormatter(calls, time.GetUtcNow()) { Clusters = GetViews(clusters) }.FormatProposal()} Say yes to confirm.";
+        new ResponseFormatter(calls, time.GetUtcNow()) { Clusters = GetViews(clusters) }.FormatProposal()
+        + " Say yes to confirm.";
 
     private static IReadOnlyList<ClusterView> GetViews(LiveClusters clusters) =>
         [.. clusters.All.Select(c => c.Current.View)];

@@ -9,17 +9,18 @@ internal static class ShutdownEvents
     /// <summary>Returns any event that the shutdown does not explain unchanged.</summary>
     public static NewEvent Explain(NewEvent change, OpenShutdown shutdown, string clusterName)
     {
-        var isOnItsNode = change.Node is { } node && shutdown.Nodes.Contains(node);
+        var isNodeExpectedOff = change.Node is { } node && shutdown.Nodes.Contains(node);
         var summary = change.Type switch
         {
             "cluster.blind" when shutdown.ExplainsSilence => $"{clusterName} is off after its shutdown.",
             "quorum.lost" when shutdown.ExplainsQuorumLoss =>
                 $"{clusterName} has no quorum, because its nodes were shut down.",
-            "node.offline" when isOnItsNode => $"Node {change.Node} is off after its shutdown.",
-            "node.unknown" or "storage.unavailable" or "storage.unknown" or "guest.unknown" when isOnItsNode =>
+            "node.offline" when isNodeExpectedOff => $"Node {change.Node} is off after its shutdown.",
+            "node.unknown" or "storage.unavailable" or "storage.unknown" or "guest.unknown" when isNodeExpectedOff =>
                 change.Summary,
             // Jarvis and the node's "Start at boot" can start the same guest at the same moment.
-            "task.failed" when isOnItsNode && change.Summary.EndsWith(" already running", StringComparison.Ordinal) =>
+            "task.failed"
+                when isNodeExpectedOff && change.Summary.EndsWith(" already running", StringComparison.Ordinal) =>
                 change.Summary,
             _ => null,
         };
