@@ -74,6 +74,11 @@ public sealed class ConsistencyTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
+    public Task A_snapshot_right_after_a_requested_stop_raises_no_alert() =>
+        PlaySequenceAsync(PowerSteps.TakeSnapshotAfterStopAsync);
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public Task A_power_cut_during_a_backup_leaves_no_problem_and_no_lock() =>
         PlaySequenceAsync(PowerSteps.CutPowerDuringBackupAsync);
 

@@ -34,6 +34,30 @@ internal static class PowerSteps
         return "a user shuts down pve3 and starts it again";
     }
 
+    /// <summary>The snapshot starts while the cluster still lists the guest as running.</summary>
+    public static async Task<string?> TakeSnapshotAfterStopAsync(ConsistencyWorld world)
+    {
+        const string Guest = "/nodes/pve1/lxc/101";
+        var rig = world.Rig;
+
+        // Each round meets the polls at a different moment.
+        for (var round = 0; round < 5; round++)
+        {
+            await rig.Tools.PostToProxmoxAsync($"{Guest}/status/stop");
+            await rig.AdvanceAsync(TimeSpan.FromSeconds(3));
+            await rig.Tools.PostToProxmoxAsync($"{Guest}/snapshot", ("snapname", $"stopped{round}"));
+            await rig.AdvanceAsync(TimeSpan.FromMinutes(3), 3);
+            Assert.Equal(GuestStatus.Stopped, rig.Snapshot.Guest(101)!.Status);
+            Assert.DoesNotContain(await world.ListAsync("/api/problems"), p =>
+                p.GetText("kind") is AlertKinds.GuestCrashed
+            );
+            await rig.Tools.PostToProxmoxAsync($"{Guest}/status/start");
+            await rig.AdvanceAsync(TimeSpan.FromSeconds(39), 3);
+        }
+
+        return "a user stops dns (101) and takes a snapshot at once";
+    }
+
     /// <summary>Only the UPS may have an alert: neither the aborted backup nor the nodes are a problem.</summary>
     public static async Task<string?> CutPowerDuringBackupAsync(ConsistencyWorld world)
     {

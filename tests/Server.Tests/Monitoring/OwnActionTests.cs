@@ -125,7 +125,31 @@ public sealed class OwnActionTests
             StartTime = Readings.Start.AddSeconds(seconds).ToUnixTimeSeconds(),
         };
 
-        Assert.Equal(explains, GuestStopAnalyzer.ExplainsStop(task, isLastTask: true, sighting));
+        Assert.Equal(explains, GuestStopAnalyzer.ExplainsStop(task, [task], sighting));
+    }
+
+    [Theory]
+    [InlineData("qmsnapshot", true)]
+    [InlineData("qmdelsnapshot", true)]
+    [InlineData("vzdump", true)]
+    [InlineData("vncproxy", true)]
+    [InlineData("qmresume", false)]
+    [InlineData("hastart", false)]
+    public void A_stop_just_before_the_last_sighting_counts_unless_a_later_task_can_start_the_guest(
+        string laterType,
+        bool explains
+    )
+    {
+        var sighting = new GuestSighting("pve1", Readings.Start.AddHours(1), StartedAt: Readings.Start);
+        var stop = new Jarvis.Proxmox.Wire.ClusterTask
+        {
+            Upid = "",
+            Type = "qmshutdown",
+            StartTime = sighting.At.AddSeconds(-10).ToUnixTimeSeconds(),
+        };
+        var later = stop with { Type = laterType, StartTime = stop.StartTime + 5 };
+
+        Assert.Equal(explains, GuestStopAnalyzer.ExplainsStop(stop, [later, stop], sighting));
     }
 
     [Theory]

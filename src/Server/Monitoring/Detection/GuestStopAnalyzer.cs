@@ -122,7 +122,7 @@ internal sealed partial class GuestStopAnalyzer(
         {
             RanSinceNodeBoot = powerTask?.StartTime > cluster.Current.Node(guest.Node)?.StartedAt?.ToUnixTimeSeconds(),
         };
-        if (powerTask is not null && ExplainsStop(powerTask, ReferenceEquals(powerTask, tasks[0]), lastRunning))
+        if (powerTask is not null && ExplainsStop(powerTask, tasks, lastRunning))
         {
             return analysis with
             {
@@ -156,15 +156,20 @@ internal sealed partial class GuestStopAnalyzer(
         StopTaskTypes.Contains(task.Type) || ReplaceTaskTypes.Contains(task.Type) || StartTaskTypes.Contains(task.Type);
 
     /// <summary>
-    /// A stop that is the guest's last task may precede the last sighting, because lists lag and clocks differ. It must
-    /// not precede the start: a backup in stop mode shuts a VM down with a task, and starts it again without one.
+    /// A stop that is the guest's last power change in <paramref name="tasks"/> (newest first) may precede the last
+    /// sighting, because lists lag and clocks differ. It must not precede the start: a backup in stop mode shuts a VM
+    /// down with a task, and starts it again without one.
     /// </summary>
-    internal static bool ExplainsStop(ClusterTask task, bool isLastTask, GuestSighting? lastRunning)
+    internal static bool ExplainsStop(ClusterTask task, IEnumerable<ClusterTask> tasks, GuestSighting? lastRunning)
     {
+        var isLastChange = ReferenceEquals(
+            task,
+            tasks.FirstOrDefault(t => RecentTaskTracker.ChangesPowerState(t.Type))
+        );
         var isAfterSighting = !(task.StartTime < lastRunning?.At.ToUnixTimeSeconds());
         var isAfterStart = !(task.StartTime < lastRunning?.StartedAt?.ToUnixTimeSeconds());
         return StopTaskTypes.Contains(task.Type)
-            ? (isLastTask && isAfterStart) || isAfterSighting
+            ? (isLastChange && isAfterStart) || isAfterSighting
             : ReplaceTaskTypes.Contains(task.Type) && isAfterSighting;
     }
 

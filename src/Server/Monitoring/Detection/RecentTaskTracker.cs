@@ -34,6 +34,18 @@ internal sealed class RecentTaskTracker
         "qmrestore",
         "vzrestore",
     ];
+
+    /// <summary>These tasks can interrupt a running guest, but leave a stopped guest stopped.</summary>
+    private static readonly string[] StatePreservingTaskTypes =
+    [
+        "qmsnapshot",
+        "vzsnapshot",
+        "vzdump",
+        "qmigrate",
+        "vzmigrate",
+        "hamigrate",
+        "migrateall",
+    ];
     private static readonly string[] HeavyTaskTypes =
     [
         "vzdump",
@@ -87,6 +99,7 @@ internal sealed class RecentTaskTracker
         TaskView? newest = null;
         var reason = DowntimeReason.None;
         TaskView? restart = null;
+        (TaskView Task, DowntimeReason Reason)? powerChange = null;
         foreach (var (task, ended) in _tasks.Values)
         {
             if (!IsRecent(ended, at))
@@ -113,12 +126,36 @@ internal sealed class RecentTaskTracker
                 candidate = GetNodeTaskReason(task.Type, guest.Lock ?? previousLock);
             }
 
+            if (candidate is not { } taskReason)
+            {
+                continue;
+            }
+
             // The newest task wins: a later start cancels an earlier stop request.
-            if (candidate is { } taskReason && (newest is null || task.StartedAt >= newest.StartedAt))
+            if (newest is null || task.StartedAt >= newest.StartedAt)
             {
                 newest = task;
                 reason = taskReason;
             }
+
+            if (
+                task.State is not TaskState.Failed
+                && !StatePreservingTaskTypes.Contains(task.Type)
+                && (powerChange is null || task.StartedAt >= powerChange.Value.Task.StartedAt)
+            )
+            {
+                powerChange = (task, taskReason);
+            }
+        }
+
+        // A later snapshot, backup or migration does not cancel a stop request.
+        if (
+            powerChange is { Reason: DowntimeReason.Requested or DowntimeReason.NodeShutdown } stop
+            && stop.Task.StartedAt < newest?.StartedAt
+            && StatePreservingTaskTypes.Contains(newest.Type)
+        )
+        {
+            (newest, reason) = stop;
         }
 
         // A guest is listed as stopped while it starts, and for a moment after the start that completes a restart.
@@ -182,6 +219,10 @@ internal sealed class RecentTaskTracker
             )
         );
     }
+
+    /// <summary>Whether a task of this type can decide if its guest is running afterwards.</summary>
+    public static bool ChangesPowerState(string? type) =>
+        type is not null && GetGuestTaskReason(type) is not null && !StatePreservingTaskTypes.Contains(type);
 
     private static bool InterruptsServices(string type) =>
         GetGuestTaskReason(type) is not null && type is not ("qmigrate" or "qmsnapshot" or "vzsnapshot");

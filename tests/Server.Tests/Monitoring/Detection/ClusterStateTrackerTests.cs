@@ -148,6 +148,51 @@ public sealed class ClusterStateTrackerTests
     }
 
     [Theory]
+    [InlineData("vzshutdown", "vzsnapshot", "101")]
+    [InlineData("qmstop", "qmsnapshot", "101")]
+    [InlineData("qmshutdown", "vzdump", "101")]
+    [InlineData("qmshutdown", "qmigrate", "101")]
+    [InlineData("vzstop", "vzmigrate", "101")]
+    [InlineData("hastop", "hamigrate", "101")]
+    [InlineData("qmrollback", "qmsnapshot", "101")]
+    [InlineData("qmshutdown", "migrateall", "")]
+    public void A_requested_stop_stays_requested_if_a_later_task_does_not_start_the_guest(
+        string stopType,
+        string laterType,
+        string laterTarget
+    )
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        harness.EndTask(harness.BeginTask(stopType, "101"));
+        harness.Evaluate(3);
+        harness.EndTask(harness.BeginTask(laterType, laterTarget));
+        harness.Set(101, GuestStatus.Stopped);
+        for (var poll = 0; poll < 30; poll++)
+        {
+            Assert.Empty(harness.Evaluate());
+            Assert.Empty(harness.ProbeRequests);
+        }
+    }
+
+    [Fact]
+    public void A_guest_that_was_stopped_and_started_must_return_after_a_backup()
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        foreach (var type in (string[])["vzstop", "vzstart", "vzdump"])
+        {
+            harness.EndTask(harness.BeginTask(type, "101"));
+            harness.Evaluate(3);
+        }
+
+        harness.Set(101, GuestStatus.Stopped);
+        Assert.Empty(harness.Evaluate());
+        harness.Evaluate(120);
+        Assert.Equal([Crashed], harness.Evaluate(20));
+    }
+
+    [Theory]
     [InlineData("vzdump", "101")]
     [InlineData("vzmigrate", "101")]
     [InlineData("qmreboot", "101")]
