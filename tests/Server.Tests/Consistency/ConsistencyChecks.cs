@@ -147,7 +147,13 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
                     .Distinct()
             )
             {
-                var history = await world.GetAsync($"/api/problems/{Uri.EscapeDataString(key)}");
+                // A problem without an alert has no history, and can end after the list was read. A recheck tells.
+                if (await world.FindAsync($"/api/problems/{Uri.EscapeDataString(key)}") is not { } history)
+                {
+                    errors.Add($"{key} is listed, but not found: {problem.GetText("title")}");
+                    continue;
+                }
+
                 _texts.AddRange(history.GetProperty("events").ListStrings());
                 if (history.GetProperty("problem").GetText("id") != id)
                 {

@@ -120,12 +120,25 @@ internal sealed class ConsistencyWorld(
     /// <summary>Sends a request that must succeed. It reuses its session, because sign-ins have a rate limit.</summary>
     public async Task<JsonElement> SendAsync(HttpMethod method, string path, object? body = null, string user = "admin")
     {
-        using var response = await rig.Tools.WithClockAsync(
-            rig.Cluster.RequestAsync(method, path, body, await GetTokenAsync(user))
-        );
+        using var response = await RequestAsync(method, path, body, user);
+        return await ReadAsync(response, $"{method} {path}");
+    }
+
+    private async Task<HttpResponseMessage> RequestAsync(HttpMethod method, string path, object? body, string user) =>
+        await rig.Tools.WithClockAsync(rig.Cluster.RequestAsync(method, path, body, await GetTokenAsync(user)));
+
+    private static async Task<JsonElement> ReadAsync(HttpResponseMessage response, string request)
+    {
         var text = await response.Content.ReadAsStringAsync(RemediationRig.Cancellation);
-        Assert.True(response.IsSuccessStatusCode, $"{method} {path}: {response.StatusCode} {text}");
+        Assert.True(response.IsSuccessStatusCode, $"{request}: {response.StatusCode} {text}");
         return text.Length == 0 ? default : JsonElement.Parse(text);
+    }
+
+    /// <summary>Like <see cref="GetAsync"/>, but returns null if the resource does not exist.</summary>
+    public async Task<JsonElement?> FindAsync(string path)
+    {
+        using var response = await RequestAsync(HttpMethod.Get, path, null, "admin");
+        return response.StatusCode is HttpStatusCode.NotFound ? null : await ReadAsync(response, $"GET {path}");
     }
 
     public async Task<List<JsonElement>> ListAsync(string path, string user = "admin") =>
