@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Tests.Apps;
 
 namespace Jarvis.Server.Tests.Consistency;
@@ -44,6 +45,28 @@ internal static class AppSteps
     {
         var (guest, app) = world.Pick(Apps);
         return await world.TryRunAsync("restart_app", new { app, guest }) ? $"a user restarts the app {app}" : null;
+    }
+
+    /// <summary>The node returns before its guest has started. An app of a stopped guest is not a problem.</summary>
+    public static async Task<string?> PowerCycleNodeAsync(ConsistencyWorld world)
+    {
+        var rig = world.Rig;
+        world.Faulted.Add(ResourceRef.Node("pve3"));
+        await rig.WaitUntilAsync(() => FindAlert() is not null, "the app's alert");
+        await rig.FaultAsync("node-off", "pve3");
+        await rig.WaitUntilAsync(() => FindAlert()?.Cause is not null, "the alert to join the outage");
+        await rig.WaitUntilAsync(() => FindWakeProposal() is not null, "the proposal to wake the node");
+        await rig.ApproveAsync(FindWakeProposal()!.Id);
+        await rig.WaitUntilAsync(() => FindAlert()?.Cause is null, "the end of the outage");
+        Assert.Null(FindAlert());
+        return "pve3 loses power and returns";
+
+        Alert? FindAlert() => rig.Alerts.Active.SingleOrDefault(alert => AlertKinds.IsApp(alert.Kind));
+
+        Incident? FindWakeProposal() =>
+            rig.Incidents.Open.SingleOrDefault(i =>
+                i is { Kind: AlertKinds.NodeOffline, State: IncidentState.Proposed }
+            );
     }
 
     public static async Task<string?> MigrateGuestAsync(ConsistencyWorld world)

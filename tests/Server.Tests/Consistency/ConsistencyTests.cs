@@ -62,6 +62,11 @@ public sealed class ConsistencyTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
+    public Task An_app_alert_ends_with_the_outage_that_stopped_its_guest() =>
+        PlaySequenceAsync(world => AppSteps.BreakAsync(world, "app-restart-loop", 104), AppSteps.PowerCycleNodeAsync);
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_node_that_is_shut_down_and_started_raises_no_alert()
     {
         await using var world = await ConsistencyWorld.StartAsync(seed: 1);

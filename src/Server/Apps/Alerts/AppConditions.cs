@@ -44,12 +44,14 @@ internal static class AppConditions
         foreach (var kind in Kinds)
         {
             var active = clusterAlerts.FirstOrDefault(alert => alert.Kind == kind && alert.Target == target);
-            // An alert ends with an outage that restarted the guest. Otherwise it would be notified during the boot.
+            // An alert ends with an outage that stopped or restarted the guest. Otherwise it would return during the boot.
             var hasEndedWithOutage =
                 outage is null
                 && active?.Cause is not null
-                && guest.IsPending
-                && guest.Guest.StartedAt > active.RaisedAt;
+                && (
+                    ServiceCheckConditions.IsStopped(guest.Guest)
+                    || (guest.IsPending && guest.Guest.StartedAt > active.RaisedAt)
+                );
             var listed = hasEndedWithOutage ? null : active?.GetFacts<AppAlertFacts>()?.Apps;
             var kept = (listed ?? []).Where(entry => Remains(guest, kind, entry)).ToList();
             var added = broken[kind]
