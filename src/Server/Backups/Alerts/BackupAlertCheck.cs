@@ -36,6 +36,10 @@ internal sealed class BackupAlertCheck(
     /// <summary>Backups also age, and backup servers also report news, while nothing happens in the cluster.</summary>
     private static readonly TimeSpan MaxEvaluationInterval = TimeSpan.FromMinutes(1);
 
+    /// <summary>Long enough for a read that does not have to wait for the call budget.</summary>
+    private static readonly TimeSpan MaxHistoryWait = TimeSpan.FromSeconds(5);
+
+    private Task? _historyRead;
     private Task? _listing;
     private long? _listedAt;
     private long _evaluatedAt;
@@ -51,7 +55,7 @@ internal sealed class BackupAlertCheck(
     )
     {
         var cluster = context.Cluster;
-        await history.RefreshAsync(cluster, cancellationToken);
+        await RefreshHistoryAsync(context, cancellationToken);
         await RefreshListingAsync(context, cancellationToken);
         var status = statusReader.GetLatest(cluster);
         var runs = history.GetRuns(cluster);
@@ -97,22 +101,39 @@ internal sealed class BackupAlertCheck(
     }
 
     /// <summary>
+    /// Only the first read is awaited to its end. A later one can wait minutes for the call budget, which must delay
+    /// neither the other checks of this tier nor the alert for a failure that a user's request has already read.
+    /// </summary>
+    private async Task RefreshHistoryAsync(AlertCheckContext context, CancellationToken cancellationToken)
+    {
+        if (!TryFinishRead(ref _historyRead, context))
+        {
+            return;
+        }
+
+        if (pacing.IsBursting(context.Cluster))
+        {
+            await history.RefreshAsync(context.Cluster, cancellationToken);
+            return;
+        }
+
+        _historyRead = history.RefreshAsync(context.Cluster, cancellationToken);
+        await _historyRead
+            .WaitAsync(MaxHistoryWait, time, cancellationToken)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>
     /// Only the first listing is awaited. A later one waits for the call budget and for slow storages, which must not
     /// delay the alert for a failed task.
     /// </summary>
     private async Task RefreshListingAsync(AlertCheckContext context, CancellationToken cancellationToken)
     {
-        if (_listing is { IsCompleted: false })
+        if (!TryFinishRead(ref _listing, context))
         {
             return;
         }
 
-        if (_listing?.Exception is { } error)
-        {
-            context.ReportError(error.GetBaseException());
-        }
-
-        _listing = null;
         var age = _listedAt is { } listedAt ? time.GetElapsedTime(listedAt) : TimeSpan.MaxValue;
         if (pacing.IsBursting(context.Cluster))
         {
@@ -127,6 +148,23 @@ internal sealed class BackupAlertCheck(
             _listedAt = time.GetTimestamp();
             _listing = statusReader.RefreshAsync(context.Cluster, cancellationToken);
         }
+    }
+
+    /// <summary>Returns false while the read is running. Otherwise reports its error, if any, and clears it.</summary>
+    private static bool TryFinishRead(ref Task? read, AlertCheckContext context)
+    {
+        if (read is { IsCompleted: false })
+        {
+            return false;
+        }
+
+        if (read?.Exception is { } error)
+        {
+            context.ReportError(error.GetBaseException());
+        }
+
+        read = null;
+        return true;
     }
 
     /// <summary>The next health check can be hours away, and would contradict the coverage until then.</summary>
