@@ -57,6 +57,12 @@ internal sealed class BackupAlertCheck(
         var cluster = context.Cluster;
         await RefreshHistoryAsync(context, cancellationToken);
         await RefreshListingAsync(context, cancellationToken);
+        if (_historyRead is { IsCompleted: false } && history.HasUnreadLogs(cluster))
+        {
+            // An unread log can show that a failure has been made up for, or that it affects more guests.
+            return null;
+        }
+
         var status = statusReader.GetLatest(cluster);
         var runs = history.GetRuns(cluster);
         var damage = damageLinker.ListDatastoreAlerts();

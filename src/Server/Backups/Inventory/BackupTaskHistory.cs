@@ -48,6 +48,17 @@ internal sealed class BackupTaskHistory(
         }
     }
 
+    /// <summary>Whether <see cref="GetRuns"/> leaves out a task.</summary>
+    public bool HasUnreadLogs(LiveCluster cluster)
+    {
+        lock (_lock)
+        {
+            return _clusters
+                .GetOrCreateValue(cluster)
+                .Values.Any(node => node.IsOnline && SelectUnreadLogs(cluster, node).Count > 0);
+        }
+    }
+
     /// <summary>Makes no call unless a backup has ended, tasks may have been missed, or a regular read is due.</summary>
     public async Task RefreshAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {

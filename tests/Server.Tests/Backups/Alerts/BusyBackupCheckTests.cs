@@ -1,12 +1,17 @@
+using Jarvis.Server.Backups.Alerts;
+using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Monitoring;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Backups.Alerts;
 
-/// <summary>A backup fails while the backup check waits for the call budget to read a node's tasks.</summary>
+/// <summary>A backup fails while the backup check waits for the call budget.</summary>
 public sealed class BusyBackupCheckTests
 {
     [Fact]
@@ -47,6 +52,50 @@ public sealed class BusyBackupCheckTests
         Assert.Equal(["guest/103"], ListTargets(rig, AlertKinds.BackupFailed));
     }
 
+    [Fact]
+    public async Task A_failure_is_not_alerted_while_the_log_of_its_successful_retry_is_unread()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        var check = ActivatorUtilities.CreateInstance<BackupAlertCheck>(lab.Rig.Server.Services);
+        await RunAsBurstAsync(lab, EvaluateAsync);
+        var fault = await lab.FaultAsync("backup-fail", "103");
+        var failed = await BackUpAsync(lab);
+        await lab.Simulator.RemoveFaultAsync(fault, CheckHarness.Cancellation);
+        await BackUpAsync(lab);
+
+        // Only the cached log of the failure can be read without the budget.
+        await RunAsBurstAsync(lab, () =>
+            lab.Get<BackupDataReader>().GetBackupLogAsync(lab.Cluster, failed, CheckHarness.Cancellation)
+        );
+        UseUpBudget(lab.Rig);
+        var evaluation = EvaluateAsync();
+        lab.Rig.Server.Time.Advance(TimeSpan.FromSeconds(5));
+        var conditions = await evaluation.WaitAsync(TestTimeout.Hang, TimeProvider.System, CheckHarness.Cancellation);
+
+        var known = Assert.Single(lab.Get<BackupTaskHistory>().GetRuns(lab.Cluster), run => run.Vmid is 103);
+        Assert.Equal(failed, known.Task.Upid);
+        Assert.DoesNotContain(conditions ?? [], condition => condition.Kind is AlertKinds.BackupFailed);
+
+        Task<IReadOnlyList<AlertCondition>?> EvaluateAsync() =>
+            check.EvaluateAsync(
+                new(lab.Cluster, new(), [], _ => Task.CompletedTask, error => Assert.Fail(error.ToString())),
+                CheckHarness.Cancellation
+            );
+    }
+
+    private static async Task RunAsBurstAsync(CheckHarness lab, Func<Task> read)
+    {
+        lab.Get<CheckPacing>().BeginBurst(lab.Cluster);
+        await read();
+    }
+
+    private static async Task<string> BackUpAsync(CheckHarness lab)
+    {
+        var upid = await lab.Tools.PostToProxmoxAsync("/nodes/pve2/vzdump", ("vmid", "103"), ("storage", "nfs"));
+        await lab.AdvanceAsync(TimeSpan.FromMinutes(2));
+        return upid!;
+    }
+
     private static async Task FailBackupWithoutBudgetAsync(RemediationRig rig)
     {
         // The nodes' tasks are read again five minutes after the first checks.
@@ -63,16 +112,19 @@ public sealed class BusyBackupCheckTests
     /// <summary>Waiting checks get calls again after three minutes of this.</summary>
     private static async Task AdvanceWithoutBudgetAsync(RemediationRig rig, int seconds)
     {
-        var clients = rig.Cluster.Server.Services.GetRequiredService<ClusterClients>();
-        var budget = clients.Find(rig.Cluster.Clusters.Only!)!.Budget;
         for (var end = rig.Now.AddSeconds(seconds); rig.Now < end; )
         {
-            for (var call = 0; call < 30; call++)
-            {
-                budget.RecordCall();
-            }
-
+            UseUpBudget(rig.Cluster);
             await rig.AdvanceAsync(TimeSpan.FromSeconds(10), 2);
+        }
+    }
+
+    private static void UseUpBudget(ClusterRig rig)
+    {
+        var budget = rig.Server.Services.GetRequiredService<ClusterClients>().Find(rig.Clusters.Only!)!.Budget;
+        for (var call = 0; call < 30; call++)
+        {
+            budget.RecordCall();
         }
     }
 
