@@ -86,7 +86,10 @@ public sealed class ScheduleQueueTests
         await rig.PutToProxmoxAsync("/nodes/pve3/qemu/104/config", ("tags", "nightly"));
         await rig.PutToProxmoxAsync("/nodes/pve2/qemu/102/config", ("tags", "nightly"));
         await rig.AdvanceOneMinuteAsync();
-        await rig.ScheduleAsync(Snapshot, new { selector = new { tag = "nightly" } }, "*/2 * * * *");
+        // Exactly two runs a day, so that no third one starts while the second is in progress.
+        var first = rig.GetNow().AddMinutes(2);
+        var twice = $"{first.Minute},{first.Minute + 2} {first.Hour} * * *";
+        await rig.ScheduleAsync(Snapshot, new { selector = new { tag = "nightly" } }, twice);
         // An earlier release stored no selection.
         await rig.RunSqlAsync("UPDATE schedules SET selection = NULL");
         await rig.PutToProxmoxAsync("/nodes/pve2/qemu/102/config", ("tags", "other"));
