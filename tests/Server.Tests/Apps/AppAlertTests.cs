@@ -122,6 +122,8 @@ public sealed class AppAlertTests
             name = "Database",
             kind = "systemd",
             target = "postgresql@16-main.service",
+            // The default of 10 seconds is only two steps of the clock.
+            timeoutSeconds = 30,
         };
         await rig.SendAsync(
             HttpMethod.Post,

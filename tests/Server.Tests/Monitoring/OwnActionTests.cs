@@ -48,6 +48,8 @@ public sealed class OwnActionTests
                 name = "Web",
                 kind = "systemd",
                 target = "nginx",
+                // The default of 10 seconds is only two steps of the clock.
+                timeoutSeconds = 30,
             };
             await rig.SendAsync(HttpMethod.Post, "/api/service-checks", new { vmid, settings }, HttpStatusCode.Created);
             // A snapshot prevents the migration of a local disk.
