@@ -26,7 +26,8 @@ internal sealed class SimulatorProcess : IAsyncDisposable
         PveumToken = ready["pveumToken"]?.GetValue<string>();
         Endpoints = [.. ready["endpoints"]!.AsArray().Select(e => e!.GetValue<string>())];
         Fingerprints = [.. ready["fingerprints"]!.AsObject().Select(f => f.Value!.GetValue<string>()).Distinct()];
-        _admin = new()
+        // The simulator closes a connection after five idle seconds, and a request with a body is not retried.
+        _admin = new(new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.FromSeconds(1) })
         {
             BaseAddress = new(ready["admin"]!.GetValue<string>().TrimEnd('/') + "/"),
             Timeout = RequestTimeout,

@@ -23,6 +23,8 @@ internal sealed class Rig : IAsyncDisposable
             new SocketsHttpHandler
             {
                 UseCookies = false,
+                // The simulator closes a connection after five idle seconds, and a request with a body is not retried.
+                PooledConnectionLifetime = TimeSpan.FromSeconds(1),
                 SslOptions = new SslClientAuthenticationOptions
                 {
                     RemoteCertificateValidationCallback = ValidateCertificate,

@@ -300,7 +300,8 @@ public sealed class ClusterConnectionTesterTests(SharedServers shared) : IClassF
         var handler = new SocketsHttpHandler
         {
             // Like pveproxy, the simulator closes a connection after five idle seconds, and a POST is not retried.
-            PooledConnectionIdleTimeout = TimeSpan.FromSeconds(1),
+            // An idle timeout is not enough, because only a timer enforces it, which runs late under load.
+            PooledConnectionLifetime = TimeSpan.Zero,
             SslOptions =
             {
                 RemoteCertificateValidationCallback = (_, certificate, _, _) =>
