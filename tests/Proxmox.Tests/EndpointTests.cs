@@ -64,16 +64,15 @@ public sealed class EndpointTests
         await using var isolated = Node(false);
         await using var otherIsolated = Node(false);
         await using var quorateNode = Node(true);
-        using var client = new ProxmoxClient(
-            Clients.Options(isolated, otherIsolated, quorateNode),
-            new FakeTimeProvider()
-        );
+        // The clock stands still, because a quorum probe has its own timeout of a few seconds.
+        var clock = new FakeTimeProvider();
+        using var client = Clients.WithTimeoutClock(clock, TestTimeout.Hang, isolated, otherIsolated, quorateNode);
 
         Assert.True(await client.SeekQuorumAsync(Cancellation));
         Assert.True((await client.GetClusterStatusAsync(TimeSpan.Zero, Cancellation))[0].Quorate);
         Assert.Equal((0, 2), (isolated.Requests.Count, quorateNode.Requests.Count));
 
-        using var noQuorumClient = new ProxmoxClient(Clients.Options(isolated, otherIsolated), new FakeTimeProvider());
+        using var noQuorumClient = Clients.WithTimeoutClock(clock, TestTimeout.Hang, isolated, otherIsolated);
         Assert.False(await noQuorumClient.SeekQuorumAsync(Cancellation));
         Assert.True(noQuorumClient.Statistics.Endpoints[0].InUse);
     }
