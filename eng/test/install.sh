@@ -1,8 +1,8 @@
 # shellcheck shell=bash
 # Sourced by test.sh: installs what the tests need, and skips what is already installed.
 
-install_debian_packages() {
-  local package missing=() as_root=()
+list_missing_debian_packages() {
+  local package
   local needed=(chromium curl iproute2 shellcheck procps openssh-server mosquitto mosquitto-clients sudo sqlite3
     libpocketsphinx3 pocketsphinx-en-us espeak-ng flite libopus0)
   # Starts faster than the full browser, but older Debian releases do not have it.
@@ -15,8 +15,13 @@ install_debian_packages() {
   fi
 
   for package in "${needed[@]}"; do
-    dpkg -s "$package" >/dev/null 2>&1 || missing+=("$package")
+    dpkg -s "$package" >/dev/null 2>&1 || echo "$package"
   done
+}
+
+install_debian_packages() {
+  local missing as_root=()
+  mapfile -t missing < <(list_missing_debian_packages)
   ((${#missing[@]})) || return 0
 
   if ! command -v apt-get >/dev/null || { ((EUID != 0)) && ! sudo -n true 2>/dev/null; }; then
@@ -25,6 +30,8 @@ install_debian_packages() {
   fi
   if ((EUID != 0)); then as_root=(sudo -n); fi
   "${as_root[@]}" apt-get update -qq || true
+  # A new machine has no package lists before the update, so the optional packages are known only now.
+  mapfile -t missing < <(list_missing_debian_packages)
   "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "${missing[@]}"
 }
 
