@@ -83,7 +83,9 @@ internal sealed class ChatMessageInterpreter(
             var canCreateJobs = caller.Access?.HasWholeClusters() is not false;
             // A schedule's time is expected at the start or the end, where a cluster's name can also be.
             var timed = new ClusterScope(message).RemoveFinalPlace() ?? message;
-            intent = ScheduleIntentParser.Parse(timed, intent, Parse, now, canCreateJobs) ?? intent;
+            intent = ScheduleIntentParser.Parse(timed, intent, Parse, now, canCreateJobs) is { } scheduled
+                ? ClusterScope.RequireChosenCluster(timed, scheduled)
+                : ClusterScope.RequireChosenCluster(message, intent);
             foreach (var source in intent.BypassesModel ? [] : intentSources)
             {
                 intent = await source.ResolveAsync(message, intent, context, cancellationToken) ?? intent;

@@ -8,7 +8,11 @@ using Jarvis.Server.Assistant.Matching;
 namespace Jarvis.Server.Assistant.Intents;
 
 /// <summary>A tool call that a message asks for.</summary>
-internal sealed record ToolCallRequest(string Tool, JsonObject Arguments);
+internal sealed record ToolCallRequest(string Tool, JsonObject Arguments)
+{
+    /// <summary>Returns the key of the call's cluster, or null. A schedule has it in the arguments of its action.</summary>
+    public string? FindCluster() => (Arguments["cluster"] ?? (Arguments["args"] as JsonObject)?["cluster"])?.ToString();
+}
 
 /// <summary>The parsed meaning of a message.</summary>
 internal abstract record Intent

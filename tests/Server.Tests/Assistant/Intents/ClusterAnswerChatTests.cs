@@ -92,6 +92,32 @@ public sealed class ClusterAnswerChatTests
         Assert.Equal("""{"guest":"db","cluster":"lab2"}""", schedule.GetProperty("args").GetRawText());
     }
 
+    [Theory]
+    [InlineData("restart it every night at 2 in Office Site")]
+    [InlineData("snapshot it tomorrow at 3 in lab2")]
+    [InlineData("back it up every night at 2 in Office Site")]
+    public async Task A_pronoun_does_not_schedule_an_action_outside_the_named_cluster(string request)
+    {
+        await using var rig = await BuiltInChat.StartAsync("Home", "Office Site");
+
+        var answer = await rig.ChatAsync($"status of db in Home >> {request}");
+
+        Assert.Empty(answer.Tools);
+        Assert.Empty(answer.Proposals);
+        Assert.StartsWith("That would run in Home, not in Office Site,", answer.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_reply_to_a_schedule_names_its_cluster()
+    {
+        await using var rig = await BuiltInChat.StartAsync("Home", "Office Site");
+
+        var answer = await rig.ChatAsync("status of db in Office Site >> restart it every night at 2 in Office Site");
+
+        Assert.Equal("lab2", Assert.Single(answer.Tools).GetProperty("args").GetProperty("args").GetText("cluster"));
+        Assert.StartsWith("In Office Site: ", answer.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task No_other_message_runs_the_request()
     {

@@ -86,6 +86,32 @@ internal sealed class ClusterScope
             : null;
     }
 
+    /// <summary>
+    /// Refuses an action outside the chosen cluster, and returns any other intent unchanged. The choice limits only exact
+    /// names, so "it" can still refer to a resource of another cluster.
+    /// </summary>
+    public static Intent RequireChosenCluster(Utterance message, Intent intent)
+    {
+        if (message.ChosenCluster is not { } chosen || intent is not Intent.ToolCalls { Action: not null } action)
+        {
+            return intent;
+        }
+
+        var other = action
+            .Requests.Select(call => call.FindCluster())
+            .FirstOrDefault(key => key is not null && key != chosen);
+        if (other is null)
+        {
+            return intent;
+        }
+
+        var otherLabel = ClusterLabels.Find(message.Clusters, other);
+        var chosenLabel = ClusterLabels.Find(message.Clusters, chosen);
+        return new Intent.DirectReply(
+            $"That would run in {otherLabel}, not in {chosenLabel}, so nothing was done. Ask again with the target's name."
+        );
+    }
+
     /// <summary>Turns "update db in Office" into "update db" for that cluster alone. Returns any other message unchanged.</summary>
     public Utterance RemovePlace()
     {

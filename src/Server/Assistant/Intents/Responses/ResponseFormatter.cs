@@ -139,9 +139,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
 
     /// <summary>Returns the key of the cluster to which all calls are limited, or null.</summary>
     private static string? FindOnlyCluster(Intent.ToolCalls calls) =>
-        calls.Requests.Select(call => call.Arguments["cluster"]?.ToString()).Distinct().ToList() is [var key]
-            ? key
-            : null;
+        calls.Requests.Select(call => call.FindCluster()).Distinct().ToList() is [var key] ? key : null;
 
     // A cluster's status already has its name.
     private string GetClusterHeading(Intent.ToolCalls calls) =>
