@@ -40,6 +40,7 @@ internal sealed class BackupAlertCheck(
     private static readonly TimeSpan MaxHistoryWait = TimeSpan.FromSeconds(5);
 
     private Task? _historyRead;
+    private bool _isWaitingForLogs;
     private Task? _listing;
     private long? _listedAt;
     private long _evaluatedAt;
@@ -57,7 +58,8 @@ internal sealed class BackupAlertCheck(
         var cluster = context.Cluster;
         await RefreshHistoryAsync(context, cancellationToken);
         await RefreshListingAsync(context, cancellationToken);
-        if (_historyRead is { IsCompleted: false } && history.HasUnreadLogs(cluster))
+        _isWaitingForLogs = _historyRead is { IsCompleted: false } && history.HasUnreadLogs(cluster);
+        if (_isWaitingForLogs)
         {
             // An unread log can show that a failure has been made up for, or that it affects more guests.
             return null;
@@ -112,7 +114,8 @@ internal sealed class BackupAlertCheck(
     /// </summary>
     private async Task RefreshHistoryAsync(AlertCheckContext context, CancellationToken cancellationToken)
     {
-        if (!TryFinishRead(ref _historyRead, context))
+        // A postponed evaluation comes before the next read. Otherwise a series of backups could postpone it forever.
+        if (!TryFinishRead(ref _historyRead, context) || _isWaitingForLogs)
         {
             return;
         }

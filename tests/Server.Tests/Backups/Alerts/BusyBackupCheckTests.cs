@@ -6,6 +6,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Compatibility;
 using Jarvis.Server.Tests.Monitoring;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -57,7 +58,7 @@ public sealed class BusyBackupCheckTests
     {
         await using var lab = await CheckHarness.StartAsync();
         var check = ActivatorUtilities.CreateInstance<BackupAlertCheck>(lab.Rig.Server.Services);
-        await RunAsBurstAsync(lab, EvaluateAsync);
+        await RunAsBurstAsync(lab, () => EvaluateAsync(lab, check));
         var fault = await lab.FaultAsync("backup-fail", "103");
         var failed = await BackUpAsync(lab);
         await lab.Simulator.RemoveFaultAsync(fault, CheckHarness.Cancellation);
@@ -67,20 +68,50 @@ public sealed class BusyBackupCheckTests
         await RunAsBurstAsync(lab, () =>
             lab.Get<BackupDataReader>().GetBackupLogAsync(lab.Cluster, failed, CheckHarness.Cancellation)
         );
-        UseUpBudget(lab.Rig);
-        var evaluation = EvaluateAsync();
-        lab.Rig.Server.Time.Advance(TimeSpan.FromSeconds(5));
-        var conditions = await evaluation.WaitAsync(TestTimeout.Hang, TimeProvider.System, CheckHarness.Cancellation);
+        var conditions = await EvaluateWithoutBudgetAsync(lab, check);
 
         var known = Assert.Single(lab.Get<BackupTaskHistory>().GetRuns(lab.Cluster), run => run.Vmid is 103);
         Assert.Equal(failed, known.Task.Upid);
         Assert.DoesNotContain(conditions ?? [], condition => condition.Kind is AlertKinds.BackupFailed);
+    }
 
-        Task<IReadOnlyList<AlertCondition>?> EvaluateAsync() =>
-            check.EvaluateAsync(
-                new(lab.Cluster, new(), [], _ => Task.CompletedTask, error => Assert.Fail(error.ToString())),
-                CheckHarness.Cancellation
-            );
+    [Fact]
+    public async Task The_next_backup_does_not_postpone_the_alert_again()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        var check = ActivatorUtilities.CreateInstance<BackupAlertCheck>(lab.Rig.Server.Services);
+        await RunAsBurstAsync(lab, () => EvaluateAsync(lab, check));
+        await lab.FaultAsync("backup-fail", "103");
+        await BackUpAsync(lab);
+        Assert.Null(await EvaluateWithoutBudgetAsync(lab, check));
+
+        await Polling.UntilAsync("the first log", async () =>
+        {
+            lab.Rig.Server.Time.Advance(TimeSpan.FromSeconds(5));
+            await lab.Rig.Server.Time.WaitUntilIdleAsync();
+            return !lab.Get<BackupTaskHistory>().HasUnreadLogs(lab.Cluster);
+        });
+        await BackUpAsync(lab);
+        var conditions = await EvaluateWithoutBudgetAsync(lab, check);
+
+        Assert.Contains(conditions ?? [], condition => condition.Kind is AlertKinds.BackupFailed);
+    }
+
+    private static Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(CheckHarness lab, BackupAlertCheck check) =>
+        check.EvaluateAsync(
+            new(lab.Cluster, new(), [], _ => Task.CompletedTask, error => Assert.Fail(error.ToString())),
+            CheckHarness.Cancellation
+        );
+
+    private static Task<IReadOnlyList<AlertCondition>?> EvaluateWithoutBudgetAsync(
+        CheckHarness lab,
+        BackupAlertCheck check
+    )
+    {
+        UseUpBudget(lab.Rig);
+        var evaluation = EvaluateAsync(lab, check);
+        lab.Rig.Server.Time.Advance(TimeSpan.FromSeconds(5));
+        return evaluation.WaitAsync(TestTimeout.Hang, TimeProvider.System, CheckHarness.Cancellation);
     }
 
     private static async Task RunAsBurstAsync(CheckHarness lab, Func<Task> read)
