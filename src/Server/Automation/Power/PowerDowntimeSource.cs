@@ -80,11 +80,13 @@ internal sealed class PowerDowntimeSource(
         }
 
         var whole = open.Find(s => s.AffectsAll(cluster));
+        var pastWake = open.Where(s => tracker.IsRunning(s) && s.Step > PowerSequenceStep.Wake);
         return new(
             Describe(whole ?? open[0], cluster),
             open.SelectMany(ListExpectedNodes).ToHashSet(StringComparer.Ordinal)
         )
         {
+            WokenNodes = [.. pastWake.SelectMany(ListExpectedNodes)],
             ExplainsQuorumLoss = whole is not null && ListExpectedNodes(whole).Count > 0,
             ExplainsSilence =
                 whole?.ExplainsSilence(cluster) is true && !whole.Nodes.Any(node => node.IsPowerOffUnconfirmed),

@@ -13,9 +13,10 @@ internal static class ShutdownEvents
         var summary = change.Type switch
         {
             "cluster.blind" when shutdown.ExplainsSilence => $"{clusterName} is off after its shutdown.",
-            "quorum.lost" when shutdown.ExplainsQuorumLoss =>
+            "quorum.lost" when shutdown.ExplainsQuorumLoss && shutdown.WokenNodes.Count == 0 =>
                 $"{clusterName} has no quorum, because its nodes were shut down.",
-            "node.offline" when isNodeExpectedOff => $"Node {change.Node} is off after its shutdown.",
+            "node.offline" when isNodeExpectedOff && !shutdown.WokenNodes.Contains(change.Node) =>
+                $"Node {change.Node} is off after its shutdown.",
             "node.unknown" or "storage.unavailable" or "storage.unknown" or "guest.unknown" when isNodeExpectedOff =>
                 change.Summary,
             // Jarvis and the node's "Start at boot" can start the same guest at the same moment.

@@ -5,6 +5,8 @@ namespace Jarvis.Server.Clusters.State;
 /// <param name="Nodes">The nodes that are expected to be off, or on their way down or up.</param>
 internal sealed record OpenShutdown(string Summary, IReadOnlySet<string> Nodes)
 {
+    /// <summary>The nodes that a running start has woken. Only their storages and guests are still on their way up.</summary>
+    public IReadOnlyList<string> WokenNodes { get; init; } = [];
     public bool ExplainsQuorumLoss { get; init; }
     public bool ExplainsSilence { get; init; }
 }

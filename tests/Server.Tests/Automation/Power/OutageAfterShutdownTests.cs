@@ -103,6 +103,27 @@ public sealed class OutageAfterShutdownTests
         );
     }
 
+    [Fact]
+    public async Task Nodes_that_fail_while_the_guests_start_record_critical_events()
+    {
+        await using var rig = await PowerRig.StartAsync(withMonitor: true);
+        await rig.CompleteAsync("shutdown_cluster");
+        await rig.AdvanceAsync(DetectionTime);
+        await rig.Tools.ApproveAsync("start_cluster", new { });
+        await rig.WaitForStepAsync(PowerSequenceStep.StartGuests);
+
+        await FailAsync(rig, "pve2", "pve3");
+        await rig.AdvanceAsync(DetectionTime);
+
+        var page = await rig.SendAsync(HttpMethod.Get, "/api/events?limit=1000", null, HttpStatusCode.OK);
+        var critical = page.GetProperty("items")
+            .EnumerateArray()
+            .Where(row => row.GetText("severity") is "critical")
+            .ToList();
+        Assert.Contains(critical, row => row.GetText("summary") == "Node pve2 is offline.");
+        Assert.Contains(critical, row => row.GetText("type") == "quorum.lost");
+    }
+
     private static async Task PowerOnAsync(PowerRig rig)
     {
         await rig.AdvanceAsync(DetectionTime);
