@@ -20,6 +20,10 @@ internal sealed class Utterance(string text, IReadOnlyList<ClusterView> clusters
     /// <summary>The key of the cluster in which the names are meant, if the user gave it outside this text.</summary>
     public string? ChosenCluster { get; init; }
 
+    /// <summary>The clusters in which names are looked up.</summary>
+    public IReadOnlyList<ClusterView> SearchedClusters =>
+        field ??= [.. clusters.Where(c => ChosenCluster is null || c.Key == ChosenCluster)];
+
     public Lexicon Lexicon { get; init; } = Lexicon.Default;
 
     /// <summary>The user's time zone, if it is known.</summary>
@@ -30,11 +34,7 @@ internal sealed class Utterance(string text, IReadOnlyList<ClusterView> clusters
         TimeZone is null ? time : TimeZoneInfo.ConvertTime(time, TimeZones.Parse(TimeZone));
 
     /// <summary>The cluster resources that the message names exactly.</summary>
-    public IReadOnlyList<Mention> NamedResources =>
-        field ??= MentionFinder.FindAll(
-            Tokenized,
-            [.. clusters.Where(c => ChosenCluster is null || c.Key == ChosenCluster)]
-        );
+    public IReadOnlyList<Mention> NamedResources => field ??= MentionFinder.FindAll(Tokenized, SearchedClusters);
 
     /// <summary>The words with the names masked.</summary>
     public TokenizedText Masked => field ??= Tokenized.MaskNames(NamedResources);

@@ -71,7 +71,9 @@ internal sealed class CapabilityMatcher(
         }
 
         // In "put db on VLAN 20 in Office", the cluster only selects the guest.
-        if (scope.RemovePlace() is var withoutPlace && withoutPlace.NamedResources.Any(m => m.Guest is not null))
+        var withoutPlace = scope.RemovePlace();
+        var subjects = ReferenceResolver.Resolve(withoutPlace, context) ?? [];
+        if (subjects.Any(m => m is { Guest: not null, Exact: true } && m.Cluster == withoutPlace.ChosenCluster))
         {
             message = withoutPlace;
         }
@@ -107,6 +109,12 @@ internal sealed class CapabilityMatcher(
             return clusterQuestion;
         }
 
+        if (RefuseOtherClusters(withoutPlace, best) is { } refusal)
+        {
+            return refusal;
+        }
+
+        ranked.RemoveAll(candidate => RefuseOtherClusters(withoutPlace, candidate) is not null);
         if (IsConfident(best, ranked))
         {
             return answers.Create(best, ranked);
@@ -123,6 +131,11 @@ internal sealed class CapabilityMatcher(
                 Subject = miss.Subject,
             };
     }
+
+    private static Intent.DirectReply? RefuseOtherClusters(Utterance message, Candidate candidate) =>
+        candidate.IsChange
+            ? ClusterScope.RefuseOtherClusters(message, candidate.Arguments.Targets.Select(target => target.Cluster))
+            : null;
 
     // A guest named backup-server may not be what "is the backup server healthy?" asks about.
     private static bool HasDoubtfulName(Utterance message, Intent intent) =>

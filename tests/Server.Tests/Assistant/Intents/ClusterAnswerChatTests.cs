@@ -96,7 +96,12 @@ public sealed class ClusterAnswerChatTests
     [InlineData("restart it every night at 2 in Office Site")]
     [InlineData("snapshot it tomorrow at 3 in lab2")]
     [InlineData("back it up every night at 2 in Office Site")]
-    public async Task A_pronoun_does_not_schedule_an_action_outside_the_named_cluster(string request)
+    [InlineData("snapshot it in lab2")]
+    [InlineData("clone it in lab2")]
+    [InlineData("clone it in the lab2 cluster")]
+    [InlineData("clone it in cluster lab2")]
+    [InlineData("delete it in lab2")]
+    public async Task A_pronoun_does_not_lead_to_an_action_outside_the_named_cluster(string request)
     {
         await using var rig = await BuiltInChat.StartAsync("Home", "Office Site");
 
@@ -105,6 +110,29 @@ public sealed class ClusterAnswerChatTests
         Assert.Empty(answer.Tools);
         Assert.Empty(answer.Proposals);
         Assert.StartsWith("That would run in Home, not in Office Site,", answer.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_cluster_after_a_pronoun_is_no_value_of_the_offer()
+    {
+        await using var rig = await BuiltInChat.StartAsync("Home", "Office");
+
+        var offer = Assert.Single(
+            (await rig.ChatAsync("status of db in Office >> put it on vlan 20 in Office")).Proposals
+        );
+
+        Assert.Equal("lab2", offer.GetProperty("args").GetText("cluster"));
+        Assert.DoesNotContain("office", offer.GetProperty("args").ListStrings());
+    }
+
+    [Fact]
+    public async Task The_name_of_a_cluster_also_answers_for_a_misspelled_guest()
+    {
+        await using var rig = await BuiltInChat.StartAsync("Home", "Office Site");
+
+        var start = Assert.Single((await rig.ChatAsync("start sparre >> Office Site >> yes")).Tools);
+
+        Assert.Equal("""{"guest":"spare","cluster":"lab2"}""", start.GetProperty("args").GetRawText());
     }
 
     [Fact]

@@ -87,45 +87,55 @@ internal sealed class ClusterScope
     }
 
     /// <summary>
-    /// Refuses an action outside the chosen cluster, and returns any other intent unchanged. The choice limits only exact
+    /// Refuses an action outside the chosen cluster, and returns any other intent unchanged. The choice limits only
     /// names, so "it" can still refer to a resource of another cluster.
     /// </summary>
-    public static Intent RequireChosenCluster(Utterance message, Intent intent)
-    {
-        if (message.ChosenCluster is not { } chosen || intent is not Intent.ToolCalls { Action: not null } action)
-        {
-            return intent;
-        }
+    public static Intent RequireChosenCluster(Utterance message, Intent intent) =>
+        intent is Intent.ToolCalls { Action: not null } action
+            ? RefuseOtherClusters(message, action.Requests.Select(call => call.FindCluster())) ?? intent
+            : intent;
 
-        var other = action
-            .Requests.Select(call => call.FindCluster())
-            .FirstOrDefault(key => key is not null && key != chosen);
-        if (other is null)
+    /// <summary>Returns null unless the message has a chosen cluster, and one of an action's cluster keys differs.</summary>
+    public static Intent.DirectReply? RefuseOtherClusters(Utterance message, IEnumerable<string?> keys)
+    {
+        var chosen = message.ChosenCluster;
+        var other = keys.FirstOrDefault(key => key is not null && key != chosen);
+        if (chosen is null || other is null)
         {
-            return intent;
+            return null;
         }
 
         var otherLabel = ClusterLabels.Find(message.Clusters, other);
         var chosenLabel = ClusterLabels.Find(message.Clusters, chosen);
-        return new Intent.DirectReply(
-            $"That would run in {otherLabel}, not in {chosenLabel}, so nothing was done. Ask again with the target's name."
+        return new(
+            $"That would run in {otherLabel}, not in {chosenLabel}, so nothing was done. Name a target in {chosenLabel}."
         );
     }
 
     /// <summary>Turns "update db in Office" into "update db" for that cluster alone. Returns any other message unchanged.</summary>
     public Utterance RemovePlace()
     {
-        if (
-            _names is not [var (cluster, name)]
-            || !IsPreposition(_message.Tokenized.Words.ElementAtOrDefault(name.At - 1))
-        )
+        if (_names is not [var (cluster, name)])
         {
             return _message;
         }
 
-        var tokens = Token
-            .Split(_message, [])
-            .Where(t => t.Position < name.At - 1 || t.Position >= name.At + name.Length);
+        // The place can also be "in the Office cluster" or "in cluster Office".
+        var words = _message.Tokenized.Words;
+        var start = name.At - 1;
+        while (words.ElementAtOrDefault(start) is "the" or "my" or Noun)
+        {
+            start--;
+        }
+
+        if (!IsPreposition(words.ElementAtOrDefault(start)))
+        {
+            return _message;
+        }
+
+        var nameEnd = name.At + name.Length;
+        var end = words.ElementAtOrDefault(nameEnd) is Noun ? nameEnd + 1 : nameEnd;
+        var tokens = Token.Split(_message, []).Where(t => t.Position < start || t.Position >= end);
         return _message.WithText(_message.WithTokens([.. tokens]).Tokenized.Text, cluster.Key);
     }
 

@@ -181,7 +181,7 @@ internal static partial class ReferenceResolver
             .. Enumerable
                 .Range(0, message.Tokenized.Words.Count)
                 .Where(i => !message.Lexicon.Contains(message.Tokenized.Words[i]))
-                .Select(i => MentionFinder.FindSimilar(message.Tokenized, i, message.Clusters))
+                .Select(i => MentionFinder.FindSimilar(message.Tokenized, i, message.SearchedClusters))
                 .OfType<Mention>()
                 .Take(2),
         ];
