@@ -221,21 +221,23 @@ public sealed partial class ModelRequestTests
         await using var rig = await LlmRig.StartAsync();
         rig.Llm.Add(new LlmReply(new LlmBlock.Output("The code word is heliotrope. " + new string('x', 9_000))));
         var answer = await rig.AskAsync("tell me a tale", provider: "Qwen");
-        rig.Llm.Add(
-            new LlmReply(new LlmBlock.Output("Notes: heliotrope, VM 104.")),
-            new LlmReply(new LlmBlock.Output("Well."))
+        // Summaries are also requested in the background, so the order of the requests varies.
+        rig.Llm.Fallback = request => new LlmReply(
+            new LlmBlock.Output(IsForSummary(request) ? "Notes: heliotrope, VM 104." : "Fine.")
         );
         await rig.AskAsync($"tell me another tale {new string('z', 6_000)}", answer, provider: "Qwen");
-        rig.Llm.Add(new LlmReply(new LlmBlock.Output("Fine.")));
 
         var last = await rig.AskAsync("tell me a third tale", answer, provider: "Qwen");
 
         Assert.Equal("Fine.", last.GetProperty("text").GetString());
-        var sent = rig.Llm.Requests.Last();
+        var sent = rig.Llm.Requests.Last(request => !IsForSummary(request));
         Assert.Contains("Earlier in this conversation", sent.Text, StringComparison.Ordinal);
         Assert.Contains("heliotrope", sent.Text, StringComparison.Ordinal);
         Assert.DoesNotContain(new string('x', 1_000), sent.Text, StringComparison.Ordinal);
         Assert.Contains("tell me a third tale", sent.Text, StringComparison.Ordinal);
+
+        static bool IsForSummary(LlmRequest request) =>
+            request.Text.Contains("Summarize the conversation below", StringComparison.Ordinal);
     }
 
     [Fact]
