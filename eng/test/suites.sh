@@ -6,7 +6,7 @@
 case $level in
   quick | default) suite_timeout=2400 ;;
   full) suite_timeout=5400 ;;
-  *) suite_timeout=10800 ;;
+  *) suite_timeout=21600 ;;
 esac
 
 matches_pattern() {

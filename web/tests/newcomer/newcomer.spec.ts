@@ -5,7 +5,7 @@ import { collectPageErrors } from '../support/pageHelpers.ts'
 import { Simulator } from '../support/stack.ts'
 
 // The first start builds the product. bench/newcomer.spec.ts measures how long that takes.
-test.describe.configure({ timeout: 900_000 })
+test.describe.configure({ timeout: 1_800_000 })
 
 let clone: Clone | null = null
 

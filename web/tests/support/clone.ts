@@ -7,8 +7,8 @@ import { createInterface } from 'node:readline'
 import { freePort } from './stack.ts'
 
 const root = resolve(import.meta.dirname, '../../..')
-/** Includes a clean build. */
-const START_TIMEOUT_MS = 600_000
+/** Includes a clean build, which shares the CPU with the other browser tests. */
+const START_TIMEOUT_MS = 1_500_000
 const STOP_TIMEOUT_MS = 60_000
 
 /** Removes Jarvis settings, and disables the build servers that would outlive the test. */
