@@ -90,6 +90,29 @@ public sealed class AuthorityTests : IDisposable
     }
 
     [Fact]
+    public async Task H06_budget_is_read_in_the_transaction_that_deducts_it()
+    {
+        for (var i = 0; i < 30; i++)
+        {
+            Assert.Equal("ALLOW_LOGGED", Rig.Code(await _rig.Invoke("start_vm", Guest101, Rig.Model)));
+        }
+
+        var remaining = TimeSpan.FromMilliseconds(1);
+        _rig.Time.Advance(TimeSpan.FromHours(1) - remaining);
+        await _rig.AssertRefused("DENY_BUDGET", "start_vm", Guest101, Rig.Model);
+
+        // The budget renews just after the transaction begins, so any earlier read is stale.
+        _rig.Kernel.InjectFault = point =>
+        {
+            if (point == FaultPoint.Judge)
+            {
+                _rig.Time.Advance(remaining);
+            }
+        };
+        Assert.Equal("ALLOW_LOGGED", Rig.Code(await _rig.Invoke("start_vm", Guest101, Rig.Model)));
+    }
+
+    [Fact]
     public async Task Runbooks_share_three_writes_per_incident_and_run_one_at_a_time()
     {
         for (var i = 0; i < 3; i++)
