@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests;
@@ -10,13 +12,31 @@ namespace Jarvis.Server.Tests;
 internal sealed class TestClock(DateTimeOffset start) : FakeTimeProvider(start)
 {
     private const int MaxTicksPerJump = 12;
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(5);
     private readonly ClockActivity _activity = new();
+    private readonly ConcurrentDictionary<object, Func<bool>> _busyChecks = new();
+
+    /// <summary>Reports work that occupies no thread and ends without the clock, such as a network request.</summary>
+    public void AddBusyCheck(object owner, Func<bool> isBusy) => _busyChecks[owner] = isBusy;
+
+    public void RemoveBusyCheck(object owner) => _busyChecks.TryRemove(owner, out _);
 
     /// <summary>
     /// Waits until the server and the simulator have finished their current work. A loop that advances the clock calls
     /// this first, so that a busy machine cannot make the product's timeouts expire.
     /// </summary>
-    public Task WaitUntilIdleAsync() => _activity.WaitUntilIdleAsync(TestContext.Current.CancellationToken);
+    public async Task WaitUntilIdleAsync()
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        var started = Stopwatch.GetTimestamp();
+        while (_busyChecks.Any(check => check.Value()))
+        {
+            Assert.True(Stopwatch.GetElapsedTime(started) < TestTimeout.Hang, "A server never became idle.");
+            await Task.Delay(CheckInterval, System, cancellation);
+        }
+
+        await _activity.WaitUntilIdleAsync(cancellation);
+    }
 
     public override DateTimeOffset GetUtcNow()
     {

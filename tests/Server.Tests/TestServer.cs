@@ -3,6 +3,8 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Builder;
@@ -32,6 +34,9 @@ internal sealed class TestServer : IAsyncDisposable
         (_app, Time, _folder, Log, ConsoleOutput) = (app, time, folder, log, consoleOutput);
         Address = new(app.Urls.Single());
         Http = NewClient();
+        var clusters = app.Services.GetRequiredService<LiveClusters>();
+        var clients = app.Services.GetRequiredService<ClusterClients>();
+        time.AddBusyCheck(this, () => clusters.All.Any(c => clients.Find(c) is not null && AwaitsFirstPoll(c)));
     }
 
     public TestClock Time { get; }
@@ -196,11 +201,20 @@ internal sealed class TestServer : IAsyncDisposable
             return;
         }
 
+        Time.RemoveBusyCheck(this);
         Http.Dispose();
         await _app.StopAsync(CancellationToken.None);
         await _app.DisposeAsync();
         _folder.Dispose();
     }
+
+    /// <summary>
+    /// The first poll includes TLS handshakes, which <see cref="ClockActivity"/> does not see. It succeeds or times out
+    /// in real time.
+    /// </summary>
+    private static bool AwaitsFirstPoll(LiveCluster cluster) =>
+        !cluster.Entry.Paused
+        && cluster.Unfiltered.View.Header is { ObservedAt: null, Error: null, UnreachableSince: null };
 }
 
 /// <summary>The result of a sign-in or token refresh.</summary>

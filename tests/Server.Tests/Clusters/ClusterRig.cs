@@ -221,11 +221,32 @@ internal sealed class ClusterRig : IAsyncDisposable
                 if (changed.CurrentCount == 0)
                 {
                     Server.Time.Advance(TimeSpan.FromSeconds(5));
+                    await WaitForPollsAsync();
                 }
             }
         }
 
         return cluster.Current;
+    }
+
+    /// <summary>
+    /// Waits briefly for polls in progress, so that the clock does not outrun a busy machine. Unreachable clusters are
+    /// not waited for.
+    /// </summary>
+    public async Task WaitForPollsAsync(int maxWaits = 60)
+    {
+        for (
+            var remaining = maxWaits;
+            remaining > 0
+                && Clusters.All.Any(c =>
+                    c.Current.View.Header is { UnreachableSince: null, ObservedAt: { } observedAt }
+                    && Server.Time.GetUtcNow() - observedAt > TimeSpan.FromSeconds(15)
+                );
+            remaining--
+        )
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, Cancellation);
+        }
     }
 
     /// <summary>Connects to the hub as a browser does, with a cookie and MessagePack.</summary>

@@ -214,27 +214,7 @@ internal sealed class RemediationRig : IAsyncDisposable
         for (var end = Now + time; Now < end; )
         {
             Cluster.Server.Time.Advance(TimeSpan.FromSeconds(10));
-            await WaitForPollsAsync(200);
-        }
-    }
-
-    /// <summary>
-    /// Waits briefly for polls in progress, so that the clock does not outrun a busy machine. Unreachable clusters are
-    /// not waited for.
-    /// </summary>
-    private async Task WaitForPollsAsync(int maxWaits)
-    {
-        for (
-            var remaining = maxWaits;
-            remaining > 0
-                && Cluster.Clusters.All.Any(c =>
-                    c.Current.View.Header is { UnreachableSince: null, ObservedAt: { } observedAt }
-                    && Now - observedAt > TimeSpan.FromSeconds(15)
-                );
-            remaining--
-        )
-        {
-            await Task.Delay(PollDelay / 3, TimeProvider.System, Cancellation);
+            await Cluster.WaitForPollsAsync(200);
         }
     }
 
@@ -388,6 +368,6 @@ internal sealed class RemediationRig : IAsyncDisposable
         await Task.Delay(PollDelay / 2, TimeProvider.System, Cancellation);
         await Cluster.Server.Time.WaitUntilIdleAsync();
         Cluster.Server.Time.Advance(TimeSpan.FromSeconds(step));
-        await WaitForPollsAsync(60);
+        await Cluster.WaitForPollsAsync();
     }
 }

@@ -1,0 +1,27 @@
+using Jarvis.Server.Tests.Monitoring;
+
+namespace Jarvis.Server.Tests.Clusters;
+
+/// <summary>The rigs must not turn a slow response on a busy machine into an outage on the fake clock.</summary>
+public sealed class ClusterRigTests
+{
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task The_clock_stands_still_during_a_slow_first_poll(bool waitsForView)
+    {
+        await using var rig = await RemediationRig.StartAsync();
+        await rig.FaultAsync("slow", "*", ("seconds", "2"), ("path", "/cluster/resources"));
+        await rig.Cluster.RestartAsync();
+        var startedAt = rig.Now;
+
+        await (
+            waitsForView
+                ? rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.All[0], v => v.Header.ObservedAt is not null)
+                : rig.WaitUntilAsync(() => rig.Snapshot.View.Header.ObservedAt is not null, "the first poll")
+        );
+
+        Assert.Equal(startedAt, rig.Snapshot.View.Header.ObservedAt);
+        Assert.Empty(rig.ListIncidents());
+    }
+}
