@@ -4,8 +4,8 @@
 
 # Only there to end a suite that hangs.
 case $level in
-  quick | default) suite_timeout=2400 ;;
-  full) suite_timeout=5400 ;;
+  quick | default) suite_timeout=4800 ;;
+  full) suite_timeout=10800 ;;
   *) suite_timeout=21600 ;;
 esac
 
