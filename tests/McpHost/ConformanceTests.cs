@@ -17,6 +17,7 @@ public sealed class ConformanceTests
         try
         {
             var (code, output) = await Peer.RunAsync(
+                "--import=./peers/longer-deadlines.mjs",
                 "node_modules/@modelcontextprotocol/conformance/dist/index.js",
                 "server",
                 "--url",

@@ -27,7 +27,7 @@ internal static class Peer
                 process.StandardOutput.ReadToEndAsync(cancellationToken),
                 process.StandardError.ReadToEndAsync(cancellationToken)
             );
-            await process.WaitForExitAsync(cancellationToken).WaitAsync(TimeSpan.FromSeconds(180), cancellationToken);
+            await process.WaitForExitAsync(cancellationToken).WaitAsync(TestTimeout.Hang * 3, cancellationToken);
             return (process.ExitCode, $"{await output}{await error}");
         }
         finally
