@@ -410,7 +410,7 @@ public sealed class ClusterReadToolsTests
             );
 
     private static string Iso(DateTimeOffset at) =>
-        at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+        at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.FFF'Z'", CultureInfo.InvariantCulture);
 
     private static IEnumerable<int> GetGuestsWithoutBackup(JsonElement report) =>
         report.GetProperty("withoutBackup").EnumerateArray().Select(g => g.GetProperty("vmid").GetInt32());
