@@ -190,18 +190,16 @@ run_dotnet_tests Server.Tests &
 lanes+=($!)
 run_other_suites &
 lanes+=($!)
-case $level in
-  default) run_playwright journeys ;;
-  full) run_playwright package newcomer journeys e2e ;;
-esac
+if [[ $level == default ]]; then run_playwright journeys; fi
 wait_for_lanes || record_error "a test suite was interrupted"
 
 # Alone, because it runs Jarvis in real time and with the product's own timeouts.
 if includes_full_level && matches_pattern contract; then pattern='' run_contract_suite; fi
 
+# From the full level on, the .NET tests keep dozens of threads busy, which would leave the browser too little CPU time.
+if includes_full_level; then run_playwright package newcomer journeys e2e; fi
+
 if [[ $level == long ]]; then
-  # The long .NET tests keep dozens of threads busy, which would leave the browser too little CPU time.
-  run_playwright package newcomer journeys e2e
   # The soak test takes a fixed time and little CPU.
   if matches_pattern soak; then
     run_soak &

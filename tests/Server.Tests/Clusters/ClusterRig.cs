@@ -85,6 +85,8 @@ internal sealed class ClusterRig : IAsyncDisposable
             await File.WriteAllTextAsync(token, host.Token, Cancellation);
             settings.Add(($"Clusters:{i}:Key", $"lab{i + 1}"));
             settings.Add(($"Clusters:{i}:TokenFile", token));
+            // Requests time out in real time, and a busy machine can exceed the default.
+            settings.Add(($"Clusters:{i}:TimeoutSeconds", $"{TestTimeout.Hang.TotalSeconds}"));
             settings.AddRange(
                 host.Endpoints.Index().Select(e => ($"Clusters:{i}:Endpoints:{e.Index}", e.Item.ToString()))
             );

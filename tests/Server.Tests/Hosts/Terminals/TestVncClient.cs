@@ -74,6 +74,7 @@ internal sealed class TestVncClient : IDisposable
     /// <summary>Waits for the <c>closed</c> message and returns its code and text.</summary>
     public async Task<string> WaitForEndAsync()
     {
+        Assert.True(RefusalCode is null, $"The console never opened: {Status}");
         var status = await ReadStatusAsync();
         return $"{status.GetProperty("code").GetString()}: {status.GetProperty("message").GetString()}";
     }
