@@ -317,6 +317,8 @@ public sealed class ClusterReadToolsTests
             && v.Nodes.Single(n => n.Name == "pve3").Status is NodeStatus.Offline
         );
         await FlushEventsAsync(rig);
+        // Tools take times in whole seconds, so the current second may begin before the events.
+        rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(1));
 
         var events = Items(await rig.ReadAsync("get_events", new { target = "guest/102", type = "guest" }));
         Assert.Equal(
@@ -410,7 +412,7 @@ public sealed class ClusterReadToolsTests
             );
 
     private static string Iso(DateTimeOffset at) =>
-        at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.FFF'Z'", CultureInfo.InvariantCulture);
+        at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 
     private static IEnumerable<int> GetGuestsWithoutBackup(JsonElement report) =>
         report.GetProperty("withoutBackup").EnumerateArray().Select(g => g.GetProperty("vmid").GetInt32());
