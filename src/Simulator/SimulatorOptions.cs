@@ -77,6 +77,9 @@ public sealed record SimulatorOptions
     /// <summary>Times delayed responses. These follow real time, however fast the cluster's own clock runs.</summary>
     public TimeProvider TransportClock { get; init; } = TimeProvider.System;
 
+    /// <summary>The real time after which an idle connection is closed. The default is that of pveproxy.</summary>
+    public TimeSpan KeepAliveTimeout { get; init; } = TimeSpan.FromSeconds(5);
+
     /// <summary>How long a node waits for a hung node before it returns 596.</summary>
     public TimeSpan ProxyTimeout { get; init; } = TimeSpan.FromSeconds(30);
 

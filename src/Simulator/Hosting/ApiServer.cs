@@ -221,7 +221,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
     private void Configure(KestrelServerOptions kestrel)
     {
         kestrel.AddServerHeader = false;
-        kestrel.Limits.KeepAliveTimeout = TimeSpan.FromSeconds(5);
+        kestrel.Limits.KeepAliveTimeout = options.KeepAliveTimeout;
         kestrel.Limits.MaxRequestHeaderCount = 200;
         kestrel.Limits.MaxRequestBodySize = null;
         for (var i = 0; i < addresses.Count; i++)

@@ -51,6 +51,7 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
             Guests = guests,
             Listen = new(IPAddress.Loopback, 0),
             UnauthorizedDelay = TimeSpan.Zero,
+            KeepAliveTimeout = TestTimeout.Hang,
         };
         var simulator = await SimulatorHost.StartAsync(options, rig.Server.Time, Cancellation);
         rig.Simulators.Add(simulator);

@@ -109,6 +109,7 @@ internal sealed class RemediationRig : IAsyncDisposable
                 Seed = seed,
                 Listen = new(IPAddress.Loopback, 0),
                 UnauthorizedDelay = TimeSpan.Zero,
+                KeepAliveTimeout = TestTimeout.Hang,
             },
             Cluster.Server.Time,
             Cancellation

@@ -153,6 +153,7 @@ public sealed class FileRestoreApiTests
                 Scenario = "homelab",
                 Listen = new(IPAddress.Loopback, 0),
                 UnauthorizedDelay = TimeSpan.Zero,
+                KeepAliveTimeout = TestTimeout.Hang,
             },
             rig.Server.Time,
             Cancellation

@@ -126,6 +126,7 @@ public sealed class DoctorTests : IDisposable
                 Scenario = "three-nodes",
                 Listen = new(IPAddress.Loopback, 0),
                 UnauthorizedDelay = TimeSpan.Zero,
+                KeepAliveTimeout = TestTimeout.Hang,
             },
             TimeProvider.System,
             Cancellation

@@ -85,6 +85,7 @@ public sealed class UnlockToolsTests
                 Seed = 2,
                 Listen = new(IPAddress.Loopback, 0),
                 UnauthorizedDelay = TimeSpan.Zero,
+                KeepAliveTimeout = TestTimeout.Hang,
                 User = "root@pam",
                 Password = "simulated",
             },
