@@ -30,10 +30,13 @@ public sealed class AppAlertTests
         await SettleAsync(rig);
         Assert.Empty(ListAlerts(rig));
 
+        // A slow response must not use up the time that the diagnosis has to read the log.
+        var slow = await rig.FaultAsync("slow", "*", ("seconds", "0.05"));
         await ReadAsync(rig, 100);
         var incident = await rig.WaitForIncidentAsync(Web, i =>
             i is { State: IncidentState.Proposed, LikelyCause: not null }
         );
+        await rig.RemoveFaultAsync(slow);
         Assert.Equal("Restart shop in web (100)", incident.Proposal!.Description);
         Assert.Contains("exit code 1. Its last log line is", incident.LikelyCause, StringComparison.Ordinal);
         Assert.Equal(["shop in web (100) has failed"], await ListTitlesAsync(rig));
