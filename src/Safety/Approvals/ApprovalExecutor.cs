@@ -79,6 +79,12 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
                 return InvalidateAndRefuse(id, approval, caller, turn, verdict!);
             }
 
+            // What a model's call stores, such as a memory, keeps the taint of the conversation.
+            foreach (var source in caller is Caller.Model ? approval.Plan.AskedAfterReading : [])
+            {
+                turn.Mark(source);
+            }
+
             started = true;
             var outcome = await context.Executor.RunAsync(
                 call.ApprovedBy(approval.DecidedBy!, approval.TwoPersons || approval.DecidedBy != approval.Person),

@@ -369,7 +369,12 @@ public sealed class Approvals
         }
 
         // The edited call inherits the taint of the original call.
-        var turn = new Turn(original.Channel, original.Conversation) { Reason = original.Plan.ModelSays };
+        var turn = new Turn(original.Channel, original.Conversation)
+        {
+            Reason = original.Plan.ModelSays,
+            // In a conversation, a call that sends data out can have asked despite that taint.
+            ConfirmsUnrequestedCalls = tool.Sends,
+        };
         foreach (var source in original.Plan.AskedAfterReading)
         {
             turn.Mark(source);

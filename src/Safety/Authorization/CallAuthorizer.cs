@@ -90,7 +90,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                     context.Time.GetUtcNow() - RunbookLockDuration
                 )
                     ? 0
-                    : budget - transaction.Limits.GetUsedBudget(owner, call.Cluster, now);
+                    : budget - transaction.Limits.GetUsedBudget(owner, call.Cluster, now, GetRefundedStates(caller));
             var input = CreateGateInput(
                 call,
                 caller,
@@ -113,8 +113,6 @@ internal sealed class CallAuthorizer(KernelContext context)
                 verdict.Waits || verdict.Consent != Consent.None
                     ? CreateApproval(call, caller, turn, id, verdict, now)
                     : null;
-            // A runbook requests approval when a user opens its proposal. If that request is denied or expires, no
-            // write happened, so the budget is refunded.
             if (input.CountsAgainstBudget)
             {
                 transaction.Limits.ConsumeBudget(
@@ -122,7 +120,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                     call.Cluster,
                     input.BudgetUnits,
                     now,
-                    caller is Caller.Runbook && verdict.Waits ? approval!.Id : null
+                    verdict.Waits ? approval!.Id : null
                 );
             }
 
@@ -211,6 +209,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             Tainted = turn.Tainted,
             RequestedByUser = turn.WasRequested(call.Tool.Name, call.Targets),
             IsQuestion = turn.IsQuestion && !(turn.AllowsScheduling && call.Schedule is not null),
+            ConfirmsUnrequestedCalls = turn.ConfirmsUnrequestedCalls && caller is Caller.Model,
             ScheduledTool = call.Schedule?.Tool,
             ScheduleRefusal = call.ScheduleRefusal,
             IncludedTargets = InclusionRules.Read(call),
@@ -352,6 +351,15 @@ internal sealed class CallAuthorizer(KernelContext context)
             Caller.McpClient client => ($"key:{client.Key}", context.Rules.Options.WritesPerHour),
             _ => (caller.Actor, context.Rules.Options.WritesPerHour),
         };
+
+    /// <summary>
+    /// The states in which an approval request no longer uses the budget. A runbook's budget limits its attempts, so
+    /// only those that ran count. Any other budget limits what a caller does on its own, so approved calls do not count.
+    /// </summary>
+    private static (ApprovalState, ApprovalState) GetRefundedStates(Caller caller) =>
+        caller is Caller.Runbook
+            ? (ApprovalState.Denied, ApprovalState.Expired)
+            : (ApprovalState.Approved, ApprovalState.Consumed);
 
     private static string SerializeTargets(PreparedToolCall call) =>
         JsonSerializer.Serialize([.. call.Targets.Select(t => t.State.Target)], SafetyJson.Default.ListTarget);

@@ -31,6 +31,9 @@ internal sealed record GateInput
     public required bool RequestedByUser { get; init; }
     public required bool IsQuestion { get; init; }
 
+    /// <summary>Whether a user is present to confirm what a model does beyond the user's explicit request.</summary>
+    public bool ConfirmsUnrequestedCalls { get; init; }
+
     /// <summary>The tool that the call schedules, or null.</summary>
     public Tool? ScheduledTool { get; init; }
 
@@ -60,7 +63,10 @@ internal sealed record GateInput
     public required DateTimeOffset? DeniedUntil { get; init; }
     public required DateTimeOffset Now { get; init; }
 
-    public int BudgetUnits => Math.Max(1, Targets.Count);
+    public int BudgetUnits => IsRead ? 0 : Math.Max(1, Targets.Count);
+
+    /// <summary>Whether the call counts as a read. One whose arguments escalated its tier does not.</summary>
+    public bool IsRead => Tier == Tool.Tier && Tool.OnlyReads;
 
     /// <summary>A schedule has no budget, because its approval covers how often it runs.</summary>
     public bool CountsAgainstBudget =>

@@ -91,9 +91,16 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
 
     private static Verdict? CheckUserIntent(GateInput call)
     {
-        if (call.Tier > Tier.Green && call.IsQuestion && !call.RequestedByUser && call.Caller is Caller.Model)
+        var isChange = call.Tier > Tier.Green && !call.IsRead;
+        if (isChange && call.IsQuestion && !call.RequestedByUser && call.Caller is Caller.Model)
         {
             return new(VerdictCode.DenyQuestion, "The user asked a question and did not request a change.");
+        }
+
+        // The user sees what would be sent, and decides.
+        if (call.ConfirmsUnrequestedCalls && call.Tier > Tier.Green)
+        {
+            return null;
         }
 
         return call.Tool.Sends && call.Tainted && !call.RequestedByUser && call.Caller is not Caller.Operator
@@ -142,7 +149,8 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
                 VerdictCode.DenyBudget,
                 call.Caller is Caller.Runbook
                     ? "Another runbook is running in this cluster, or this incident has reached its hourly limit of attempts."
-                    : "This caller has reached its hourly write limit."
+                    : "This caller has reached its hourly write limit (Safety:WritesPerHour). Each change counts for an "
+                        + "hour, unless a user approved it. The dashboard's buttons have no limit."
             );
     }
 
@@ -226,9 +234,14 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
             return RequireApproval(call, "it has side effects on the cluster");
         }
 
-        if (IsPossiblePromptInjection(call))
+        if (IsPossiblePromptInjection(call) && !call.IsRead)
         {
             return RequireApproval(call, "it was requested after untrusted text was read");
+        }
+
+        if (call.ConfirmsUnrequestedCalls && !call.RequestedByUser && (call.Tool.Sends || !call.Tool.ChangesNothing))
+        {
+            return RequireApproval(call, "the assistant proposed it");
         }
 
         return call.Caller.Ceiling >= Tier.Yellow || HasGrant(call)

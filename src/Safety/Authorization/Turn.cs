@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
+using System.Text;
 
 namespace Jarvis.Safety;
 
@@ -14,6 +15,7 @@ public sealed class Turn(string channel, string conversation)
 
     private ImmutableList<string> _taints = [];
     private ImmutableHashSet<(string Tool, Target? Target)> _requestedCalls = [];
+    private ImmutableHashSet<(string Tool, string Arguments)> _exactCalls = [];
 
     public string Channel => channel;
 
@@ -43,7 +45,13 @@ public sealed class Turn(string channel, string conversation)
     /// </summary>
     public Func<string, long, Stream>? Receive { get; init; }
 
-    /// <summary>Whether the user only asked a question, in which case the model's writes are refused.</summary>
+    /// <summary>
+    /// Whether a user is present to confirm a model's calls. A change that was not recorded with <see cref="Ask"/> or
+    /// <see cref="AskExactly"/> then waits for approval, also if it sends data out after untrusted text was read.
+    /// </summary>
+    public bool ConfirmsUnrequestedCalls { get; init; }
+
+    /// <summary>Whether the model is only to answer a question, in which case its changes are refused.</summary>
     public bool IsQuestion { get; init; }
 
     /// <summary>Whether the user asked for a later action, so that a schedule can be requested despite <see cref="IsQuestion"/>.</summary>
@@ -81,12 +89,40 @@ public sealed class Turn(string channel, string conversation)
     public void Ask(string tool, Target? target) =>
         ImmutableInterlocked.Update(ref _requestedCalls, (calls, added) => calls.Add(added), (tool, target));
 
+    /// <summary>
+    /// Records a call that code derived from the user's message. If it is sent with exactly this JSON, the targets that
+    /// the gate finds for it count as requested.
+    /// </summary>
+    public void AskExactly(string tool, string argumentsJson) =>
+        ImmutableInterlocked.Update(ref _exactCalls, (calls, added) => calls.Add(added), (tool, argumentsJson));
+
+    /// <summary>Discards what the user requested, so that no later call counts as requested.</summary>
+    public void RevokeRequests()
+    {
+        Volatile.Write(ref _exactCalls, []);
+        Volatile.Write(ref _requestedCalls, []);
+    }
+
     /// <summary>Wraps untrusted text in delimiters for the model, and taints the turn.</summary>
     public string Wrap(string source, string text)
     {
         Mark(source);
         var content = PlainText.Stripped(text).Replace(Marker, "(marker)", StringComparison.OrdinalIgnoreCase);
         return $"<outside {Marker} source=\"{PlainText.Shown(source, 200).Replace('"', '\'')}\">\n{content}\n</outside {Marker}>";
+    }
+
+    /// <summary>Records the targets of a call that <see cref="AskExactly"/> announced. Ignores any other call.</summary>
+    internal void ResolveExactCall(string tool, ReadOnlySpan<byte> argumentsJson, IReadOnlyList<Touched> targets)
+    {
+        if (_exactCalls.IsEmpty || !_exactCalls.Contains((tool, Encoding.UTF8.GetString(argumentsJson))))
+        {
+            return;
+        }
+
+        foreach (var target in targets.Select(t => (Target?)t.State.Target).DefaultIfEmpty())
+        {
+            Ask(tool, target);
+        }
     }
 
     internal bool WasRequested(string tool, IReadOnlyList<Touched> targets) =>

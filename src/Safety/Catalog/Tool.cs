@@ -69,6 +69,13 @@ public sealed class Tool
 
     /// <summary>Whether the tool only reads its targets, and is therefore called for its result.</summary>
     public bool Reads => Parameters.Members.All(m => m.Target is null or { Effect: Effect.Reads });
+
+    /// <summary>
+    /// Whether a call counts as a read: the tool is GREEN, or it is YELLOW only because it runs a read-only command in a
+    /// guest. The latter still needs the operator role and a YELLOW ceiling, and the kill switch blocks it.
+    /// </summary>
+    public bool OnlyReads => Tier is Tier.Green || Tier is Tier.Yellow && ChangesNothing && !Sends && ReadsOnlyGuests;
+
     public bool Unrecorded { get; }
     public TimeSpan Timeout { get; }
 
@@ -96,7 +103,14 @@ public sealed class Tool
 
     internal ObjectType Parameters { get; }
 
+    internal bool ChangesNothing => ReadBack?.Kind is ReadBackKind.ChangesNothing;
+
     private MethodInfo Declaration { get; }
+
+    private bool ReadsOnlyGuests =>
+        Reads
+        && Parameters.Members.Any(m => m.Target is not null)
+        && Parameters.Members.All(m => m.Target is null or { Kind: Kind.Guest });
 
     internal static IEnumerable<ReadBackDeclaration> GetReadBackDeclarations(MethodInfo method) =>
         method

@@ -153,6 +153,7 @@ internal sealed class ToolExecutor(KernelContext context)
         )
         {
             Plan = call.Plan,
+            IsApprovedByUser = verdict.Consent is Consent.Approval,
             Rechecker = new(context, call, caller),
             ScheduleApproval = (verdict.Consent is Consent.Own ? call.ApprovedBy(caller.Person!, false) : call)
                 .Schedule

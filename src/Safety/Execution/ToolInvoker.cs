@@ -51,6 +51,7 @@ public sealed class ToolInvoker
             return Refuse(id, tool, definition, caller, turn, refusal!);
         }
 
+        turn.ResolveExactCall(definition.Name, argumentsJson.Span, call.Targets);
         var activeRun = _context.Executor.Register(id, caller, writes: call.Tier > Tier.Green);
         var started = false;
         try

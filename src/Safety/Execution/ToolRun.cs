@@ -53,6 +53,9 @@ public sealed class ToolRun
     /// <summary>The standing approval for the call in <see cref="Jarvis.Safety.Plan.Schedules"/>, or null.</summary>
     public ScheduleApproval? ScheduleApproval { get; internal init; }
 
+    /// <summary>Whether a user saw this call's plan and approved it.</summary>
+    public bool IsApprovedByUser { get; internal init; }
+
     internal RunRechecker? Rechecker { private get; init; }
 
     /// <summary>The name of the snapshot taken before the run, if any.</summary>

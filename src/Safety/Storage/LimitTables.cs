@@ -6,7 +6,12 @@ internal sealed class LimitTables(StatementCache sql)
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
     private static readonly TimeSpan IdempotencyKeyLifetime = TimeSpan.FromDays(1);
 
-    public int GetUsedBudget(string owner, string cluster, DateTimeOffset now) =>
+    public int GetUsedBudget(
+        string owner,
+        string cluster,
+        DateTimeOffset now,
+        (ApprovalState First, ApprovalState Second) refunded
+    ) =>
         (int)
             sql.QueryInt64(
                 "SELECT COALESCE(SUM(units), 0) FROM budget WHERE owner = $0 AND cluster = $1 AND at > $2 "
@@ -14,15 +19,15 @@ internal sealed class LimitTables(StatementCache sql)
                 owner,
                 cluster,
                 Cutoff(now, Hour),
-                (int)ApprovalState.Denied,
-                (int)ApprovalState.Expired
+                (int)refunded.First,
+                (int)refunded.Second
             );
 
     /// <param name="owner">The owner of the budget.</param>
     /// <param name="cluster">The cluster. Budgets are per cluster.</param>
     /// <param name="units">The number of targets written to.</param>
     /// <param name="now">The current time.</param>
-    /// <param name="approval">An approval whose denial or expiry refunds the units, or null for no refund.</param>
+    /// <param name="approval">The approval request whose state can refund the units, or null for no refund.</param>
     public void ConsumeBudget(string owner, string cluster, int units, DateTimeOffset now, string? approval)
     {
         sql.Execute("DELETE FROM budget WHERE at <= $0", Cutoff(now, Hour));

@@ -94,7 +94,8 @@ internal sealed class WebExfiltrationGuard
             );
     }
 
-    private static bool IsUnrestricted(ToolRun run) => run.Caller is Caller.Operator || !run.Turn.Tainted;
+    private static bool IsUnrestricted(ToolRun run) =>
+        run.Caller is Caller.Operator || run.IsApprovedByUser || !run.Turn.Tainted;
 
     private static string[] SplitWords(string text) =>
         [

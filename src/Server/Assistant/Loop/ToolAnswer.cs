@@ -40,6 +40,12 @@ public sealed record ToolAnswer
     public string? ContinuationHandle { get; init; }
     public Approval? Approval { get; init; }
 
+    /// <summary>
+    /// Whether the result or error of an <see cref="Jarvis.Safety.Tool.Outside"/> tool can hold untrusted text. False
+    /// only if the gate found none.
+    /// </summary>
+    public bool IsUntrusted { get; init; } = true;
+
     public Verification? Verification { get; init; }
 
     public bool IsError => Status is ToolStatus.Failed or ToolStatus.Refused or ToolStatus.Unknown;
@@ -70,6 +76,7 @@ public sealed record ToolAnswer
                 Result = output.IsJson ? JsonElement.Parse(output.Text) : null,
                 Text = output.IsJson ? null : output.Text,
                 ContinuationHandle = output.Handle,
+                IsUntrusted = outcome.MayContainUntrustedText(),
             },
             ToolOutcome.Failed failed => answer with { Status = ToolStatus.Failed, Text = failed.Why },
             ToolOutcome.Waiting waiting => answer with
