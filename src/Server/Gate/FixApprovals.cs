@@ -73,7 +73,7 @@ internal sealed class FixApprovals(
         );
 
     /// <summary>Creates the real request, and binds an approval to the plan that the user has read.</summary>
-    public async Task<ApiResult<BoundDecision>> BindAsync(
+    public async Task<ApiResult<BoundDecision>> BindDecisionAsync(
         ProposedFix fix,
         Decision decision,
         string user,

@@ -153,7 +153,7 @@ internal static class ApprovalsApi
 
         if (fixes.Find(id) is { } fix)
         {
-            var bound = await fixes.BindAsync(fix, decision, user.Name, cancellationToken);
+            var bound = await fixes.BindDecisionAsync(fix, decision, user.Name, cancellationToken);
             if (bound.Value is not { } boundDecision)
             {
                 return bound.Error!.ToProblem();
