@@ -71,10 +71,10 @@ public sealed class Tool
     public bool Reads => Parameters.Members.All(m => m.Target is null or { Effect: Effect.Reads });
 
     /// <summary>
-    /// Whether a call counts as a read: the tool is GREEN, or it is YELLOW only because it runs a read-only command in a
-    /// guest. The latter still needs the operator role and a YELLOW ceiling, and the kill switch blocks it.
+    /// Whether a call counts as a read: the tool is GREEN, or it is YELLOW only because it runs a read-only command in
+    /// guests. The latter still needs the operator role and a YELLOW ceiling, and the kill switch blocks it.
     /// </summary>
-    public bool OnlyReads => Tier is Tier.Green || Tier is Tier.Yellow && ChangesNothing && !Sends && ReadsOnlyGuests;
+    public bool OnlyReads => Tier is Tier.Green || Tier is Tier.Yellow && InspectsGuests;
 
     public bool Unrecorded { get; }
     public TimeSpan Timeout { get; }
@@ -107,10 +107,13 @@ public sealed class Tool
 
     private MethodInfo Declaration { get; }
 
-    private bool ReadsOnlyGuests =>
-        Reads
-        && Parameters.Members.Any(m => m.Target is not null)
-        && Parameters.Members.All(m => m.Target is null or { Kind: Kind.Guest });
+    private bool InspectsGuests =>
+        ChangesNothing && !Sends && Reads && Parameters.Members.Any(m => m.Target is not null) && !RunsCommandOnHost;
+
+    /// <summary>Whether the caller chooses a command for something other than a guest, such as a node.</summary>
+    private bool RunsCommandOnHost =>
+        Parameters.Members.Any(m => m.Type == typeof(ReadCommand))
+        && Parameters.Members.Any(m => m.Target is { Kind: not Kind.Guest });
 
     internal static IEnumerable<ReadBackDeclaration> GetReadBackDeclarations(MethodInfo method) =>
         method

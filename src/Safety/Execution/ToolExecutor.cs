@@ -427,9 +427,13 @@ internal sealed class ToolExecutor(KernelContext context)
     {
         try
         {
-            var trusted = caller is Caller.ApiKey or Caller.McpClient
-                ? (result as IStructuredResult)?.WithoutUntrustedText()
-                : null;
+            var trusted = (result as IStructuredResult)?.WithoutUntrustedText();
+            // Only a key receives a shortened result. Other callers get all of it, and are tainted by it.
+            if (caller is not (Caller.ApiKey or Caller.McpClient) && !ReferenceEquals(trusted, result))
+            {
+                trusted = null;
+            }
+
             var output = context.Rules.Output.CreateOutput(trusted ?? result, caller.Actor);
             return output with { IsTrusted = trusted is not null };
         }

@@ -8,6 +8,7 @@ public sealed class ConfirmationTests : IDisposable
     private const string Web = """{"guest":101}""";
     private const string Other = """{"guest":102}""";
     private const string Message = """{"text":"six guests run"}""";
+    private const string Uptime = """{"node":"pve1","command":"uptime"}""";
     private readonly Rig _rig = new(new() { WritesPerHour = 2 }, extraTools: [new LookingTools()]);
     private readonly Turn _turn = new("chat", "c1") { ConfirmsUnrequestedCalls = true };
 
@@ -98,14 +99,14 @@ public sealed class ConfirmationTests : IDisposable
 
         var question = new Turn("investigation", "i1") { IsQuestion = true };
         Assert.Equal("ALLOW_LOGGED", Rig.Code(await _rig.Invoke("look_in_guest", Web, Rig.Model, question)));
-        await _rig.AssertRefused("DENY_QUESTION", "look_on_node", """{"node":"pve1"}""", Rig.Model, question);
+        await _rig.AssertRefused("DENY_QUESTION", "look_on_node", Uptime, Rig.Model, question);
     }
 
     [Fact]
     public async Task G03_a_read_on_a_node_runs_unasked_only_until_untrusted_text_is_read()
     {
-        Assert.Equal("ALLOW_LOGGED", await InvokeAsync("look_on_node", """{"node":"pve1"}"""));
-        Assert.Equal("NEEDS_HUMAN", await InvokeAsync("look_on_node", """{"node":"pve1"}"""));
+        Assert.Equal("ALLOW_LOGGED", await InvokeAsync("look_on_node", Uptime));
+        Assert.Equal("NEEDS_HUMAN", await InvokeAsync("look_on_node", Uptime));
     }
 
     [Fact]
@@ -157,7 +158,8 @@ public sealed class ConfirmationTests : IDisposable
         public static Raised? RaiseLook(bool deep) => deep ? new(Tier.Red, "it pauses the guest") : null;
 
         [Tool(Tier.Yellow, Outside = true), Description("Reads on a node."), ChangesNothing]
-        public string LookOnNode([Target(Kind.Node, Effect = Effect.Reads)] NodeName node) => $"{node} {_output}";
+        public string LookOnNode([Target(Kind.Node, Effect = Effect.Reads)] NodeName node, ReadCommand command) =>
+            $"{node} {command} {_output}";
 
         [Tool(Tier.Green, Outside = true, Sends = true), Description("Searches the web.")]
         public string LookUp(string text) => $"{text} {_output}";
