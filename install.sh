@@ -41,7 +41,7 @@ set_defaults() {
   mode=monitor token_name=jarvis ctid='' ct_hostname=jarvis storage='' template_storage=''
   disk=8 memory=2048 cores=2 bridge=vmbr0 vlan='' ip=dhcp gateway=''
   container_options=() undo_commands=() work_dir='' installed_version='' failure_hint=''
-  in_container=false container_created=false
+  in_container=false container_created=false interruptible=true exit_reason=''
 }
 
 # Output and errors
@@ -146,16 +146,43 @@ require_commands() {
   done
 }
 
-with_timeout() { timeout --foreground "$COMMAND_TIMEOUT" "$@"; }
+# Each command has its own session, so it cannot take over the terminal and keep Ctrl-C from this script. The outer
+# timeout has no limit: it stays with the terminal and passes its signals to the inner one, which signals the whole
+# process group. Signalling only the command is not enough, because pct exec ignores SIGINT and forwards nothing.
+with_timeout() {
+  local relay=() status=0
+  ! $interruptible || relay=(timeout --foreground 0)
+  "${relay[@]}" setsid --wait timeout "$COMMAND_TIMEOUT" "$@" || status=$?
+  if ((status == 124)); then
+    warn "'${*:1:2}' did not finish within $((COMMAND_TIMEOUT / 60)) minutes."
+  elif ((status > 128 && status < 160 && status != 130)); then
+    warn "'${*:1:2}' was ended by SIG$(kill -l "$status")."
+  fi
+  return "$status"
+}
 
 # Commands get no standard input: when the script is piped into bash, that is the script itself.
 run() { with_timeout "$@" </dev/null; }
 
+# For short changes that would leave a lock or a half-created object if they were interrupted. Ctrl-C takes effect after.
+run_to_end() { interruptible=false run "$@"; }
+
+# Outlasts Ctrl-C, so that the writer can stop in order.
+copy_output() (
+  trap '' INT
+  exec cat
+)
+
+# Runs a command with a pipe for each of its two outputs.
+with_piped_output() { { "$@" 2>&1 >&3 3>&- | copy_output >&2; } 3>&1 | copy_output; }
+
 # Runs a command where Jarvis is installed, with the caller's standard input.
 pipe_to_target() {
   if $in_container; then
-    with_timeout pct exec "$ctid" -- env --chdir=/ -u TMPDIR PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C.UTF-8 \
-      DEBIAN_FRONTEND=noninteractive "$@"
+    # If any stream is a terminal, pct exec gives the command a pseudo-terminal and hangs it up as soon as the command
+    # closes its outputs. Programs such as rm and dd do that just before they exit, and then die of SIGHUP at random.
+    with_piped_output with_timeout pct exec "$ctid" -- env --chdir=/ -u TMPDIR PATH=/usr/sbin:/usr/bin:/sbin:/bin \
+      LC_ALL=C.UTF-8 DEBIAN_FRONTEND=noninteractive "$@"
   else
     DEBIAN_FRONTEND=noninteractive with_timeout "$@"
   fi
@@ -184,26 +211,37 @@ retry() {
 # Rollback
 
 # create UNDO COMMAND...: runs a command that creates something. UNDO is split at spaces and runs if the installation
-# fails later. It is registered first because the command can be interrupted after it took effect.
+# fails later. It is registered first because the script can be interrupted after the command took effect.
 create() {
   local status=0
   undo_commands+=("$1")
   shift
-  run "$@" || status=$?
+  run_to_end "$@" || status=$?
   # A command that refused created nothing, so whatever has that name is not ours to delete. 124 and above are
   # timeouts and signals.
   if ((status > 0 && status < 124 || status == 255)); then
     unset 'undo_commands[-1]'
   fi
-  ((status == 0)) || fail "This command failed: $*"
+  ((status == 0)) || fail "This command failed with exit code $status: $*"
 }
+
+# on_signal EXIT_CODE REASON
+on_signal() {
+  exit_reason=$2
+  exit "$1"
+}
+
+# For a command without an error message of its own.
+on_error() { exit_reason="A command in ${FUNCNAME[1]}, line ${BASH_LINENO[0]}, failed with exit code $1."; }
 
 on_exit() {
   local status=$? index words
+  trap '' INT TERM HUP PIPE ERR
   set +e
-  trap '' INT TERM HUP PIPE
+  interruptible=false
+  ((status == 0)) || [[ -z $exit_reason ]] || warn "$exit_reason"
   if ((status != 0 && ${#undo_commands[@]} > 0)); then
-    warn "The installation failed. Removing what this run created."
+    warn "The installation did not finish. Removing what this run created."
     for ((index = ${#undo_commands[@]} - 1; index >= 0; index--)); do
       read -ra words <<<"${undo_commands[index]}"
       if declare -F "${words[0]}" >/dev/null; then
@@ -265,7 +303,7 @@ find_checksum() {
 # Copies the package to $package_file and verifies that copy.
 prepare_package() {
   local candidates location list actual package_architecture
-  architecture=$(run dpkg --print-architecture)
+  architecture=$(run dpkg --print-architecture) || fail "Cannot read this machine's architecture from dpkg."
   if [[ -z $package ]]; then
     candidates=(jarvis_*_"$architecture".deb)
     [[ ${#candidates[@]} == 1 && -f ${candidates[0]} ]] ||
@@ -309,8 +347,13 @@ prepare_package() {
 
 # Sets $installed_version and $installed_status. A package that was removed but not purged has no version.
 read_installed_version() {
-  local record
-  record=$(on_target dpkg-query --show --showformat '${db:Status-Status} ${Version}' jarvis 2>/dev/null) || record=''
+  local record errors=$work_dir/dpkg-query.log
+  # pct exec fails with the same exit code as dpkg-query for an unknown package.
+  if ! record=$(on_target dpkg-query --show --showformat '${db:Status-Status} ${Version}' jarvis 2>"$errors") &&
+    ! grep -q 'no packages found' "$errors"; then
+    cat "$errors" >&2
+    return 1
+  fi
   read -r installed_status installed_version <<<"$record"
   [[ $installed_status != config-files && $installed_status != not-installed ]] || installed_version=''
 }
@@ -329,7 +372,7 @@ install_package() {
   on_target apt-get install --yes --no-remove -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confold "$file" ||
     fail "apt-get could not install the package. Its output is above."
   if $in_container; then
-    on_target rm -f "$file"
+    on_target rm -f "$file" || warn "Cannot delete $file in container $ctid. It is no longer needed."
   fi
 }
 
@@ -352,6 +395,8 @@ read_setup_link() {
   [[ $log =~ $pattern ]] && setup_link=${BASH_REMATCH[0]}
 }
 
+list_addresses() { on_target ip -4 -oneline address show dev "$1" scope global; }
+
 # Sets $address to the IPv4 address of the container, or of this machine's interface with the default route.
 read_address() {
   local device=eth0 addresses route_pattern=' dev ([^[:space:]]+)' pattern='inet ([0-9.]+)/'
@@ -359,7 +404,7 @@ read_address() {
     [[ $(on_target ip -4 route show default 2>/dev/null) =~ $route_pattern ]] || return 1
     device=${BASH_REMATCH[1]}
   fi
-  addresses=$(on_target ip -4 -oneline address show dev "$device" scope global 2>/dev/null) || return 1
+  addresses=$(list_addresses "$device" 2>/dev/null) || return 1
   [[ $addresses =~ $pattern ]] && address=${BASH_REMATCH[1]}
 }
 
@@ -430,7 +475,7 @@ install_on_debian() {
   require_commands apt-get dpkg-query systemctl journalctl
   on_target test -d /run/systemd/system || fail "systemd is not running, and the Jarvis package needs it."
   prepare_package
-  read_installed_version
+  read_installed_version || fail "Cannot read the installed packages on this machine."
   if [[ -n $installed_version ]]; then
     upgrade "on this machine"
     return
@@ -463,6 +508,7 @@ install_on_debian() {
   install_package
   start_service start
   undo_commands=()
+  failure_hint="Jarvis is installed. Run install.sh again to print the set-up link."
   step "Installed Jarvis $version"
   if $has_data; then
     print_setup_link_if_any
@@ -474,9 +520,10 @@ install_on_debian() {
 }
 
 purge_package() {
-  read_installed_version
-  [[ -z $installed_version ]] || on_target apt-get purge --yes jarvis ||
-    warn "Cleanup failed. Run this yourself: apt-get purge jarvis"
+  if read_installed_version && [[ -z $installed_version ]]; then
+    return
+  fi
+  on_target apt-get purge --yes jarvis || warn "Cleanup failed. Run this yourself: apt-get purge jarvis"
 }
 
 # Proxmox VE: inspection. Nothing in this section changes the node.
@@ -493,7 +540,7 @@ read_cluster() {
     my @nodes = sort { $b->{local} <=> $a->{local} or $a->{name} cmp $b->{name} } grep { $_->{type} eq "node" } @$json;
     join " ", $nodes[0]{name}, ($cluster // $nodes[0])->{name}, (!$cluster || $cluster->{quorate} ? "true" : "false"),
       map { /:/ ? "https://[$_]:8006" : "https://$_:8006" } grep { $_ && !/^(127\.|::1$)/ } map { $_->{ip} } @nodes
-  ' <<<"$status")
+  ' <<<"$status") || fail "Cannot parse the cluster status."
   read -r node cluster_name quorate endpoints <<<"$fields"
   cluster_key=$(perl -e 'print substr(lc($ARGV[0]) =~ s/[^a-z0-9]+/-/gr, 0, 32) =~ s/^-|-$//gr' -- "$cluster_name")
   cluster_key=${cluster_key:-pve}
@@ -501,7 +548,7 @@ read_cluster() {
 
 # Sets $ctid and succeeds if there is an installation to upgrade.
 find_installation() {
-  local guests found type guest_node
+  local guests found type guest_node status
   guests=$(run pvesh get /cluster/resources --type vm --output-format json) || fail "Cannot list the cluster's guests."
   found=$(query '
     map { "$_->{vmid} $_->{type} $_->{node}" }
@@ -513,10 +560,11 @@ find_installation() {
   [[ $type == lxc ]] || fail "ID $ctid belongs to a VM. Choose a free ID with --ctid."
   [[ $guest_node == "$node" ]] ||
     fail "Container $ctid is on node $guest_node. Run install.sh there to upgrade it, or choose a free ID with --ctid."
-  [[ $(run pct status "$ctid") == "status: running" ]] ||
+  status=$(run pct status "$ctid") || fail "Cannot read the status of container $ctid."
+  [[ $status == "status: running" ]] ||
     fail "Container $ctid is not running. To upgrade it, run 'pct start $ctid' first, or choose a free ID with --ctid."
   in_container=true
-  read_installed_version
+  read_installed_version || fail "Cannot read the installed packages in container $ctid."
   [[ -n $installed_version ]] || fail "Container $ctid does not have the Jarvis package. Choose a free ID with --ctid."
 }
 
@@ -544,9 +592,9 @@ plan_container() {
     ctid=$(run pvesh get /cluster/nextid --output-format json) || fail "Cannot get a free container ID."
     ctid=${ctid//\"/}
   fi
-  run ip link show dev "$bridge" >/dev/null 2>&1 || fail "Node $node has no bridge $bridge. Choose one with --bridge."
-  storage=$(select_storage --storage rootdir "$storage" "$disk")
-  template_storage=$(select_storage --template-storage vztmpl "$template_storage" 0)
+  run ip link show dev "$bridge" >/dev/null || fail "Node $node has no bridge $bridge. Choose one with --bridge."
+  storage=$(select_storage --storage rootdir "$storage" "$disk") || exit
+  template_storage=$(select_storage --template-storage vztmpl "$template_storage" 0) || exit
   debian_release=$((pve_major >= 9 ? 13 : 12))
   template=$(run pveam list "$template_storage" | newest_template) || fail "Cannot list the templates on $template_storage."
   network=name=eth0,bridge=$bridge,ip=$ip${gateway:+,gw=$gateway}${vlan:+,tag=$vlan}
@@ -614,7 +662,8 @@ plan_connection() {
   [[ -n $fingerprints ]] || fail "Proxmox VE reports no certificate fingerprints. Run: pvecm updatecerts"
   certificates=$(run pvesh get "/nodes/$node/certificates/info" --output-format json) ||
     fail "Cannot read the certificates of node $node."
-  cluster_ca=$(query 'map { $_->{pem} } grep { $_->{filename} eq "pve-root-ca.pem" } @$json' <<<"$certificates")
+  cluster_ca=$(query 'map { $_->{pem} } grep { $_->{filename} eq "pve-root-ca.pem" } @$json' <<<"$certificates") ||
+    fail "Cannot parse the certificates of node $node."
   [[ -n $cluster_ca ]] || fail "Cannot read /etc/pve/pve-root-ca.pem. Run: pvecm updatecerts"
 }
 
@@ -681,12 +730,17 @@ download_template() {
   run pveam update || warn "pveam update failed. Continuing with the existing template index."
   template=$(run pveam available --section system | newest_template) || fail "Cannot list the available templates."
   [[ -n $template ]] || fail "pveam offers no Debian $debian_release template for $architecture. See /var/log/pveam.log."
-  create "pveam remove $template_storage:vztmpl/$template" pveam download "$template_storage" "$template"
+  undo_commands+=(remove_template)
   # pveam download does not report a failed download in its exit code.
-  if [[ $(run pveam list "$template_storage") != *"$template"* ]]; then
-    unset 'undo_commands[-1]'
+  { run pveam download "$template_storage" "$template" && has_template; } ||
     fail "Cannot download $template. Check this node's internet access."
-  fi
+}
+
+has_template() { [[ $(run pveam list "$template_storage") == *"$template"* ]]; }
+
+remove_template() {
+  local volume=$template_storage:vztmpl/$template
+  ! has_template || run pveam remove "$volume" || warn "Cleanup failed. Run this yourself: pveam remove $volume"
 }
 
 create_container() {
@@ -695,15 +749,17 @@ create_container() {
   run_marker=${work_dir##*/}-$$
   undo_commands+=(destroy_container)
   # systemd needs nesting to sandbox the service.
-  run pct create "$ctid" "$template_storage:vztmpl/$template" --hostname "$ct_hostname" --unprivileged 1 \
+  run_to_end pct create "$ctid" "$template_storage:vztmpl/$template" --hostname "$ct_hostname" --unprivileged 1 \
     --features nesting=1 --cores "$cores" --memory "$memory" --swap 512 --rootfs "$storage:$disk" --net0 "$network" \
     --onboot 1 --timezone host --description "Jarvis installation in progress, $run_marker" ||
     fail "Cannot create container $ctid."
   container_created=true
-  run pct start "$ctid" || fail "Cannot start container $ctid."
+  run_to_end pct start "$ctid" || fail "Cannot start container $ctid."
   in_container=true
-  retry "$WAIT_SECONDS" read_address ||
+  if ! retry "$WAIT_SECONDS" read_address; then
+    list_addresses eth0 || fail "Cannot read the IP address of container $ctid."
     fail "Container $ctid got no IPv4 address on $bridge. Check DHCP and --vlan, or use --ip and --gateway."
+  fi
   retry "$WAIT_SECONDS" on_target getent hosts deb.debian.org >/dev/null ||
     warn "Container $ctid cannot resolve deb.debian.org. apt-get will fail unless it uses a proxy."
 }
@@ -722,7 +778,7 @@ destroy_container() {
     ! $container_created || warn "Cleanup failed. Run this yourself: pct stop $ctid; pct destroy $ctid --purge 1"
     return
   fi
-  if [[ $config != *"$run_marker"* ]]; then
+  if ! $container_created && [[ $config != *"$run_marker"* ]]; then
     warn "Container $ctid was not removed, because it does not have this run's marker in its notes."
     return
   fi
@@ -826,18 +882,17 @@ install_on_proxmox() {
   start_service restart
   retry "$WAIT_SECONDS" read_setup_link || fail "Jarvis started but printed no set-up link."
   # Later runs find the container by this tag, so only a complete installation has it.
-  run pct set "$ctid" --tags jarvis --description "Jarvis. To upgrade, run install.sh on the node with a newer package." ||
+  run_to_end pct set "$ctid" --tags jarvis --description "Jarvis. To upgrade, run install.sh on the node with a newer package." ||
     fail "Cannot tag container $ctid."
   undo_commands=()
+  failure_hint="Jarvis is installed in container $ctid. Run install.sh again to start it and print the set-up link."
 
   # This comes after the point of no return, so that a rollback never leaves an account on the nodes.
   if $with_ssh; then
     step "Setting up SSH"
-    failure_hint="Jarvis is installed in container $ctid, but may not be running. Run install.sh again to start it."
     { on_target systemctl stop jarvis.service && set_up_ssh; } || ssh_failed=true
     start_service start
     retry "$WAIT_SECONDS" read_setup_link || fail "Jarvis started but printed no set-up link."
-    failure_hint=''
   fi
 
   # A firewall between the container and the nodes is fixable, and no reason to discard the installation.
@@ -845,6 +900,7 @@ install_on_proxmox() {
   on_target "${doctor[@]}" || healthy=false
   step "Installed Jarvis $version in container $ctid"
   print_setup_link
+  failure_hint=''
   ! $ssh_failed || warn "SSH is not set up on every node; the cause is above. Finish it under Settings → SSH in the dashboard."
   $healthy || warn "jarvis doctor found a problem, shown above. Fix it, then check again: pct exec $ctid -- ${doctor[*]}"
   if $ssh_failed || ! $healthy; then
@@ -853,7 +909,7 @@ install_on_proxmox() {
 }
 
 main() {
-  set -euo pipefail
+  set -Eeuo pipefail
   shopt -s inherit_errexit
   export LC_ALL=C
   set_defaults
@@ -863,10 +919,11 @@ main() {
   [[ $(id -u) == 0 ]] || fail "Run install.sh as root."
 
   trap on_exit EXIT
-  trap 'exit 129' HUP
-  trap 'exit 130' INT
-  trap 'exit 143' TERM
-  work_dir=$(mktemp -d -t jarvis-install.XXXXXXXXXX)
+  trap 'on_error $?' ERR
+  trap 'on_signal 129 "The terminal was closed."' HUP
+  trap 'on_signal 130 "Cancelled with Ctrl-C."' INT
+  trap 'on_signal 143 "Cancelled by SIGTERM."' TERM
+  work_dir=$(mktemp -d -t jarvis-install.XXXXXXXXXX) || fail "Cannot create a temporary folder in ${TMPDIR:-/tmp}."
 
   # pveversion is in /usr/bin, so a PATH without /usr/sbin does not make a node look like plain Debian.
   if command -v pveversion >/dev/null || command -v pct >/dev/null; then

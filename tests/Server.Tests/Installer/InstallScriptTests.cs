@@ -57,6 +57,7 @@ public sealed class InstallScriptTests
 
         Assert.Equal("net.ipv4.ping_group_range = 0 65535", node.Read($"{Container}/fs/sysctl"));
         AssertContains("Skip SSH. Add --ssh", output);
+        Assert.DoesNotContain("\ninstall.sh: ", output, StringComparison.Ordinal);
         Assert.DoesNotContain(node.Calls, call => call.Contains(" ssh ", StringComparison.Ordinal));
 
         // The package's own start printed link 1, which the restart invalidated.
@@ -66,8 +67,8 @@ public sealed class InstallScriptTests
     [Theory]
     [Trait(TestLevel.Name, TestLevel.Full)]
     [InlineData("--yes --ssh", "file", "", 0)]
-    [InlineData("--yes --ssh", "pipe", "", 1)]
-    [InlineData("", "terminal", "y\ny\n", 0)]
+    [InlineData("--yes --ssh", "no-terminal", "", 1)]
+    [InlineData("", "pipe", "y\ny\n", 0)]
     public async Task SSH_is_explained_and_set_up_on_request_and_an_offline_node_does_not_undo_the_installation(
         string arguments,
         string launch,
@@ -127,33 +128,54 @@ public sealed class InstallScriptTests
 
     [Theory]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    [InlineData("fail", "pveam download", 1)]
-    [InlineData("skip", "pveam download", 1)]
-    [InlineData("fail", "pct create", 1)]
-    [InlineData("fail", "pct start", 1)]
-    [InlineData("fail", "ip -4", 1)]
-    [InlineData("fail", "pct push", 1)]
-    [InlineData("skip", "pct push", 1)]
-    [InlineData("fail", "apt-get install", 1)]
-    [InlineData("fail", "pveum user add", 1)]
-    [InlineData("fail", "pveum user token add", 1)]
-    [InlineData("fail", "dd of=/etc/jarvis/cluster.token", 1)]
-    [InlineData("fail", "pveum role add", 1)]
-    [InlineData("fail", "pveum acl modify /access", 1)]
-    [InlineData("fail", "dd of=/etc/jarvis/jarvis.json", 1)]
-    [InlineData("fail", "systemctl restart", 1)]
-    [InlineData("fail", "pct set", 1)]
-    [InlineData("interrupt", "pct create", 143)]
-    [InlineData("interrupt", "pveum user token add", 143)]
-    public async Task A_failure_at_any_step_leaves_nothing_behind(string fault, string command, int exitCode)
+    [InlineData("fail", "pveam download", 1, "Cannot download debian-13")]
+    [InlineData("skip", "pveam download", 1, "Cannot download debian-13")]
+    [InlineData("fail", "pct create", 1, "Cannot create container 105.")]
+    [InlineData("fail", "pct start", 1, "Cannot start container 105.")]
+    [InlineData("fail", "ip -4", 1, "ip: injected failure\ninstall.sh: Cannot read the IP address of container 105.")]
+    [InlineData("skip", "ip -4", 1, "Container 105 got no IPv4 address on vmbr0.")]
+    [InlineData("fail", "pct push", 1, "Cannot copy the package")]
+    [InlineData("skip", "pct push", 1, "The package in container 105 is incomplete.")]
+    [InlineData("fail", "apt-get install", 1, "apt-get could not install the package.")]
+    [InlineData("kill", "apt-get install", 1, "'pct exec' was ended by SIGKILL.")]
+    [InlineData("fail", "pveum user add", 1, "failed with exit code 255: pveum user add")]
+    [InlineData("fail", "pveum user token add", 1, "failed with exit code 255: pveum user token add")]
+    [InlineData("fail", "dd of=/etc/jarvis/cluster.token", 1, "Cannot store the API token")]
+    [InlineData("fail", "pveum role add", 1, "failed with exit code 255: pveum role add")]
+    [InlineData("fail", "pveum acl modify /access", 1, "failed with exit code 255: pveum acl modify /access")]
+    [InlineData("fail", "dd of=/etc/jarvis/jarvis.json", 1, "Cannot write /etc/jarvis/jarvis.json")]
+    [InlineData("fail", "systemctl restart", 1, "Jarvis did not start.")]
+    [InlineData("fail", "pct set", 1, "Cannot tag container 105.")]
+    [InlineData("interrupt", "pct create", 143, "Cancelled by SIGTERM.")]
+    [InlineData("interrupt", "pveum user token add", 143, "Cancelled by SIGTERM.")]
+    public async Task A_failure_at_any_step_is_named_and_leaves_nothing_behind(
+        string fault,
+        string command,
+        int exitCode,
+        string message
+    )
     {
         using var node = new InstallerSandbox();
         node.Write(fault, command);
 
-        await node.RunAsync(exitCode, "--yes --mode manage");
+        AssertContains(message, await node.RunAsync(exitCode, "--yes --mode manage"));
 
         Assert.Contains(node.Calls, call => call.StartsWith(command, StringComparison.Ordinal));
         Assert.Empty(node.ReadState());
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_failed_package_query_is_not_taken_for_a_missing_package()
+    {
+        using var machine = new InstallerSandbox(Debian);
+        machine.Write("fail", "dpkg-query");
+
+        AssertContains(
+            "dpkg-query: injected failure\ninstall.sh: Cannot read the installed packages on this machine.",
+            await machine.RunAsync(1, "--yes")
+        );
+        Assert.Empty(machine.ReadState());
     }
 
     [Fact]
@@ -189,9 +211,9 @@ public sealed class InstallScriptTests
     [Trait(TestLevel.Name, TestLevel.Full)]
     [InlineData("9", "--dry-run --yes", "file", "", 0, "Dry run: nothing was changed.")]
     [InlineData(Debian, "--dry-run", "file", "", 0, "Dry run: nothing was changed.")]
-    [InlineData("9", "", "pipe", "", 1, "There is no terminal to ask for confirmation.")]
-    [InlineData("9", "", "terminal", "n\n", 1, "Cancelled.")]
-    [InlineData(Debian, "", "terminal", "\n", 1, "Cancelled.")]
+    [InlineData("9", "", "no-terminal", "", 1, "There is no terminal to ask for confirmation.")]
+    [InlineData("9", "", "pipe", "n\n", 1, "Cancelled.")]
+    [InlineData(Debian, "", "pipe", "\n", 1, "Cancelled.")]
     public async Task Without_consent_the_plan_is_shown_and_nothing_changes(
         string machine,
         string arguments,
@@ -221,7 +243,7 @@ public sealed class InstallScriptTests
         var output = await node.RunAsync(
             0,
             $"--package https://downloads.test/{Package} --ip=192.0.2.50/24 --gateway 192.0.2.1 --bridge vmbr1 --vlan 20",
-            "terminal",
+            "pipe",
             "y\n"
         );
 
@@ -238,7 +260,7 @@ public sealed class InstallScriptTests
     public async Task A_second_run_upgrades_only_the_package_and_refuses_a_downgrade(string machine, string root)
     {
         using var sandbox = new InstallerSandbox(machine);
-        AssertContains("/setup#start-", await sandbox.RunAsync(0, "--yes", "pipe"));
+        AssertContains("/setup#start-", await sandbox.RunAsync(0, "--yes", "no-terminal"));
         sandbox.Write($"{root}/var/lib/jarvis/data/accounts", "admin");
         var before = ReadStateWithoutPackage();
         AssertContains("already installed", await sandbox.RunAsync(0, "--yes"));

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
+using Jarvis.Server.Tests.Compatibility;
 
 namespace Jarvis.Server.Tests.Installer;
 
@@ -68,8 +69,17 @@ internal sealed class InstallerSandbox : IDisposable
     /// <param name="arguments">Separated by spaces.</param>
     /// <param name="launch">See sandbox.sh.</param>
     /// <param name="typed">The user's input on the terminal.</param>
-    /// <returns>Standard output followed by standard error.</returns>
-    public async Task<string> RunAsync(int exitCode, string arguments, string launch = "file", string typed = "")
+    /// <returns>The text on the terminal or, without one, standard output followed by standard error.</returns>
+    public Task<string> RunAsync(int exitCode, string arguments, string launch = "file", string typed = "") =>
+        RunAsync(exitCode, arguments, launch, terminal => terminal.TypeAsync(typed));
+
+    /// <summary>Like the other overload, with a user who reacts to the running installer.</summary>
+    public async Task<string> RunAsync(
+        int exitCode,
+        string arguments,
+        string launch,
+        Func<InstallerTerminal, Task> user
+    )
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         var start = new ProcessStartInfo(
@@ -90,13 +100,10 @@ internal sealed class InstallerSandbox : IDisposable
         using var process = Process.Start(start)!;
         try
         {
-            var standardOutput = process.StandardOutput.ReadToEndAsync(cancellationToken);
+            var terminal = new InstallerTerminal(process);
+            var standardOutput = terminal.ReadToEndAsync();
             var standardError = process.StandardError.ReadToEndAsync(cancellationToken);
-            if (typed.Length > 0)
-            {
-                await process.StandardInput.WriteAsync(typed.AsMemory(), cancellationToken);
-            }
-
+            await user(terminal);
             process.StandardInput.Close();
             await process.WaitForExitAsync(cancellationToken).WaitAsync(TestTimeout.Hang, cancellationToken);
             var output = await standardOutput + await standardError;
@@ -115,6 +122,9 @@ internal sealed class InstallerSandbox : IDisposable
             }
         }
     }
+
+    /// <summary>Waits until the command in the file <c>hold</c> is running.</summary>
+    public Task WaitUntilHeldAsync() => Polling.UntilAsync($"'{Read("hold")}'", () => File.Exists(GetPath("held")));
 
     public void Dispose() => _folder.Dispose();
 

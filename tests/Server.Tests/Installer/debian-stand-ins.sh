@@ -96,7 +96,7 @@ fake_systemctl() {
     "restart jarvis.service") start_server ;;
     "stop jarvis.service") echo stopped >"$root/stopped" ;;
     "start jarvis.service") [[ -f $root/invocation && ! -f $root/stopped ]] || start_server ;;
-    "is-active --quiet jarvis.service") [[ -f $root/invocation ]] ;;
+    "is-active --quiet jarvis.service") [[ -f $root/invocation && ! -f $root/stopped ]] ;;
     "show --property InvocationID --value jarvis.service") cat "$root/invocation" ;;
     *) violation "Bad arguments." ;;
   esac

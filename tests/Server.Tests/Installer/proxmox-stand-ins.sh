@@ -124,6 +124,22 @@ fake_pvesh() {
   esac
 }
 
+# pct exec becomes lxc-attach, which ignores SIGINT and reports its command's signal as an exit code. If any stream is a
+# terminal, the command gets a pseudo-terminal, which is hung up when the command closes its outputs. Programs that do so
+# before they exit race with SIGHUP; here they always lose. Otherwise the command inherits the controlling terminal.
+attach() {
+  if [[ -t 0 || -t 1 || -t 2 ]]; then
+    has_pseudo_terminal=true
+  elif { : </dev/tty; } 2>/dev/null; then
+    violation "The container can open the node's terminal."
+  fi
+  trap : INT
+  (dispatch "$@")
+  if $has_pseudo_terminal && [[ $1 =~ ^(cat|dd|install|rm|sha256sum|sysctl)$ ]]; then
+    exit 129
+  fi
+}
+
 fake_pct() {
   local guest=$state/guests/${2:-none} text='--description=.*' tags='--tags=[a-z0-9_][a-z0-9_+.;-]*'
   [[ $1 == create || -d $guest ]] || refuse "Configuration file 'nodes/pve2/lxc/$2.conf' does not exist"
@@ -169,7 +185,7 @@ fake_pct() {
       [[ $(<"$guest/status") == running ]] || refuse "container '$2' not running!"
       shift 3
       while [[ $1 == env || $1 == -u || $1 == TMPDIR || $1 == *=* ]]; do shift; done
-      root=$guest/fs dispatch "$@"
+      root=$guest/fs attach "$@"
       ;;
     *) violation "unknown command" ;;
   esac

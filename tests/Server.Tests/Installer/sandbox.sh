@@ -2,8 +2,8 @@
 # Usage: sandbox.sh FOLDER MACHINE LAUNCH [INSTALLER ARGUMENT]...
 # Runs install.sh with a PATH that holds only the stand-ins and harmless tools, so it cannot change this machine.
 #   MACHINE  "debian", or a major version of Proxmox VE
-#   LAUNCH   "file", "trace" (bash -x), "pipe" (like curl | bash), or "terminal" (piped, with the caller's input typed
-#            on a terminal). Only "terminal" has a terminal.
+#   LAUNCH   "file", "trace" (bash -x) or "pipe" (like curl | bash), each on a pseudo-terminal on which the caller's input
+#            is typed, or "no-terminal" (piped, as in a provisioning script)
 set -euo pipefail
 here=$(cd "${BASH_SOURCE[0]%/*}" && pwd)
 installer=$here/../../../install.sh
@@ -13,7 +13,7 @@ shift 3
 if [[ ! -d $folder/bin ]]; then
   mkdir -p "$folder"/{bin,tmp,downloads,state/guests,state/host}
   touch "$folder"/state/{users,tokens,roles,acl,templates} "$folder"/{calls,violations}
-  mapfile -t tools < <(type -P bash cat cp grep mkdir mktemp mv perl rm sha256sum sort tail timeout tr)
+  mapfile -t tools < <(type -P bash cat cp grep mkdir mktemp mv perl rm setsid sha256sum sort stty tail timeout tr)
   ln -s "${tools[@]}" "$folder/bin"
   stand_ins=(apt-get curl dpkg dpkg-deb dpkg-query id ip journalctl sleep systemctl test)
   [[ $machine == debian ]] || stand_ins+=(pct pveam pvesh pvesm pveum pveversion)
@@ -23,13 +23,15 @@ if [[ ! -d $folder/bin ]]; then
 fi
 
 cd "$folder/downloads"
-sandbox=(env -i "PATH=$folder/bin" "TMPDIR=$folder/tmp" "SANDBOX=$folder" "STAND_INS=$here" "PVE_MAJOR=$machine")
+# A test run in the background inherits an ignored SIGINT, which a script cannot trap.
+sandbox=(env -i --default-signal "PATH=$folder/bin" "TMPDIR=$folder/tmp" "SANDBOX=$folder" "STAND_INS=$here" "PVE_MAJOR=$machine")
 # shellcheck disable=SC2016 # The inner shell expands these.
 with_pid=(bash -c 'echo $$ >"$SANDBOX/pid" && exec bash "$@"' bash)
 case $launch in
-  file) exec setsid --wait "${sandbox[@]}" "${with_pid[@]}" "$installer" "$@" </dev/null ;;
-  trace) exec setsid --wait "${sandbox[@]}" bash -x "$installer" "$@" </dev/null ;;
-  pipe) exec setsid --wait "${sandbox[@]}" bash -s -- "$@" < <(cat "$installer") ;;
-  terminal) SHELL=$BASH exec script --quiet --return --command "cat ${installer@Q} | ${sandbox[*]@Q} bash -s -- ${*@Q}" /dev/null ;;
+  file) command="exec ${sandbox[*]@Q} ${with_pid[*]@Q} ${installer@Q} ${*@Q}" ;;
+  trace) command="exec ${sandbox[*]@Q} bash -x ${installer@Q} ${*@Q}" ;;
+  pipe) command="exec ${sandbox[*]@Q} bash -s -- ${*@Q} < <(cat ${installer@Q})" ;;
+  no-terminal) exec setsid --wait "${sandbox[@]}" bash -s -- "$@" < <(cat "$installer") ;;
+  *) exit 64 ;;
 esac
-exit 64
+SHELL=$BASH exec script --quiet --return --command "$command" /dev/null

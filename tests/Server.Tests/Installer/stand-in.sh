@@ -4,11 +4,14 @@
 #   fail       a command that starts with this text fails
 #   skip       a command that starts with this text does nothing and exits with 0
 #   interrupt  after a command that starts with this text, the installer gets SIGTERM
+#   hold       a command that starts with this text creates the file "held", and waits until "hold" is deleted
+#   kill       a command that starts with this text dies of SIGKILL
 #   no-quorum, standalone, id-taken, not-root
 # Arguments that the real command would refuse are recorded in $SANDBOX/violations.
 set -euo pipefail
 state=$SANDBOX/state
 root=$state/host
+has_pseudo_terminal=false
 
 refuse() {
   echo "$*" >&2
@@ -29,6 +32,19 @@ remove_lines() {
 
 matches() { [[ -f $SANDBOX/$1 && $call == "$(<"$SANDBOX/$1")"* ]]; }
 
+hold() {
+  if $has_pseudo_terminal; then
+    # The key goes to the container as input, and only the command there gets SIGINT.
+    stty -isig -icanon </dev/tty
+    : >"$SANDBOX/held"
+    read -rN1 </dev/tty
+    stty isig icanon </dev/tty
+    exit 130
+  fi
+  perl -e 'open my $held, ">", "$ARGV[0]/held"; select undef, undef, undef, 0.02 while -e "$ARGV[0]/hold"' "$SANDBOX" || exit
+  rm "$SANDBOX/held"
+}
+
 # Logs a command as the set-up wizard would quote it, and runs its stand-in.
 dispatch() {
   local call='' word
@@ -39,6 +55,8 @@ dispatch() {
   echo "$call" >>"$SANDBOX/calls"
   ! matches fail || refuse "$1: injected failure"
   ! matches skip || return 0
+  ! matches kill || kill -KILL "$BASHPID"
+  ! matches hold || hold
   declare -F "fake_$1" >/dev/null || violation "There is no stand-in for $1."
   "fake_$1" "${@:2}"
   ! matches interrupt || kill -TERM "$(<"$SANDBOX/pid")"
