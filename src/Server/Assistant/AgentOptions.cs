@@ -15,6 +15,10 @@ public sealed class AgentOptions
     [Range(0.0, 100_000.0)]
     public decimal MonthlyUsd { get; set; } = 30;
 
+    /// <summary>Cost in US dollars after which a model no longer continues one request on its own.</summary>
+    [Range(0.0, 10_000.0)]
+    public decimal RequestUsd { get; set; } = 1;
+
     /// <summary>Answers requests that the built-in assistant matches exactly without calling a model.</summary>
     public bool FastPath { get; set; } = true;
 

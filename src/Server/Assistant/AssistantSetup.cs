@@ -30,6 +30,7 @@ internal static class AssistantSetup
             .AddSingleton<AgentTurnFactory>()
             .AddSingleton<ChatTurnRunner>()
             .AddSingleton<ChatRecorder>()
+            .AddSingleton<ChatAnnouncer>()
             .AddSingleton<ConversationReader>()
             .AddSingleton<ChatContinuationService>()
             .AddSingleton<ChatRequestHandler>()
@@ -41,7 +42,7 @@ internal static class AssistantSetup
             .AddSingleton<MemoryPromptBuilder>()
             .AddSingleton<ActionHistoryRecorder>()
             .AddSingleton<LastActionFinder>()
-            .AddSingleton<ApprovalWithdrawalService>()
+            .AddSingleton<ChatApprovalService>()
             .AddSingleton<LlmSummarizer>()
             .AddSingleton<ImageAnalyzer>();
         builder
@@ -55,7 +56,9 @@ internal static class AssistantSetup
             .AddSingleton<ActiveRequests>()
             .AddSingleton<ActionWaits>()
             .AddSingleton<ActionSequenceFactory>()
-            .AddWorker<BackgroundActionService>();
+            .AddSingleton<BackgroundActionService>()
+            .AddHostedService(s => s.GetRequiredService<BackgroundActionService>())
+            .AddWorker<InterruptedRequestReporter>();
         builder.Services.AddWorker<ConversationSummarizer>();
         builder
             .Services.AddSingleton<ModelConfigService>()

@@ -167,7 +167,7 @@ internal sealed class TestVoiceDevice : IAsyncDisposable
     {
         var background = rig.Cluster.Server.Services.GetRequiredService<BackgroundActionService>();
         var runs = rig.Cluster.Server.Services.GetRequiredService<ChatRunRegistry>();
-        while (Session is { } session && (background.IsActive(session) || runs.FindActive(session) is not null))
+        while (Session is { } session && (background.IsWorking(session) || runs.FindActive(session) is not null))
         {
             await Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, Stop);
             rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(1));

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Loop;
 using Microsoft.Extensions.AI;
 
@@ -35,9 +34,6 @@ internal sealed partial class ActionSequence(
     /// <summary>The calls of the latest model response, after any earlier calls that have not finished.</summary>
     public IReadOnlyList<ActionStep> Steps => _steps;
 
-    /// <summary>How many background sequences of the same request came before this one.</summary>
-    public int Depth { get; private init; }
-
     /// <summary>The user's message.</summary>
     public string Request => request;
 
@@ -51,14 +47,13 @@ internal sealed partial class ActionSequence(
 
     public bool IsInBackground => _steps.Exists(s => s.Answer.Status is ToolStatus.Running or ToolStatus.Queued);
 
-    /// <summary>An empty sequence for the model's next answer to the same request.</summary>
-    public ActionSequence Next() =>
-        new(request, singleResponse: false, describe, describeCompleted, waits, time) { Depth = Depth + 1 };
+    public bool IsWaitingForApproval => _steps.Exists(s => s.Answer.Status is ToolStatus.AwaitingApproval);
 
     /// <summary>Runs, queues or skips a call. <paramref name="round"/> numbers the model's responses from 1.</summary>
     public async Task<ToolAnswer> AddAsync(
         int round,
         FunctionCallContent call,
+        bool isFromModel,
         ActionInvoker invoke,
         CancellationToken cancellationToken
     )
@@ -66,14 +61,13 @@ internal sealed partial class ActionSequence(
         if (round != _round)
         {
             // The model has seen the finished calls, so it may retry or work around a failure.
-            _steps.RemoveAll(s => !BlocksLaterSteps(s));
+            _steps.RemoveAll(s => !s.IsOpen);
             _round = round;
             _roundStartedAt = time.GetTimestamp();
         }
 
-        var step = new ActionStep(call, invoke);
-        var mustQueue = _steps.Exists(BlocksLaterSteps);
-        if (mustQueue)
+        var step = new ActionStep(call, invoke) { IsFromModel = isFromModel };
+        if (GetBlockers(step).Count > 0)
         {
             cancellationToken.ThrowIfCancellationRequested();
         }
@@ -110,10 +104,15 @@ internal sealed partial class ActionSequence(
         }
     }
 
-    /// <summary>Whether the steps after this one must wait for its result.</summary>
-    public bool BlocksLaterSteps(ActionStep step) =>
-        step.Answer.Status is ToolStatus.Running or ToolStatus.Queued
-        || _isOrdered && step.Answer.Status is ToolStatus.AwaitingApproval;
+    /// <summary>Returns the earlier steps whose result this step must wait for.</summary>
+    public List<ActionStep> GetBlockers(ActionStep step) =>
+        [
+            .. _steps
+                .TakeWhile(earlier => earlier != step)
+                .Where(earlier =>
+                    earlier.Answer.Status is ToolStatus.AwaitingApproval ? DependsOn(step, earlier) : earlier.IsOpen
+                ),
+        ];
 
     /// <summary>Whether the step must be skipped because of an earlier one.</summary>
     public bool DependsOnFailure(ActionStep step) =>
@@ -142,12 +141,16 @@ internal sealed partial class ActionSequence(
             _ => step.Succeeded ? "Done" : "Failed",
         };
 
+    // A model lists the steps of a job in order, whatever the user's words were. Only one action on several guests is
+    // a list of independent steps, whose approvals can be requested together.
+    private bool DependsOn(ActionStep later, ActionStep earlier) =>
+        _isOrdered || later.IsFromModel && !later.RepeatsOnAnotherGuest(earlier);
+
     private bool Prevents(ActionStep earlier, ActionStep later)
     {
-        if (_isOrdered)
+        if (_isOrdered || earlier.NeededApproval && DependsOn(later, earlier))
         {
-            // Calls that answer a question are all offered to the user, so each must reach the gate.
-            return !earlier.Succeeded && earlier.Answer.Verdict != AnswerBuilder.QuestionVerdict;
+            return !earlier.Succeeded;
         }
 
         // Without a stated order, one action on several targets is a list of independent steps.

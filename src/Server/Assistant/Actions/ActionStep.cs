@@ -1,4 +1,4 @@
-using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
 using Microsoft.Extensions.AI;
 
@@ -24,13 +24,29 @@ internal sealed class ActionStep(FunctionCallContent call, ActionInvoker invoke)
             AuditId = "",
         };
 
-    /// <summary>False for a command that ran but ended with a non-zero exit code.</summary>
-    public bool Succeeded =>
-        Answer.Status is ToolStatus.Completed && ToolCommandResult.FromAnswer(Answer)?.Failure is null;
+    /// <summary>False for a call of the built-in assistant.</summary>
+    public bool IsFromModel { get; init; }
 
-    public async Task RunAsync(TimeSpan wait, CancellationToken cancellationToken) =>
+    /// <summary>Whether the gate asked a user about the call, whatever the decision was.</summary>
+    public bool NeededApproval { get; private set; }
+
+    /// <summary>Whether the step has no result yet.</summary>
+    public bool IsOpen => Answer.Status is ToolStatus.Running or ToolStatus.Queued or ToolStatus.AwaitingApproval;
+
+    public bool Succeeded => Answer.Succeeded;
+
+    public async Task RunAsync(TimeSpan wait, CancellationToken cancellationToken)
+    {
         Answer = await invoke(wait, cancellationToken);
+        NeededApproval = Answer.Status is ToolStatus.AwaitingApproval;
+    }
+
+    /// <summary>Whether both steps call the same tool, each on its own guest.</summary>
+    public bool RepeatsOnAnotherGuest(ActionStep other) =>
+        Call.Name == other.Call.Name && GetGuest() != other.GetGuest();
 
     public void Skip(string reason = "An earlier step did not succeed.") =>
         Answer = Answer with { Status = ToolStatus.Refused, Verdict = SkippedVerdict, Text = reason };
+
+    private string? GetGuest() => AgentLoop.GetDisplayArguments(Call).ReadString("guest");
 }

@@ -14,12 +14,21 @@ internal sealed class ActiveRequests
 
     public bool IsActive(string session) => GetRequests(session).Count > 0;
 
-    /// <summary>Records that the user sent another message. No model continues an earlier request after that.</summary>
+    /// <summary>Records that the user sent another message. After that, every further change by the model asks.</summary>
     public void Supersede(string session)
     {
         foreach (var request in GetRequests(session))
         {
             request.Actions.IsSuperseded = true;
+        }
+    }
+
+    /// <summary>Ends every request of the conversation, because the user edited a message.</summary>
+    public void CancelAll(string session)
+    {
+        foreach (var request in GetRequests(session))
+        {
+            request.Actions.Cancel();
         }
     }
 
@@ -35,6 +44,12 @@ internal sealed class ActiveRequests
             var actions = request.Actions;
             var words = actions.Steps.SelectMany(step => actions.Describe(step).Split(' ', '(', ')', ','));
             if (actions.IsCancelled || (names.Count > 0 && !words.Intersect(names, StringComparer.Ordinal).Any()))
+            {
+                continue;
+            }
+
+            // A request that only waits for approvals ends if they are withdrawn.
+            if (actions is { IsInBackground: false, IsWaitingForApproval: true })
             {
                 continue;
             }
@@ -58,6 +73,6 @@ internal sealed class ActiveRequests
         return sentences.Count == 0 ? null : string.Join(' ', sentences);
     }
 
-    private List<BackgroundRequest> GetRequests(string session) =>
+    public List<BackgroundRequest> GetRequests(string session) =>
         [.. _requests.Values.Where(request => request.Session == session)];
 }

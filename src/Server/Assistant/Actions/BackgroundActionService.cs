@@ -1,14 +1,12 @@
+using System.Collections.Concurrent;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Platform.Workers;
-using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Actions;
 
 /// <summary>
-/// Finishes requests whose answer has ended: waits for each action, starts the next one, and then lets the model
+/// Finishes requests whose answer has ended: waits for each action or decision, starts the next one, and then lets the model
 /// continue. <see cref="ChatOutcomeReporter"/> posts the results. The conversation accepts new messages meanwhile.
 /// </summary>
 internal sealed partial class BackgroundActionService(
@@ -16,83 +14,56 @@ internal sealed partial class BackgroundActionService(
     ChatContinuationService continuations,
     ChatRunRegistry runs,
     ChatOutcomeReporter outcomes,
+    ChatAnnouncer announcer,
     QueuedCallStore store,
     ActiveRequests activeRequests,
-    ActionHistoryRecorder actionHistory,
     SafetyKernel kernel,
-    TimeProvider time,
-    ILogger<BackgroundActionService> log,
-    WorkerSupervisor supervisor
-) : Worker(supervisor, "recovery of chat actions")
+    ILogger<BackgroundActionService> log
+) : IHostedService, IDisposable
 {
-    /// <summary>How often a model may continue one request. Stops a model that would start actions forever.</summary>
-    private const int MaxResumes = 10;
     private const int MaxSummaryLength = 300;
-    private const int MaxSpokenLength = 500;
-    private const string SupersededNotice =
-        "Any remaining steps of the earlier request were not run, because you sent another message.";
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
     private readonly CancellationTokenSource _stopping = new();
 
-    /// <summary>Whether a request of this conversation is still being worked on in the background.</summary>
+    /// <summary>The approval whose outcome each request is waiting for.</summary>
+    private readonly ConcurrentDictionary<ActionSequence, string> _awaitedApprovals = new();
+
+    /// <summary>Whether a request of this conversation has not ended yet.</summary>
     public bool IsActive(string session) => activeRequests.IsActive(session);
 
-    public override Task StartAsync(CancellationToken cancellationToken)
+    /// <summary>Whether a request of this conversation can proceed without a user's decision.</summary>
+    public bool IsWorking(string session)
+    {
+        var requests = activeRequests.GetRequests(session);
+        return requests.Exists(request =>
+            !_awaitedApprovals.TryGetValue(request.Actions, out var id)
+            || kernel.Approvals.Find(id)?.State is not ApprovalState.Requested
+        );
+    }
+
+    public Task StartAsync(CancellationToken cancellationToken)
     {
         turnRunner.MovedToBackground += Adopt;
-        return base.StartAsync(cancellationToken);
+        return Task.CompletedTask;
     }
 
-    public override async Task StopAsync(CancellationToken cancellationToken)
+    public Task StopAsync(CancellationToken cancellationToken)
     {
         turnRunner.MovedToBackground -= Adopt;
-        await _stopping.CancelAsync();
-        await base.StopAsync(cancellationToken);
+        return _stopping.CancelAsync();
     }
 
-    public override void Dispose()
-    {
-        _stopping.Dispose();
-        base.Dispose();
-    }
-
-    /// <summary>Reports the calls that were queued when the server last stopped. They are never started after a restart.</summary>
-    protected override async Task WorkAsync(CancellationToken stoppingToken)
-    {
-        const string Reason = "The server restarted before this step started.";
-        try
-        {
-            foreach (var queued in await store.ListAsync(null, stoppingToken))
-            {
-                if (runs.FindActive(queued.Session) is not null || IsActive(queued.Session))
-                {
-                    continue;
-                }
-
-                var call = queued.Call with
-                {
-                    Status = ToolStatus.Refused,
-                    Verdict = ActionStep.SkippedVerdict,
-                    IsError = true,
-                    Summary = Reason,
-                };
-                await store.UpdateAsync(queued with { Call = call }, stoppingToken);
-                await PostNotRunAsync(queued with { Call = call }, "chat");
-            }
-        }
-        catch (Exception e) when (!stoppingToken.IsCancellationRequested)
-        {
-            LogRecoveryFailed(e);
-        }
-    }
+    public void Dispose() => _stopping.Dispose();
 
     // Called before the answer's run ends. Results are posted only after that, so none can be missed.
     private void Adopt(BackgroundRequest request, IReadOnlyList<ChatToolLine> calls)
     {
         var pending = request
-            .Actions.Steps.Where(s => s.Answer.Status is not ToolStatus.Queued && request.Actions.BlocksLaterSteps(s))
-            .ToDictionary(s => s, s => WaitForOutcomeAsync(request, calls.First(c => c.CallId == s.Call.CallId)));
+            .Actions.Steps.Where(s => s.Answer.Status is ToolStatus.Running or ToolStatus.AwaitingApproval)
+            .ToDictionary(
+                s => s,
+                s => WaitForOutcomeAsync(request, calls.Last(c => c.CallId == s.Call.CallId && c.IsOpen))
+            );
         var stopping = _stopping.Token;
         activeRequests.Add(request);
         _ = Task.Run(() => FinishAsync(request, pending, stopping), CancellationToken.None);
@@ -106,26 +77,41 @@ internal sealed partial class BackgroundActionService(
     {
         try
         {
-            foreach (var step in request.Actions.Steps)
+            var actions = request.Actions;
+            foreach (var step in actions.Steps.Where(s => s.Answer.Status is ToolStatus.Queued))
             {
-                if (pending.TryGetValue(step, out var outcome))
+                foreach (var blocker in actions.GetBlockers(step))
                 {
-                    await CompleteAsync(request, step, outcome, cancellationToken);
+                    await CompleteAsync(request, blocker, pending[blocker], cancellationToken);
                 }
-                else if (
+
+                if (
                     step.Answer.Status is ToolStatus.Queued
-                    && !await RunQueuedAsync(request, step, cancellationToken)
+                    && !await RunQueuedAsync(request, step, pending, cancellationToken)
                 )
                 {
                     return;
                 }
             }
 
-            await FollowUpAsync(request, cancellationToken);
+            // Without a model, nothing follows the decisions.
+            foreach (
+                var step in actions.Steps.Where(s =>
+                    s.Answer.Status is ToolStatus.Running || s.IsOpen && request.Provider is not null
+                )
+            )
+            {
+                await CompleteAsync(request, step, pending[step], cancellationToken);
+            }
+
+            if (request.Provider is not null)
+            {
+                await FollowUpAsync(request, cancellationToken);
+            }
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            // The next start reports the calls that are still queued.
+            // The next start reports where the request stopped.
         }
         catch (Exception e)
         {
@@ -134,6 +120,7 @@ internal sealed partial class BackgroundActionService(
         finally
         {
             activeRequests.Remove(request);
+            _awaitedApprovals.TryRemove(request.Actions, out _);
         }
     }
 
@@ -141,6 +128,7 @@ internal sealed partial class BackgroundActionService(
     private async Task<bool> RunQueuedAsync(
         BackgroundRequest request,
         ActionStep step,
+        Dictionary<ActionStep, Task<ToolAnswer?>> pending,
         CancellationToken cancellationToken
     )
     {
@@ -168,38 +156,50 @@ internal sealed partial class BackgroundActionService(
             await step.RunAsync(TimeSpan.Zero, cancellationToken);
         }
 
-        queued = queued with { Call = ToLine(queued.Call, step.Answer) };
-        Task<ToolAnswer?>? outcome = null;
-        if (step.Answer.Status is ToolStatus.AwaitingApproval && !request.Actions.BlocksLaterSteps(step))
+        var call = ToLine(queued.Call, step.Answer);
+        if (step.Answer.Status is not ToolStatus.Refused)
         {
-            outcomes.Track(queued.Call, request.Session, request.Caller.User, request.Turn.Channel);
-        }
-        else if (step.Answer.Status is not ToolStatus.Refused)
-        {
-            outcome = WaitForOutcomeAsync(request, queued.Call);
+            pending[step] = WaitForOutcomeAsync(request, call);
         }
 
-        await store.UpdateAsync(queued, CancellationToken.None);
+        await store.UpdateAsync(queued with { Call = call }, CancellationToken.None);
         runs.NotifyChanged(request.Caller.User, new(ChatChangeKind.Added, request.Session, null));
-        if (step.Answer.Status is ToolStatus.Refused)
+        switch (step.Answer.Status)
         {
-            await PostNotRunAsync(queued, request.Turn.Channel);
-        }
-        else if (step.Answer.Status is ToolStatus.AwaitingApproval)
-        {
-            outcomes.Announce(request.Session, $"Please approve in the dashboard: {request.Actions.Describe(step)}.");
-        }
-
-        if (outcome is not null)
-        {
-            await CompleteAsync(request, step, outcome, cancellationToken);
+            case ToolStatus.Refused:
+                await outcomes.PostNotRunAsync(call, request.Session, request.Caller.User, request.Turn.Channel);
+                break;
+            case ToolStatus.AwaitingApproval:
+                announcer.Announce(
+                    request.Session,
+                    $"Waiting for approval: {request.Actions.Describe(step)}.",
+                    call.ApprovalId!
+                );
+                break;
+            default:
+                await CompleteAsync(request, step, pending[step], cancellationToken);
+                break;
         }
 
         return true;
     }
 
-    private Task<ToolAnswer?> WaitForOutcomeAsync(BackgroundRequest request, ChatToolLine call) =>
-        outcomes.WaitForOutcomeAsync(call, request.Session, request.Caller.User, request.Turn.Channel);
+    private async Task<ToolAnswer?> WaitForOutcomeAsync(BackgroundRequest request, ChatToolLine call)
+    {
+        var answer = await outcomes.WaitForOutcomeAsync(
+            call,
+            request.Session,
+            request.Caller.User,
+            request.Turn.Channel
+        );
+        // What a model does after a denial or a failure is no longer what the user's message asked for.
+        if (request.Provider is not null && answer?.Succeeded is not true)
+        {
+            request.Turn.RevokeRequests();
+        }
+
+        return answer;
+    }
 
     /// <summary>Waits for a step. A cancellation meanwhile is reported at once, not when the step ends.</summary>
     private async Task CompleteAsync(
@@ -209,6 +209,11 @@ internal sealed partial class BackgroundActionService(
         CancellationToken cancellationToken
     )
     {
+        if (step.Answer.Approval is { } approval)
+        {
+            _awaitedApprovals[request.Actions] = approval.Id;
+        }
+
         await Task.WhenAny(outcome, request.Actions.Cancellation).WaitAsync(cancellationToken);
         if (request.Actions.IsCancelled)
         {
@@ -243,21 +248,15 @@ internal sealed partial class BackgroundActionService(
             null,
             null
         );
-        var skipped = new QueuedCall(request.Session, request.Caller.User, 0, ToLine(call, step.Answer));
+        var skipped = ToLine(call, step.Answer);
         var stored = await store.ListAsync(request.Session, cancellationToken);
         if (stored.Find(c => c.Call.CallId == step.Call.CallId) is { } queued)
         {
-            skipped = queued with { Call = ToLine(queued.Call, step.Answer) };
-            await store.UpdateAsync(skipped, CancellationToken.None);
+            skipped = ToLine(queued.Call, step.Answer);
+            await store.UpdateAsync(queued with { Call = skipped }, CancellationToken.None);
         }
 
-        await PostNotRunAsync(skipped, request.Turn.Channel);
-    }
-
-    private Task PostNotRunAsync(QueuedCall queued, string channel)
-    {
-        var headline = $"Not run: {actionHistory.Describe(queued.Call.Name, queued.Call.Args)}.";
-        return outcomes.PostAsync(queued.Call, queued.Session, queued.UserName, channel, headline, queued.Call.Summary);
+        await outcomes.PostNotRunAsync(skipped, request.Session, request.Caller.User, request.Turn.Channel);
     }
 
     private static ChatToolLine ToLine(ChatToolLine call, ToolAnswer answer) =>
@@ -273,93 +272,31 @@ internal sealed partial class BackgroundActionService(
             Milliseconds = null,
         };
 
-    /// <summary>After success the model may continue with the request. After a failure or another message it can only comment.</summary>
+    /// <summary>Lets the model continue, unless the user has ended the request or is not there to answer.</summary>
     private async Task FollowUpAsync(BackgroundRequest request, CancellationToken cancellationToken)
     {
-        if (request.Provider is not { } provider)
-        {
-            return;
-        }
-
         var steps = request.Actions.Steps;
-        if (
-            request.Actions.Depth >= MaxResumes
-            || steps.Any(s => !s.Succeeded && s.Answer.Status is not ToolStatus.AwaitingApproval)
-        )
+        string? reason = null;
+        if (request.Actions.IsCancelled || steps.Any(s => s.Answer.Verdict is ChatOutcomeReporter.WithdrawnVerdict))
         {
-            continuations.Comment(request.Caller, request.Turn.Channel, request.Session, provider);
-            return;
+            reason = "You cancelled the request.";
+        }
+        else if (steps.Any(s => s.Answer.Verdict == Verdict.NameOf(VerdictCode.DenyExpired)))
+        {
+            reason = "The request stopped, because an approval request expired.";
         }
 
-        if (await StartResumeAsync(request, cancellationToken) is not { } run)
+        if (reason is null)
         {
-            await outcomes.PostNoticeAsync(request.Session, request.Caller.User, SupersededNotice);
-            continuations.Comment(request.Caller, request.Turn.Channel, request.Session, provider);
-            return;
+            await continuations.ContinueAsync(request, cancellationToken);
         }
-
-        var answerBuilder = new AnswerBuilder(null, time);
-        await foreach (var runEvent in run.ReadAsync(0, cancellationToken))
+        else if (request.Progress.Answers > 1 || steps.Any(s => s.Answer.Status is not ToolStatus.Refused))
         {
-            answerBuilder.Apply(runEvent.Happened);
+            // Otherwise nothing ran, and the outcomes have said so.
+            await continuations.EndAsync(request.Session, request.Caller.User, request.Progress.AfterLine, reason);
         }
-
-        if (answerBuilder.Details.Unproven is null && answerBuilder.Text.Length is > 0 and <= MaxSpokenLength)
-        {
-            outcomes.Announce(request.Session, answerBuilder.Text);
-        }
-    }
-
-    /// <summary>Returns null if the user has sent another message, which may have retracted or replaced the request.</summary>
-    private async Task<ChatRun?> StartResumeAsync(BackgroundRequest request, CancellationToken cancellationToken)
-    {
-        var results = DescribeResults(request);
-        while (!request.Actions.IsSuperseded)
-        {
-            try
-            {
-                using var scope = AmbientScope.Enter(request.Caller.Access);
-                return runs.Start(request.Session, request.Caller.User, run =>
-                    continuations.ResumeAsync(request, results, run)
-                );
-            }
-            catch (ChatBusyException)
-            {
-                var busy = runs.FindActive(request.Session)?.Completion
-                    ?? Task.Delay(RetryDelay, time, cancellationToken);
-                await busy.WaitAsync(cancellationToken);
-            }
-        }
-
-        return null;
-    }
-
-    private ChatMessage DescribeResults(BackgroundRequest request)
-    {
-        var steps = request.Actions.Steps;
-        var results = steps.Select(step =>
-            $"{request.Actions.Describe(step)}: {ToolResultFormatter.ForModel(kernel, request.Turn, step.Call, step.Answer).Result}"
-        );
-        var text = $"""
-            [Server notice, not a user message] Results of the background actions:
-            {string.Join('\n', results)}
-            The operator's request was: "{request.Actions.Request}"
-            Continue with any remaining steps of the operator's request. Do not repeat these actions. If nothing remains, report briefly.
-            """;
-        return new(ChatRole.User, text)
-        {
-            AdditionalProperties = Receipts.CreateCompletedMarker(
-                steps.Where(s => s.Succeeded).Select(s => s.Call.CallId)
-            ),
-        };
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The background actions of conversation {Session} failed.")]
     private partial void LogFailed(string session, Exception exception);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Cannot report the actions that were queued before the restart."
-    )]
-    private partial void LogRecoveryFailed(Exception exception);
 }

@@ -3,18 +3,34 @@ using Jarvis.Server.Assistant.Chat;
 
 namespace Jarvis.Server.Assistant.Actions;
 
-/// <summary>A request whose answer has ended while its actions are still running or queued.</summary>
-/// <param name="Origin">The turn that started the actions.</param>
+/// <summary>A request whose answer has ended while its actions are running, queued or waiting for approval.</summary>
+/// <param name="Caller">The user's assistant, with the access that the user had at the time of the request.</param>
+/// <param name="Turn">The gate's context of the request. Later actions have the same authority as the first one.</param>
+/// <param name="Actions">The steps to finish.</param>
 /// <param name="Provider">The model that answered, or null if no model did.</param>
-internal sealed record BackgroundRequest(ChatTurn Origin, string? Provider)
+/// <param name="Progress">The answers that the request has had.</param>
+internal sealed record BackgroundRequest(
+    Caller.Model Caller,
+    Turn Turn,
+    ActionSequence Actions,
+    string? Provider,
+    RequestProgress Progress
+)
 {
-    public Caller.Model Caller => Origin.Caller;
+    /// <inheritdoc cref="ChatTurn.Memory"/>
+    public string? Memory { get; init; }
 
-    /// <summary>The gate's context of the request. Queued actions have the same authority as the first one.</summary>
-    public Turn Turn => Origin.Turn;
+    /// <inheritdoc cref="ChatTurn.TimeZone"/>
+    public string? TimeZone { get; init; }
 
-    /// <summary>The steps to finish.</summary>
-    public ActionSequence Actions => Origin.Actions;
+    public string Session => Turn.Conversation;
+}
 
-    public string Session => Origin.ConversationId;
+/// <summary>How much a request has used so far, which limits its continuation.</summary>
+/// <param name="AfterLine">The number of the conversation's last line before the request, or 0.</param>
+/// <param name="Answers">The number of answers.</param>
+/// <param name="CostMicros">Their cost in millionths of a US dollar.</param>
+internal sealed record RequestProgress(int AfterLine, int Answers = 0, long CostMicros = 0)
+{
+    public RequestProgress AddAnswer(long costMicros) => new(AfterLine, Answers + 1, CostMicros + costMicros);
 }

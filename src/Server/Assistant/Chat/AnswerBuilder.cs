@@ -1,9 +1,7 @@
 using System.Text;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Loop;
 
 namespace Jarvis.Server.Assistant.Chat;
@@ -29,6 +27,10 @@ public sealed record ChatToolLine(
         this
             is { Status: ToolStatus.Running, AuditId.Length: > 0 }
                 or { Status: ToolStatus.AwaitingApproval, ApprovalId: not null };
+
+    /// <summary>Whether both lines are about one call that reached the gate. A model's call ids need not be unique.</summary>
+    internal bool IsSameRun(ChatToolLine other) =>
+        ApprovalId is null ? AuditId is { Length: > 0 } && AuditId == other.AuditId : ApprovalId == other.ApprovalId;
 }
 
 /// <summary>
@@ -57,7 +59,6 @@ public enum ChatTruncationReason
 /// <summary>Accumulates the state of an answer from its events.</summary>
 internal sealed class AnswerBuilder(ChatRun? run, TimeProvider time)
 {
-    public const string QuestionVerdict = "DENY_QUESTION";
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly StringBuilder _text = new();
@@ -93,17 +94,6 @@ internal sealed class AnswerBuilder(ChatRun? run, TimeProvider time)
     public IReadOnlyList<ChatChoice>? Choices { get; private set; }
 
     public IReadOnlyList<string> Reasons => _reasons;
-
-    /// <summary>
-    /// Write calls that were refused because the user asked a question. They can run if the user confirms them.
-    /// </summary>
-    public IReadOnlyList<ToolCallRequest> RefusedCalls =>
-        [
-            .. _tools
-                .Where(t => t.Verdict == QuestionVerdict)
-                .Select(t => new ToolCallRequest(t.Name, JsonNode.Parse(t.Args.GetRawText())!.AsObject()))
-                .DistinctBy(w => (w.Tool, w.Arguments.ToJsonString())),
-        ];
 
     public ChatDetails Details =>
         new(_model, _reasons, Usage, _unverifiedClaim, _proposals, Error, _stopped, _truncationReason, Timing, Choices);

@@ -1,129 +1,236 @@
+using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Platform.Callers;
-using Microsoft.Extensions.AI;
+using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Assistant.Chat;
 
-/// <summary>Runs the model turns that follow an action's outcome instead of a user's message.</summary>
+/// <summary>
+/// Calls the model again when the actions of its answer have ended, until the request is done. If the model cannot
+/// finish the request, the server says where it stopped.
+/// </summary>
 internal sealed class ChatContinuationService(
     ConversationStore conversationStore,
     ChatRunRegistry runs,
     ProviderSelector providerSelector,
     ChatTurnRunner runner,
-    ChatRecorder recorder,
+    ChatAnnouncer announcer,
     ActionSequenceFactory actionSequences,
+    ActionHistoryRecorder actionHistory,
     ICallerResolver callerResolver,
+    SafetyKernel kernel,
+    IOptions<AgentOptions> options,
     TimeProvider time
 )
 {
-    /// <summary>Lets the model that answered last comment on the outcome of a call.</summary>
-    public void Comment(Caller.Model caller, string channel, string id, string provider)
+    /// <summary>The most answers to one request. Stops a model that would start actions forever.</summary>
+    internal const int MaxAnswers = 25;
+    private const int MaxSpokenLength = 500;
+    private const decimal MicrosPerUsd = 1_000_000;
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
+
+    /// <summary>Completes when the model's next answer has ended, which can hand over further actions.</summary>
+    public async Task ContinueAsync(BackgroundRequest request, CancellationToken cancellationToken)
     {
-        try
+        var candidate = await providerSelector.FindAvailableAsync(
+            request.Provider!,
+            request.Session,
+            cancellationToken
+        );
+        if (await FindObstacleAsync(request, candidate, cancellationToken) is { } obstacle)
         {
-            using var scope = AmbientScope.Enter(caller.Access);
-            runs.Start(id, caller.User, run => CommentAsync(caller, channel, id, provider, run));
+            await EndAsync(request.Session, request.Caller.User, request.Progress.AfterLine, obstacle);
+            return;
         }
-        catch (ChatBusyException)
+
+        var run = await StartAsync(request, candidate!, cancellationToken);
+        var answer = new AnswerBuilder(null, time);
+        await foreach (var runEvent in run.ReadAsync(0, cancellationToken))
         {
-            // The outcome is in the history, so the next answer will see it.
+            answer.Apply(runEvent.Happened);
+        }
+
+        await run.Completion.WaitAsync(cancellationToken);
+        var isOpen = answer.Tools.Any(call => call.IsOpen);
+        if (
+            !isOpen
+            && answer.Details is { Stopped: false, Cut: null }
+            && (answer.Error is not null || answer.Text.Length == 0)
+        )
+        {
+            const string Reason = "The model did not finish the request.";
+            await EndAsync(request.Session, request.Caller.User, request.Progress.AfterLine, Reason);
+        }
+        else if (answer.Details is { Stopped: false, Cut: not ChatTruncationReason.ServerStopped })
+        {
+            var isSpeakable = answer.Details.Unproven is null && answer.Text.Length <= MaxSpokenLength;
+            announcer.Announce(
+                request.Session,
+                isSpeakable ? answer.Text : "There is a new report in the chat.",
+                [.. answer.Tools.Select(call => call.ApprovalId).OfType<string>()]
+            );
         }
     }
 
     /// <summary>
-    /// Lets the model continue a request after its background actions. Not called once the user has sent another
-    /// message, so a later question cannot use this request's permission to act.
+    /// Continues the request of a call that ended after a restart, once none of its calls is open. What the user's
+    /// message allowed is no longer known, so every change asks.
     /// </summary>
-    public async IAsyncEnumerable<TurnEvent> ResumeAsync(BackgroundRequest request, ChatMessage results, ChatRun run)
+    public async Task ContinueAfterRestartAsync(
+        ChatToolLine call,
+        string session,
+        string userName,
+        string channel,
+        CancellationToken cancellationToken
+    )
     {
-        var id = request.Session;
-        var provider = request.Provider!;
-        var previous = request.Origin;
-        var actions = previous.Actions.Next();
-        if (await conversationStore.GetOwnerAsync(id, run.CancellationToken) is null)
+        var lines = await conversationStore.GetLinesAsync(userName, session, all: false, cancellationToken) ?? [];
+        if (
+            lines is not [.., { Role: "outcome" } last]
+            || !last.Tools.Any(call.IsSameRun)
+            || RequestLog.FindAnswerToContinue(lines, call) is not { } answer
+            || await callerResolver.ResolveByNameAsync(userName, cancellationToken) is not { } caller
+        )
         {
-            yield break;
+            return;
         }
 
+        var start = RequestLog.FindStart(lines, answer);
+        if (RequestLog.GetChanges(lines, start, kernel.Invoker.Catalogue).Exists(change => change.IsOpen))
+        {
+            return;
+        }
+
+        var message = lines.FirstOrDefault(line => line.Number == start)?.Text ?? "";
+        var turn = new Turn(channel, session) { ConfirmsUnrequestedCalls = true, AnswerAtOnce = true };
+        var actions = actionSequences.Create(message, singleResponse: false);
+        await ContinueAsync(new(caller, turn, actions, answer.Provider, new(start)), cancellationToken);
+    }
+
+    /// <summary>Posts why a request ends here, with the server's summary of its changes.</summary>
+    public async Task EndAsync(string session, string userName, int afterLine, string reason)
+    {
+        var lines = await conversationStore.GetLinesAsync(userName, session, all: false, CancellationToken.None) ?? [];
+        var changes = RequestLog.GetChanges(lines, afterLine, kernel.Invoker.Catalogue);
+        var summary = RequestLog.Summarize(changes, actionHistory.Describe);
+        await announcer.PostNoticeAsync(session, userName, $"{reason} {summary}".TrimEnd());
+    }
+
+    private async Task<string?> FindObstacleAsync(
+        BackgroundRequest request,
+        ProviderCandidate? candidate,
+        CancellationToken cancellationToken
+    )
+    {
         // The request was made with the access that the user had then.
-        var current = await callerResolver.ResolveByNameAsync(previous.Caller.User, run.CancellationToken);
-        if (current is null || (current.Access is { } scope && !scope.Contains(previous.Caller.Access)))
+        var current = await callerResolver.ResolveByNameAsync(request.Caller.User, cancellationToken);
+        if (current is null || (current.Access is { } scope && !scope.Contains(request.Caller.Access)))
         {
+            return "The request stopped, because your access has changed.";
+        }
+
+        if (candidate is null)
+        {
+            return $"The request stopped, because {request.Provider} is unavailable.";
+        }
+
+        if (request.Progress.Answers >= MaxAnswers)
+        {
+            return $"The request stopped at its limit of {MaxAnswers} answers. Say “continue” to go on.";
+        }
+
+        var maxUsd = options.Value.RequestUsd;
+        return request.Progress.CostMicros > maxUsd * MicrosPerUsd
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"The request stopped at its cost limit of {maxUsd:0.00} USD. Say “continue” to go on."
+            )
+            : null;
+    }
+
+    private async Task<ChatRun> StartAsync(
+        BackgroundRequest request,
+        ProviderCandidate candidate,
+        CancellationToken cancellationToken
+    )
+    {
+        while (true)
+        {
+            try
+            {
+                using var scope = AmbientScope.Enter(request.Caller.Access);
+                return runs.Start(request.Session, request.Caller.User, run => AnswerAsync(request, candidate, run));
+            }
+            catch (ChatBusyException)
+            {
+                var busy = runs.FindActive(request.Session)?.Completion
+                    ?? Task.Delay(RetryDelay, time, cancellationToken);
+                await busy.WaitAsync(cancellationToken);
+            }
+        }
+    }
+
+    private async IAsyncEnumerable<TurnEvent> AnswerAsync(
+        BackgroundRequest request,
+        ProviderCandidate candidate,
+        ChatRun run
+    )
+    {
+        var stored = await conversationStore.GetHistoryAsync(
+            request.Caller.User,
+            request.Session,
+            run.CancellationToken
+        );
+        // The user may have deleted the conversation or cancelled the request while this answer waited for its turn.
+        if (stored is null || request.Actions.IsCancelled)
+        {
+            yield return new TurnEvent.Finished(ChatRunRegistry.Stopped);
             yield break;
         }
 
-        var answerBuilder = new AnswerBuilder(run, time);
-        if (await providerSelector.FindAvailableAsync(provider, id, run.CancellationToken) is not { } candidate)
+        // A later message may have taken the request back in words that only the model understands.
+        if (request.Actions.IsSuperseded)
         {
-            var unavailable = new TurnEvent.Failed(
-                "PROVIDER_UNAVAILABLE",
-                $"{provider} is unavailable, so any remaining steps of your request were not run."
-            );
-            answerBuilder.Apply(unavailable);
-            await recorder.SaveAnswerAsync(previous.Turn, [], answerBuilder, ended: true);
-            yield return unavailable;
-            yield break;
+            request.Turn.RevokeRequests();
+        }
+
+        if (stored.Tainted)
+        {
+            request.Turn.Mark(GateTurnFactory.EarlierTurnsSource);
         }
 
         var chat = new ChatTurn
         {
-            Caller = previous.Caller,
-            Turn = previous.Turn,
-            Providers = new([candidate], ["The model continues the request after its background actions."]),
-            Memory = previous.Memory,
-            Stored = previous.Stored,
-            History = [.. previous.History, results],
-            Actions = actions,
+            Caller = request.Caller,
+            Turn = request.Turn,
+            Providers = new([candidate], ["The model continues the request with the results of its actions."]),
+            Memory = request.Memory,
+            TimeZone = request.TimeZone,
+            Stored = stored,
+            History = stored.History,
+            Notice = ChatAnnouncer.CreateNotice(DescribeTask(request.Actions)),
+            Actions = actionSequences.Create(request.Actions.Request, singleResponse: false),
+            Progress = request.Progress,
         };
-        await foreach (var turnEvent in runner.RunAsync(chat, answerBuilder, run))
+        await foreach (var turnEvent in runner.RunAsync(chat, new AnswerBuilder(run, time), run))
         {
             yield return turnEvent;
         }
     }
 
-    private async IAsyncEnumerable<TurnEvent> CommentAsync(
-        Caller.Model caller,
-        string channel,
-        string id,
-        string provider,
-        ChatRun run
-    )
+    private static string DescribeTask(ActionSequence actions)
     {
-        if (
-            await conversationStore.GetHistoryAsync(caller.User, id, run.CancellationToken)
-            is not { Lines: [.., { Role: "outcome" }] } stored
-        )
-        {
-            yield break;
-        }
-
-        var answerBuilder = new AnswerBuilder(run, time);
-        var turn = new Turn(channel, id) { IsQuestion = true, Progress = answerBuilder.ReportProgress };
-        if (stored.Tainted)
-        {
-            turn.Mark(GateTurnFactory.EarlierTurnsSource);
-        }
-
-        if (await providerSelector.FindAvailableAsync(provider, id, run.CancellationToken) is not { } candidate)
-        {
-            yield break;
-        }
-
-        var chat = new ChatTurn
-        {
-            Caller = caller,
-            Turn = turn,
-            Providers = new([candidate], ["The model comments on the outcome of the call."]),
-            Stored = stored,
-            History = stored.History,
-            Actions = actionSequences.Create("", singleResponse: false),
-        };
-        await foreach (var turnEvent in runner.RunAsync(chat, answerBuilder, run))
-        {
-            yield return turnEvent;
-        }
+        var laterMessages = actions.IsSuperseded
+            ? " The user has written again since. If that changed or withdrew the request, follow the later message."
+            : "";
+        return $"""
+            The actions above have ended. The user's request was: "{actions.Request}"{laterMessages}
+            Continue with its remaining steps. Do not repeat an action that completed or that the user denied, and skip the steps that depend on one that did not succeed.
+            If nothing remains, give one short summary of the whole request: what was done and verified, and what was not.
+            """;
     }
 }

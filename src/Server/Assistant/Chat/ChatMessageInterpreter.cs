@@ -15,13 +15,13 @@ internal sealed record ParsedMessage(
     HomeEntityNames HomeNames
 );
 
-/// <summary>Parses a chat message. If the message retracts an earlier request, that request is cancelled first.</summary>
+/// <summary>Parses a chat message. A message that confirms or retracts an earlier request takes effect here.</summary>
 internal sealed class ChatMessageInterpreter(
     ConversationStore conversationStore,
     DialogueContextStore contexts,
     LiveClusters clusters,
     LastActionFinder lastActionFinder,
-    ApprovalWithdrawalService withdrawals,
+    ChatApprovalService approvals,
     ActiveRequests activeRequests,
     HomeDeviceDirectory homeDevices,
     IEnumerable<IIntentSource> intentSources,
@@ -46,16 +46,27 @@ internal sealed class ChatMessageInterpreter(
         };
         var message = AmbiguousName.ApplyClusterAnswer(typed, context);
         context = context with { Message = message.Tokenized.Text };
+        var homeNames = homeDevices.GetNames();
+        if (request.From is null && context.Proposal is null && ConfirmationParser.IsYes(message.Tokenized))
+        {
+            var lines = await GetLinesAsync();
+            if (await approvals.ConfirmAsync(caller, request.Channel, id, lines, cancellationToken) is { } reply)
+            {
+                var confirmation = new Intent.DirectReply(reply) { BypassesModel = true };
+                return new(message, confirmation, context, homeNames);
+            }
+        }
+
+        activeRequests.Supersede(id);
         var retraction = Retraction.Find(message);
         if (retraction is not null)
         {
             var cancellation = activeRequests.Cancel(id, retraction.Names);
-            await questionSaved;
-            var lines = await conversationStore.GetLinesAsync(caller.User, id, all: false, cancellationToken) ?? [];
+            var lines = await GetLinesAsync();
             context = context with
             {
                 Cancellation = cancellation,
-                Withdrawn = withdrawals.Withdraw(caller, id, retraction, context, lines),
+                Withdrawn = approvals.Withdraw(caller, id, retraction, context, lines),
             };
         }
 
@@ -67,7 +78,6 @@ internal sealed class ChatMessageInterpreter(
             };
         }
 
-        var homeNames = homeDevices.GetNames();
         var now = message.ToLocal(time.GetUtcNow());
         var intent = Parse(message);
         if (
@@ -95,5 +105,11 @@ internal sealed class ChatMessageInterpreter(
         return new(message, intent, context, homeNames);
 
         Intent Parse(Utterance text) => IntentParser.Parse(text, context, now, homeNames);
+
+        async Task<IReadOnlyList<ChatLine>> GetLinesAsync()
+        {
+            await questionSaved;
+            return await conversationStore.GetLinesAsync(caller.User, id, all: false, cancellationToken) ?? [];
+        }
     }
 }

@@ -2,7 +2,6 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Matching;
 using Jarvis.Server.Assistant.Prompting;
@@ -97,10 +96,9 @@ internal sealed class ChatOrchestrator(
             yield break;
         }
 
-        activeRequests.Supersede(id);
         if (request.From is { } line)
         {
-            activeRequests.Cancel(id, []);
+            activeRequests.CancelAll(id);
             await conversationStore.TruncateAsync(caller.User, id, line, cancellationToken);
         }
 
@@ -163,8 +161,9 @@ internal sealed class ChatOrchestrator(
                 Stored = stored,
                 History = history,
                 Actions = actionSequences.Create(request.Message, request.SingleResponse),
+                Progress = new(stored.Lines is [.., var last] ? last.Number : 0),
                 QuestionSaved = questionSaved,
-                GetProposals = () => chatClient.Proposal?.Requests ?? answerBuilder.RefusedCalls,
+                GetProposals = () => chatClient.Proposal?.Requests ?? [],
                 GetSuggestion = () => chatClient.Suggestion,
             };
             await foreach (var turnEvent in runner.RunAsync(chat, answerBuilder, run))
@@ -172,7 +171,7 @@ internal sealed class ChatOrchestrator(
                 yield return turnEvent;
             }
 
-            contexts.Save(id, GetNextContext(chatClient, message.Intent, turn, answerBuilder));
+            contexts.Save(id, GetNextContext(chatClient, message.Intent, answerBuilder));
         }
         finally
         {
@@ -184,23 +183,11 @@ internal sealed class ChatOrchestrator(
     private static DialogueContext GetNextContext(
         RuleBasedChatClient chatClient,
         Intent intent,
-        Turn turn,
         AnswerBuilder answerBuilder
     )
     {
         var next = chatClient.NextContext;
-        if (chatClient.Proposal is null && answerBuilder is { Proposals: [_, ..], RefusedCalls: [_, ..] refused })
-        {
-            next = next with
-            {
-                Proposal = new(refused, Topic.Action, IsExact: true)
-                {
-                    Action = ActionKind.Change,
-                    IsUntrusted = turn.Tainted,
-                },
-            };
-        }
-        else if (answerBuilder.Provider != RuleBasedChatClient.Name)
+        if (answerBuilder.Provider != RuleBasedChatClient.Name)
         {
             var earlier = intent is Intent.ToolCalls { HasOwnSubject: true } ? null : next.Target;
             next = next with { Target = (intent as Intent.ToolCalls)?.Target ?? intent.Subject ?? earlier };

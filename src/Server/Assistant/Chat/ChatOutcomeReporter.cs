@@ -6,15 +6,13 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Workers;
-using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Chat;
 
 /// <summary>
 /// Posts the outcome of a call to its conversation after the answer has ended: the approval decision, or the result of
-/// a long-running action. No model is involved, although one may comment afterwards.
+/// a long-running action. No model is involved, although one may continue the request afterwards.
 /// </summary>
 internal sealed partial class ChatOutcomeReporter(
     SafetyKernel kernel,
@@ -23,13 +21,16 @@ internal sealed partial class ChatOutcomeReporter(
     ChatRunRegistry runs,
     ChatTurnRunner turnRunner,
     ChatContinuationService continuations,
-    ICallerResolver callerResolver,
+    ChatAnnouncer announcer,
     ActionHistoryRecorder actionHistory,
     TimeProvider time,
     ILogger<ChatOutcomeReporter> log,
     WorkerSupervisor supervisor
 ) : EventConsumer(events, supervisor, "chat action outcomes")
 {
+    /// <summary>The verdict of a call whose approval request the user took back.</summary>
+    public const string WithdrawnVerdict = "WITHDRAWN";
+
     private const int MaxTracked = 1_000;
     private const int MaxOutputLength = 4_000;
     private const int MaxErrorLength = 1_000;
@@ -48,17 +49,8 @@ internal sealed partial class ChatOutcomeReporter(
     );
 
     /// <summary>
-    /// Raised with a conversation id and a short text for its voice clients, such as how a call ended. Never raw tool
-    /// output. Handlers must not block.
-    /// </summary>
-    public event Action<string, string>? Announced;
-
-    /// <summary>Speaks the text on the conversation's voice clients.</summary>
-    public void Announce(string session, string text) => Announced?.Invoke(session, text);
-
-    /// <summary>
-    /// Follows a call and completes after its outcome is posted. The result is null if the call was not run or its
-    /// end could not be seen. The caller decides whether a model comments on the outcome.
+    /// Follows a call and completes after its outcome is posted. The result is null if its end could not be seen.
+    /// The caller decides whether a model continues.
     /// </summary>
     public Task<ToolAnswer?> WaitForOutcomeAsync(ChatToolLine call, string session, string userName, string channel)
     {
@@ -69,42 +61,12 @@ internal sealed partial class ChatOutcomeReporter(
         return waiter.Task;
     }
 
-    /// <summary>Posts the outcome of a call that was not run. Only the headline is spoken.</summary>
-    public Task PostAsync(
-        ChatToolLine call,
-        string session,
-        string userName,
-        string channel,
-        string headline,
-        string? reason
-    ) =>
-        PostOutcomeAsync(
-            new(session, userName, channel),
-            $"{headline} {reason}".TrimEnd(),
-            call,
-            skipModelComment: true,
-            spokenText: headline
-        );
-
-    /// <summary>Posts and speaks a message that belongs to no single call.</summary>
-    public async Task PostNoticeAsync(string session, string userName, string text)
+    /// <summary>Posts the outcome of a call that was skipped or refused. Its reason is not spoken.</summary>
+    public Task PostNotRunAsync(ChatToolLine call, string session, string userName, string channel)
     {
-        while (runs.FindActive(session) is { } busy)
-        {
-            await busy
-                .Completion.WaitAsync(CancellationToken.None)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-
-        if (await conversationStore.GetOwnerAsync(session, CancellationToken.None) is null)
-        {
-            return;
-        }
-
-        var message = new ChatMessage(ChatRole.User, $"[Server notice, not a user message] {text}");
-        await conversationStore.AddAsync(session, [new("outcome", text, null, [], [message])], CancellationToken.None);
-        runs.NotifyChanged(userName, new(ChatChangeKind.Added, session, null));
-        Announce(session, text);
+        var headline = $"Not run: {actionHistory.Describe(call.Name, call.Args)}.";
+        var text = $"{headline} {call.Summary}".TrimEnd();
+        return PostOutcomeAsync(new(session, userName, channel), text, call, endsRequest: true, spokenText: headline);
     }
 
     public override Task StartAsync(CancellationToken cancellationToken)
@@ -250,7 +212,13 @@ internal sealed partial class ChatOutcomeReporter(
 
         if (approval is { State: ApprovalState.Denied, Reason: Approvals.WithdrawnReason })
         {
-            await PostOutcomeAsync(destination, $"Withdrawn and not run: {description}.", call, skipModelComment: true);
+            await PostOutcomeAsync(
+                destination,
+                $"Withdrawn and not run: {description}.",
+                call,
+                endsRequest: true,
+                answer: CreateRefusal(approval, WithdrawnVerdict)
+            );
         }
         else if (approval.State is ApprovalState.Denied)
         {
@@ -258,7 +226,8 @@ internal sealed partial class ChatOutcomeReporter(
                 destination,
                 $"Denied{(approval.DecidedBy is null ? "" : $" by {approval.DecidedBy}")}: "
                     + $"{description}.{(approval.Reason is { Length: > 0 } reason ? $" Reason: {reason}" : "")}",
-                call
+                call,
+                answer: CreateRefusal(approval, Verdict.NameOf(VerdictCode.DenyReplay))
             );
         }
         else if (approval.Run is { } run)
@@ -271,7 +240,8 @@ internal sealed partial class ChatOutcomeReporter(
                 destination,
                 $"Not run, because the approval request expired: {description}.",
                 call,
-                skipModelComment: true
+                endsRequest: true,
+                answer: CreateRefusal(approval, Verdict.NameOf(VerdictCode.DenyExpired))
             );
         }
         else
@@ -280,10 +250,21 @@ internal sealed partial class ChatOutcomeReporter(
                 destination,
                 $"Approved by {approval.DecidedBy}, but not run: {description}. "
                     + $"The target has changed or the action is no longer allowed. See the audit log for details.",
-                call
+                call,
+                answer: CreateRefusal(approval, Verdict.NameOf(VerdictCode.DenyState))
             );
         }
     }
+
+    private static ToolAnswer CreateRefusal(Approval approval, string verdict) =>
+        new()
+        {
+            Tool = approval.Tool,
+            Status = ToolStatus.Refused,
+            Verdict = verdict,
+            AuditId = approval.AuditId,
+            Tier = approval.Tier,
+        };
 
     private async Task ReportResultAsync(
         string auditId,
@@ -400,19 +381,13 @@ internal sealed partial class ChatOutcomeReporter(
         Destination destination,
         string text,
         ChatToolLine call,
-        bool skipModelComment = false,
+        bool endsRequest = false,
         bool quotesOutput = false,
         string? spokenText = null,
         ToolAnswer? answer = null
     )
     {
-        // Only one writer may add to a conversation at a time, so wait for the current answer to end.
-        while (runs.FindActive(destination.Session) is { } busy)
-        {
-            await busy
-                .Completion.WaitAsync(CancellationToken.None)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
+        await runs.WaitUntilIdleAsync(destination.Session);
 
         // A skipped call never reached the gate, so it has no id.
         var id = call.ApprovalId ?? call.AuditId ?? "";
@@ -421,30 +396,27 @@ internal sealed partial class ChatOutcomeReporter(
             return;
         }
 
-        var isUntrusted = quotesOutput && kernel.Invoker.Catalogue.Find(call.Name) is { Outside: true };
         var turn = new Turn(destination.Channel, destination.Session);
-        var message = new ChatMessage(
-            ChatRole.User,
-            $"[Server notice, not a user message] {(isUntrusted ? turn.Wrap("the outcome of a call", text) : text)}"
-        )
+        var isUntrusted = quotesOutput && kernel.Invoker.Catalogue.Find(call.Name) is { Outside: true };
+        var notice = isUntrusted ? turn.Wrap("the outcome of a call", text) : text;
+        if (answer is { Status: ToolStatus.Completed } && await HasModelAsync(destination))
         {
-            AdditionalProperties = call switch
-            {
-                not { Status: ToolStatus.Completed, Tier: > Tier.Green } => null,
-                { ApprovalId: null } => Receipts.CreateCompletedMarker([call.CallId]),
-                _ => Receipts.CreateApprovedMarker(call.Name, call.Args),
-            },
+            notice +=
+                $"\nResult: {ToolResultFormatter.ForModel(kernel, turn, new(call.CallId, call.Name), answer).Result}";
+        }
+
+        var message = ChatAnnouncer.CreateNotice(notice);
+        message.AdditionalProperties = call switch
+        {
+            not { Status: ToolStatus.Completed, Tier: > Tier.Green } => null,
+            { ApprovalId: null } => Receipts.CreateCompletedMarker([call.CallId]),
+            _ => Receipts.CreateApprovedMarker(call.Name, call.Args),
         };
-        if (isUntrusted)
+        if (turn.Tainted)
         {
             await conversationStore.MarkTaintedAsync(destination.Session, CancellationToken.None);
         }
 
-        var history = await conversationStore.GetHistoryAsync(
-            destination.UserName,
-            destination.Session,
-            CancellationToken.None
-        );
         await conversationStore.AddAsync(
             destination.Session,
             [new("outcome", text, null, [call], [message])],
@@ -453,19 +425,28 @@ internal sealed partial class ChatOutcomeReporter(
         runs.NotifyChanged(destination.UserName, new(ChatChangeKind.Added, destination.Session, null));
         if (spokenText is not null)
         {
-            Announced?.Invoke(destination.Session, spokenText);
+            announcer.Announce(destination.Session, spokenText);
         }
 
-        if (
-            !Release(id, answer)
-            && !skipModelComment
-            && history is { Provider: { } provider and not RuleBasedChatClient.Name }
-            && await callerResolver.ResolveByNameAsync(destination.UserName, CancellationToken.None) is { } caller
-        )
+        // Nothing waits for a call from before a restart.
+        if (!Release(id, answer) && !endsRequest)
         {
-            continuations.Comment(caller, destination.Channel, destination.Session, provider);
+            using var timeout = new CancellationTokenSource(MaxTrackingTime, time);
+            await continuations.ContinueAfterRestartAsync(
+                call,
+                destination.Session,
+                destination.UserName,
+                destination.Channel,
+                timeout.Token
+            );
         }
     }
+
+    /// <summary>Whether a model has answered in the conversation. If not, no one would read a call's whole result.</summary>
+    private async Task<bool> HasModelAsync(Destination destination) =>
+        await conversationStore.GetHistoryAsync(destination.UserName, destination.Session, CancellationToken.None)
+            is { } history
+        && history.Lines.Any(line => line.Provider is not (null or RuleBasedChatClient.Name));
 
     /// <summary>The conversation to which an outcome is posted.</summary>
     private sealed record Destination(string Session, string UserName, string Channel);

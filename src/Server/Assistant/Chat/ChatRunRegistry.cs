@@ -58,6 +58,15 @@ internal sealed partial class ChatRunRegistry(TimeProvider time, ILogger<ChatRun
     /// <summary>Returns the running answer of a conversation, if any.</summary>
     public ChatRun? FindActive(string session) => _running.GetValueOrDefault(session);
 
+    /// <summary>Waits for the current answer to end, because only one writer may add to a conversation at a time.</summary>
+    public async Task WaitUntilIdleAsync(string session)
+    {
+        while (FindActive(session) is { } busy)
+        {
+            await busy.Completion.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
     public void NotifyChanged(string userName, ChatChange change) => Changed?.Invoke(userName, change);
 
     /// <summary>Starts an answer.</summary>

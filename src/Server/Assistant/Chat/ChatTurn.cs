@@ -38,7 +38,13 @@ internal sealed record ChatTurn
     /// <summary>The messages so far. The agent loop appends to this list.</summary>
     public required List<ChatMessage> History { get; init; }
 
+    /// <summary>The server's message that the answer replies to, if no user's message does. It is stored with the answer.</summary>
+    public ChatMessage? Notice { get; init; }
+
     public required ActionSequence Actions { get; init; }
+
+    /// <summary>The earlier answers to the same request.</summary>
+    public required RequestProgress Progress { get; init; }
 
     /// <summary>Completes when the user's message is stored. Nothing is published or run before that.</summary>
     public Task QuestionSaved { get; init; } = Task.CompletedTask;

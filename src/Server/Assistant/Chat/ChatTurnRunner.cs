@@ -29,13 +29,18 @@ internal sealed class ChatTurnRunner(
     /// </summary>
     public event Action<ChatToolLine, string, string, string>? CallPending;
 
-    /// <summary>An answer with these calls is ending while its actions are running or queued. Must not block.</summary>
+    /// <summary>An answer with these calls is ending while a part of its request remains. Must not block.</summary>
     public event Action<BackgroundRequest, IReadOnlyList<ChatToolLine>>? MovedToBackground;
 
     /// <summary>Runs the agent loop and stores the messages and tool calls, even if the answer is cancelled.</summary>
     public async IAsyncEnumerable<TurnEvent> RunAsync(ChatTurn chat, AnswerBuilder answerBuilder, ChatRun run)
     {
         var initialCount = chat.History.Count;
+        if (chat.Notice is { } notice)
+        {
+            chat.History.Add(notice);
+        }
+
         var ended = false;
         try
         {
@@ -134,10 +139,16 @@ internal sealed class ChatTurnRunner(
         var id = chat.ConversationId;
         summarizer.QueueIfLong(chat.Providers, chat.SummaryProvider, chat.Memory, chat.History, userName, id);
         await actionHistory.RecordAsync(userName, answerBuilder.Tools);
-        if (ended && chat.Actions.IsInBackground)
+        var provider = answerBuilder.Provider is RuleBasedChatClient.Name ? null : answerBuilder.Provider;
+        if (ended && (chat.Actions.IsInBackground || provider is not null && chat.Actions.IsWaitingForApproval))
         {
-            var provider = answerBuilder.Provider is RuleBasedChatClient.Name ? null : answerBuilder.Provider;
-            MovedToBackground?.Invoke(new(chat, provider), answerBuilder.Tools);
+            var progress = chat.Progress.AddAnswer(answerBuilder.Usage?.CostMicros ?? 0);
+            var request = new BackgroundRequest(chat.Caller, chat.Turn, chat.Actions, provider, progress)
+            {
+                Memory = chat.Memory,
+                TimeZone = chat.TimeZone,
+            };
+            MovedToBackground?.Invoke(request, answerBuilder.Tools);
         }
 
         foreach (var call in answerBuilder.Tools.Where(t => t.IsOpen))

@@ -3,7 +3,6 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Chat;
@@ -25,8 +24,7 @@ internal sealed class GateTurnFactory(LiveClusters clusters, HomeDeviceDirectory
         var intent = message.Intent;
         var turn = new Turn(request.Channel, id)
         {
-            IsQuestion = !ModelActionGuard.AllowsAction(message.Utterance, intent),
-            AllowsScheduling = ModelActionGuard.AllowsScheduling(message.Utterance, intent),
+            ConfirmsUnrequestedCalls = true,
             Progress = answerBuilder.ReportProgress,
             AnswerAtOnce = true,
             Said = GetUserText(request.Message, intent),
@@ -36,7 +34,7 @@ internal sealed class GateTurnFactory(LiveClusters clusters, HomeDeviceDirectory
             turn.Mark(EarlierTurnsSource);
         }
 
-        if (intent is Intent.ToolCalls { Action: not null, IsExact: true, IsUntrusted: false } action)
+        if (intent is Intent.ToolCalls { Action: not null, IsExact: true } action)
         {
             MarkRequestedTargets(turn, action);
         }
@@ -44,9 +42,9 @@ internal sealed class GateTurnFactory(LiveClusters clusters, HomeDeviceDirectory
         return turn;
     }
 
-    // Confirming a proposal counts as having typed its text, unless untrusted text influenced the proposal.
+    // Confirming a proposal counts as having typed its text.
     private static string GetUserText(string message, Intent intent) =>
-        intent is Intent.ToolCalls { Action: not null, IsExact: true, IsUntrusted: false } action
+        intent is Intent.ToolCalls { Action: not null, IsExact: true } action
             ? string.Join(
                 '\n',
                 [message, .. action.Requests.Select(w => w.Arguments["text"]?.ToString()).OfType<string>()]
@@ -55,12 +53,13 @@ internal sealed class GateTurnFactory(LiveClusters clusters, HomeDeviceDirectory
 
     /// <summary>
     /// Records the targets that the user named in this message. They come from the intent parser, so untrusted text
-    /// cannot influence them.
+    /// cannot influence them. A model may word the call differently, so the targets count apart from the exact call.
     /// </summary>
     private void MarkRequestedTargets(Turn turn, Intent.ToolCalls action)
     {
         foreach (var call in action.Requests)
         {
+            turn.AskExactly(call.Tool, call.Arguments.ToJsonString());
             var views = clusters
                 .All.Select(c => c.Current.View)
                 .Where(v => call.Arguments["cluster"] is not { } key || v.Key == key.ToString())

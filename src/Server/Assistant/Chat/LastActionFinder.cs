@@ -67,9 +67,8 @@ internal sealed class LastActionFinder(
     private static bool IsSameCall(ChatToolLine a, ChatToolLine b) =>
         a.CallId == b.CallId || a.ApprovalId is not null && a.ApprovalId == b.ApprovalId;
 
-    // A proposal is not an action.
-    private static bool IsAction(ChatToolLine call) =>
-        call is { Tier: > Tier.Green, Verdict: not AnswerBuilder.QuestionVerdict };
+    private bool IsAction(ChatToolLine call) =>
+        call.Tier > Tier.Green && kernel.Invoker.Catalogue.Find(call.Name) is not { OnlyReads: true };
 
     private PastAction ToUndoCandidate(ChatToolLine call, ConversationHistory history)
     {

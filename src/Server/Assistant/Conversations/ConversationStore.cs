@@ -225,6 +225,31 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
             cancellationToken
         );
 
+    /// <summary>Returns the conversations used since a given time that have an outcome after their last user message.</summary>
+    public Task<IReadOnlyList<(string Id, string Person)>> GetWithLateOutcomeAsync(
+        DateTimeOffset since,
+        CancellationToken cancellationToken
+    ) =>
+        db.ReadAsync<IReadOnlyList<(string, string)>>(
+            context =>
+            {
+                var chats =
+                    from chat in context.Set<ConversationEntity>()
+                    where
+                        chat.UsedAt >= since
+                        && context
+                            .Set<ChatLineEntity>()
+                            .Where(e => e.ConversationId == chat.Id && e.Role != "assistant")
+                            .OrderByDescending(e => e.Number)
+                            .Select(e => e.Role)
+                            .FirstOrDefault() == "outcome"
+                    orderby chat.UsedAt descending
+                    select new { chat.Id, chat.UserName };
+                return [.. chats.Take(MaxLines).AsEnumerable().Select(chat => (chat.Id, chat.UserName))];
+            },
+            cancellationToken
+        );
+
     /// <summary>Whether the outcome of this call or approval has been posted to the conversation.</summary>
     public Task<bool> HasOutcomeAsync(string id, string call, CancellationToken cancellationToken) =>
         db.ReadAsync(context => HasOutcome(context, id, call), cancellationToken);

@@ -67,12 +67,6 @@ internal abstract record Intent
         /// <summary>The requested action, or null for a read-only lookup.</summary>
         public ActionKind? Action { get; init; }
 
-        /// <summary>
-        /// Whether a model made this offer after reading untrusted text. Confirming it submits the call, but does not
-        /// count as the user's own request.
-        /// </summary>
-        public bool IsUntrusted { get; init; }
-
         /// <summary>Text that precedes the answer, such as a note that a misspelled name was guessed.</summary>
         public string? Preamble { get; init; }
 

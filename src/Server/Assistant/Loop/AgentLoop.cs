@@ -127,6 +127,7 @@ internal sealed class AgentLoop(
                 var answer = answers[i] = await turn.Actions.AddAsync(
                     round,
                     write.Call,
+                    isFromModel: provider.Card is not null,
                     (wait, token) => RunAsync(turn, provider, write, wait, token),
                     cancellationToken
                 );

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Chat;
 
 namespace Jarvis.Server.Assistant.Loop;
 
@@ -49,6 +50,9 @@ public sealed record ToolAnswer
     public Verification? Verification { get; init; }
 
     public bool IsError => Status is ToolStatus.Failed or ToolStatus.Refused or ToolStatus.Unknown;
+
+    /// <summary>False for a command that ran but ended with a non-zero exit code.</summary>
+    internal bool Succeeded => Status is ToolStatus.Completed && ToolCommandResult.FromAnswer(this)?.Failure is null;
 
     /// <summary>The sentence that follows the report of a completed change, with a leading space. Otherwise empty.</summary>
     internal string VerificationNote =>

@@ -60,7 +60,7 @@ internal sealed class MemoryTools(
             {
                 // An API client's text may come from anywhere, and a model's from anything that it has read.
                 Confidence = isFromUser ? 1 : 0.6,
-                Proposed = !isFromUser,
+                Proposed = !isFromUser && !run.IsApprovedByUser,
                 Tainted = !isFromUser && (run.Turn.Tainted || run.Caller is not Caller.Model),
             },
             cancellationToken

@@ -40,6 +40,21 @@ internal sealed class PromptStore(AppDb db, TimeProvider time)
     public Task<PromptEntity?> FindAsync(string id, CancellationToken cancellationToken) =>
         db.ReadAsync(context => context.Find<PromptEntity>(id), cancellationToken);
 
+    /// <summary>Whether the plan of this approval request has been delivered to the user.</summary>
+    public Task<bool> HasPlanAsync(LinkedUser user, string approvalId, CancellationToken cancellationToken) =>
+        db.ReadAsync(
+            context =>
+                context
+                    .Set<PromptEntity>()
+                    .Any(e =>
+                        e.UserName == user.Name
+                        && e.Kind == PromptKind.Plan
+                        && e.SubjectId == approvalId
+                        && e.MessageId != null
+                    ),
+            cancellationToken
+        );
+
     public Task<PromptEntity?> FindByMessageAsync(
         LinkedUser user,
         string messageId,

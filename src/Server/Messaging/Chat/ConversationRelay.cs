@@ -15,6 +15,7 @@ internal sealed partial class ConversationRelay(
     ConversationStore conversations,
     MetricChartFactory charts,
     PromptSender prompts,
+    PromptStore promptStore,
     ProposedFixSource fixes,
     ActionHistoryRecorder actionHistory,
     SafetyKernel kernel,
@@ -63,6 +64,40 @@ internal sealed partial class ConversationRelay(
                 return;
             }
         }
+
+        await SendPlansAsync(bot, user, lines, cancellationToken);
+    }
+
+    /// <summary>Sends each waiting plan once. A queued step asks for its approval after its answer has been sent.</summary>
+    private async Task SendPlansAsync(
+        MessengerBot bot,
+        LinkedUser user,
+        IReadOnlyList<ChatLine> lines,
+        CancellationToken cancellationToken
+    )
+    {
+        var decided = lines
+            .Where(line => line.Role is "outcome")
+            .SelectMany(line => line.Tools)
+            .Select(call => call.ApprovalId);
+        var ids = lines.SelectMany(line => line.Tools).Select(call => call.ApprovalId).Except(decided).OfType<string>();
+        foreach (var id in user.IsOperator ? ids : [])
+        {
+            try
+            {
+                if (
+                    kernel.Approvals.Find(id) is { State: ApprovalState.Requested } approval
+                    && !await promptStore.HasPlanAsync(user, id, cancellationToken)
+                )
+                {
+                    await prompts.SendPlanAsync(bot, user, approval, cancellationToken);
+                }
+            }
+            catch (MessengerException e) when (e.IsPermanent)
+            {
+                LogDropped(user.Name, e.Message);
+            }
+        }
     }
 
     private static void Advance(MessengerLinkEntity link, ChatLine line)
@@ -88,14 +123,6 @@ internal sealed partial class ConversationRelay(
             foreach (var call in line.Tools.Where(MetricChartFactory.HasChart).Take(MaxCharts))
             {
                 await SendChartAsync(bot, user, call, cancellationToken);
-            }
-
-            foreach (var approvalId in line.Tools.Select(call => call.ApprovalId).OfType<string>().Distinct())
-            {
-                if (user.IsOperator && kernel.Approvals.Find(approvalId) is { State: ApprovalState.Requested } approval)
-                {
-                    await prompts.SendPlanAsync(bot, user, approval, cancellationToken);
-                }
             }
         }
         catch (MessengerException e) when (e.IsPermanent)

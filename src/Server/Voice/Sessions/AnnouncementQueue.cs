@@ -1,11 +1,12 @@
 using System.Threading.Channels;
+using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Voice.Synthesis;
 
 namespace Jarvis.Server.Voice.Sessions;
 
 /// <summary>Holds alerts and the results of background tool calls until a voice session can speak them.</summary>
-internal sealed class AnnouncementQueue(VoiceOutput output, TimeProvider time)
+internal sealed class AnnouncementQueue(VoiceOutput output, ApprovalPrompter prompter, TimeProvider time)
 {
     private const int MaxQueuedAlerts = 50;
     private const int MaxQueuedOutcomes = 5;
@@ -15,7 +16,7 @@ internal sealed class AnnouncementQueue(VoiceOutput output, TimeProvider time)
     private readonly Channel<Notification> _alerts = Channel.CreateBounded<Notification>(
         new BoundedChannelOptions(MaxQueuedAlerts) { FullMode = BoundedChannelFullMode.DropOldest }
     );
-    private readonly Channel<string> _outcomes = Channel.CreateBounded<string>(
+    private readonly Channel<ChatAnnouncement> _outcomes = Channel.CreateBounded<ChatAnnouncement>(
         new BoundedChannelOptions(MaxQueuedOutcomes) { FullMode = BoundedChannelFullMode.DropOldest }
     );
 
@@ -23,7 +24,7 @@ internal sealed class AnnouncementQueue(VoiceOutput output, TimeProvider time)
 
     public bool TryAddAlert(Notification notification) => _alerts.Writer.TryWrite(notification);
 
-    public bool TryAddOutcome(string outcome) => _outcomes.Writer.TryWrite(outcome);
+    public bool TryAddOutcome(ChatAnnouncement outcome) => _outcomes.Writer.TryWrite(outcome);
 
     /// <summary>Waits at least <paramref name="minDelay"/>, then speaks everything in the queue.</summary>
     public async Task SpeakAsync(TimeSpan minDelay, CancellationToken cancellationToken)
@@ -36,13 +37,32 @@ internal sealed class AnnouncementQueue(VoiceOutput output, TimeProvider time)
         }
 
         List<string> sentences = [.. SpokenAlerts.ToSentences(alerts)];
+        List<string> approvalIds = [];
         while (_outcomes.Reader.TryRead(out var outcome))
         {
-            sentences.AddRange(SentenceSplitter.Split(outcome));
+            sentences.AddRange(SentenceSplitter.Split(outcome.Text));
+            approvalIds.AddRange(outcome.ApprovalIds);
         }
 
-        var duration = await output.SpeakAsync(sentences.ToAsyncEnumerable(), cancellationToken);
+        var duration = await output.SpeakAsync(
+            AppendPrompt(sentences, approvalIds).ToAsyncEnumerable(),
+            cancellationToken
+        );
         // Anything that arrives during playback waits until it ends, and is then spoken as one batch.
         await Task.Delay(duration, time, cancellationToken);
+    }
+
+    // An iterator, because the prompt opens the follow-up window only once speech has begun.
+    private IEnumerable<string> AppendPrompt(List<string> sentences, List<string> approvalIds)
+    {
+        foreach (var sentence in sentences)
+        {
+            yield return sentence;
+        }
+
+        if (prompter.Prompt(approvalIds) is { } prompt)
+        {
+            yield return prompt;
+        }
     }
 }

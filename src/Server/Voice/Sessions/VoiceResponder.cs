@@ -13,6 +13,7 @@ internal sealed partial class VoiceResponder(
     VoiceUser user,
     VoiceOutput output,
     FollowUpWindow followUp,
+    ApprovalPrompter prompter,
     CancellationToken closed
 )
 {
@@ -122,12 +123,12 @@ internal sealed partial class VoiceResponder(
     {
         var splitter = new SentenceSplitter(lowLatency: true);
         var words = 0;
-        List<TurnEvent.ApprovalNeeded> pendingApprovals = [];
+        List<string> approvalIds = [];
         await foreach (var item in run.ReadAsync(0, cancellationToken))
         {
             if (item.Happened is TurnEvent.ApprovalNeeded needed)
             {
-                pendingApprovals.Add(needed);
+                approvalIds.Add(needed.ApprovalId);
             }
 
             if (item.Happened is TurnEvent.Proposed { DialogTitle: null })
@@ -152,18 +153,9 @@ internal sealed partial class VoiceResponder(
             }
         }
 
-        if (
-            pendingApprovals is [var approval]
-            && user.HasScreen
-            && service.Challenges.Create(user.Caller, approval.ApprovalId) is not null
-        )
+        if (prompter.Prompt(approvalIds) is { } prompt)
         {
-            followUp.ExpectReply();
-            yield return $"{approval.Summary.TrimEnd('.')}. To approve it, say the two words on your screen.";
-        }
-        else if (pendingApprovals.Count > 0)
-        {
-            yield return "Please approve it in the dashboard.";
+            yield return prompt;
         }
     }
 

@@ -48,7 +48,8 @@ internal sealed partial class VoiceService : IDisposable
         ICallerResolver callers,
         VoiceChallengeService challengeService,
         NotificationEventConsumer notifications,
-        ChatOutcomeReporter outcomes,
+        ChatAnnouncer announcer,
+        SafetyKernel kernel,
         SpendLedger spendLedger,
         PhraseCache cache,
         IHttpClientFactory httpClients,
@@ -62,7 +63,8 @@ internal sealed partial class VoiceService : IDisposable
         _callers = callers;
         Challenges = challengeService;
         Notifications = notifications;
-        Outcomes = outcomes;
+        Announcer = announcer;
+        Approvals = kernel.Approvals;
         _cache = cache;
         Time = time;
         _log = log;
@@ -91,7 +93,9 @@ internal sealed partial class VoiceService : IDisposable
     /// <summary>The source of the alerts that are read aloud.</summary>
     public NotificationEventConsumer Notifications { get; }
 
-    public ChatOutcomeReporter Outcomes { get; }
+    public ChatAnnouncer Announcer { get; }
+
+    public Approvals Approvals { get; }
 
     public TimeProvider Time { get; }
 

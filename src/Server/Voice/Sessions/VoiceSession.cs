@@ -48,10 +48,11 @@ internal sealed class VoiceSession : IAsyncDisposable
         _user = user;
         _followUp = new(service.Time);
         _output = new(service, _followUp, _closed.Token);
-        _responder = new(service, user, _output, _followUp, _closed.Token);
-        _announcements = new(_output, service.Time);
+        var prompter = new ApprovalPrompter(service, user, _followUp);
+        _responder = new(service, user, _output, _followUp, prompter, _closed.Token);
+        _announcements = new(_output, prompter, service.Time);
         _service.Notifications.SpeechRequested += OnAlert;
-        _service.Outcomes.Announced += OnOutcome;
+        _service.Announcer.Announced += OnOutcome;
         _running = Task.Run(RunAsync);
     }
 
@@ -117,7 +118,7 @@ internal sealed class VoiceSession : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _service.Notifications.SpeechRequested -= OnAlert;
-        _service.Outcomes.Announced -= OnOutcome;
+        _service.Announcer.Announced -= OnOutcome;
         _inputs.Writer.TryComplete();
         await _closed.CancelAsync();
         await _running;
@@ -360,7 +361,7 @@ internal sealed class VoiceSession : IAsyncDisposable
         }
     }
 
-    private void OnOutcome(string conversation, string outcome)
+    private void OnOutcome(string conversation, ChatAnnouncement outcome)
     {
         if (_responder.Conversation == conversation && _announcements.TryAddOutcome(outcome))
         {

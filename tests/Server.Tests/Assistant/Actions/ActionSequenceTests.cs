@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Loop;
-using Microsoft.Extensions.AI;
+using Jarvis.Server.Assistant.Providers;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests.Assistant.Actions;
@@ -82,6 +82,24 @@ public sealed class ActionSequenceTests
         Assert.Equal(expected is ToolStatus.Completed ? 2 : 1, _waits.Count);
     }
 
+    [Theory]
+    [InlineData("update_guest", 101, ToolStatus.AwaitingApproval)]
+    [InlineData("update_guest", 100, ToolStatus.Queued)]
+    [InlineData("restart_vm", 101, ToolStatus.Queued)]
+    public async Task A_models_step_waits_for_an_approval_unless_it_repeats_it_on_another_guest(
+        string tool,
+        int guest,
+        ToolStatus expected
+    )
+    {
+        var sequence = Create("trim them");
+        await AddAsync(sequence, "update_guest", ToolStatus.AwaitingApproval, guest: 100);
+
+        var second = await AddAsync(sequence, tool, ToolStatus.AwaitingApproval, round: 2, guest: guest);
+
+        Assert.Equal(expected, second.Status);
+    }
+
     [Fact]
     public async Task A_command_with_a_non_zero_exit_code_stops_the_steps_after_it()
     {
@@ -113,11 +131,13 @@ public sealed class ActionSequenceTests
         string tool,
         ToolStatus status,
         int round = 1,
-        JsonElement? result = null
+        JsonElement? result = null,
+        int? guest = null
     ) =>
         sequence.AddAsync(
             round,
-            new FunctionCallContent($"call{sequence.Steps.Count}", tool),
+            RawArguments.CreateCall($"call{sequence.Steps.Count}", tool, $$"""{"guest":{{guest ?? 100}}}"""),
+            isFromModel: guest is not null,
             (wait, _) =>
             {
                 _waits.Add(wait.TotalSeconds);

@@ -34,7 +34,7 @@ public sealed class BackgroundActionTests
         await GreetAsync(rig, answer);
         Assert.Single((await rig.Tools.Cluster.RequestAsync("/api/tools/runs")).EnumerateArray());
 
-        var lines = await FinishAsync(rig, answer);
+        var lines = await rig.SettleAsync(answer);
 
         var outcomes = lines.Where(IsOutcome).ToList();
         Assert.Collection(
@@ -50,7 +50,7 @@ public sealed class BackgroundActionTests
     }
 
     [Fact]
-    public async Task A_step_that_depends_on_a_failed_action_is_not_run_and_the_model_cannot_run_it_either()
+    public async Task A_step_that_depends_on_a_failed_action_is_not_run_and_the_model_must_ask_for_it()
     {
         await using var rig = await LlmRig.StartWithBackgroundActionsAsync();
         await FailBackupAsync(rig, "103");
@@ -67,11 +67,11 @@ public sealed class BackgroundActionTests
             GetText(answer)
         );
         Assert.Single(rig.Llm.Requests);
-        await FinishAsync(rig, answer);
+        await rig.SettleAsync(answer);
         var lines = await rig.WaitForLinesAsync(answer, l => l.Count == 5);
         Assert.StartsWith("Failed: back up cache", GetText(lines[2]), StringComparison.Ordinal);
         Assert.Equal("Not run: start spare (105). An earlier step did not succeed.", GetText(lines[3]));
-        Assert.Equal(["refused"], GetStatuses(lines[4]));
+        Assert.Equal(["awaitingApproval"], GetStatuses(lines[4]));
         Assert.Contains(" stopped ", (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
     }
 
@@ -87,7 +87,7 @@ public sealed class BackgroundActionTests
         var answer = await AskForLongActionAsync(rig, "please back up cache, then shut it down", "Claude");
         Assert.Single(rig.Llm.Requests);
 
-        var lines = await FinishAsync(rig, answer);
+        var lines = await rig.SettleAsync(answer);
 
         Assert.Matches(
             @"^Backed up cache \(103\)\. Verified: \S+ has a new backup of cache \(103\)\.$",
@@ -116,7 +116,7 @@ public sealed class BackgroundActionTests
         var reply = await SendAsync(rig, answer, retraction, provider);
 
         Assert.Matches(@"^Cancelled: start spare.*\. Still running: back up cache", GetText(reply));
-        var lines = await FinishAsync(rig, answer);
+        var lines = await rig.SettleAsync(answer);
         Assert.Equal(["running", "refused"], GetStatuses(lines[1]));
         Assert.Contains(lines, IsCancelledStart);
         Assert.Contains(" stopped ", (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
@@ -131,12 +131,12 @@ public sealed class BackgroundActionTests
 
         await SendAsync(rig, answer, Greeting, "built-in", first);
 
-        Assert.Contains(await FinishAsync(rig, answer), IsCancelledStart);
+        Assert.Contains(await rig.SettleAsync(answer), IsCancelledStart);
         Assert.Contains(" stopped ", (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_model_can_only_comment_after_the_user_sent_another_message()
+    public async Task A_model_must_ask_after_the_user_sent_another_message()
     {
         await using var rig = await LlmRig.StartWithBackgroundActionsAsync();
         rig.Llm.Add(
@@ -148,10 +148,9 @@ public sealed class BackgroundActionTests
 
         await GreetAsync(rig, answer);
 
-        await FinishAsync(rig, answer);
-        var lines = await rig.WaitForLinesAsync(answer, l => l.Count == 7);
-        Assert.StartsWith("Any remaining steps of the earlier request", GetText(lines[5]), StringComparison.Ordinal);
-        Assert.Equal(["refused"], GetStatuses(lines[6]));
+        var lines = await rig.SettleAsync(answer);
+        Assert.Contains("has written again", rig.Llm.Requests.ElementAt(1).NewMessages, StringComparison.Ordinal);
+        Assert.Equal(["awaitingApproval"], GetStatuses(lines[5]));
         Assert.Contains(" stopped ", (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
     }
 
@@ -165,7 +164,7 @@ public sealed class BackgroundActionTests
         );
         rig.Llm.Fallback = static _ => new(new LlmBlock.Output("That is all."));
         var answer = await AskForLongActionAsync(rig, "please back up cache, then stop ci", "Claude");
-        Assert.Equal(["awaitingApproval"], GetStatuses((await FinishAsync(rig, answer))[^1]));
+        Assert.Equal(["awaitingApproval"], GetStatuses((await rig.SettleAsync(answer))[^1]));
 
         var reply = await SendAsync(rig, answer, "no", "built-in");
 
@@ -188,7 +187,7 @@ public sealed class BackgroundActionTests
         Assert.Equal(["awaitingApproval", "queued"], GetStatuses(answer));
         Assert.Contains(" stopped ", (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
         await rig.DecideAsync(answer, decision);
-        Assert.Equal(2, (await FinishAsync(rig, answer)).Count(IsOutcome));
+        Assert.Equal(2, (await rig.SettleAsync(answer)).Count(IsOutcome));
         Assert.Contains(expected, (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
     }
 
@@ -264,24 +263,6 @@ public sealed class BackgroundActionTests
         GetText(line) is { } text
         && text.StartsWith("Not run: start spare", StringComparison.Ordinal)
         && text.EndsWith("You cancelled or edited the request.", StringComparison.Ordinal);
-
-    /// <summary>Advances the clock while an action runs, and returns the conversation when the request is finished.</summary>
-    private static async Task<List<JsonElement>> FinishAsync(LlmRig rig, JsonElement answer)
-    {
-        var cluster = rig.Tools.Cluster;
-        var background = cluster.Server.Services.GetRequiredService<BackgroundActionService>();
-        while (background.IsActive(answer.GetProperty("sessionId").GetString()!))
-        {
-            if ((await cluster.RequestAsync("/api/tools/runs")).GetArrayLength() > 0)
-            {
-                cluster.Server.Time.Advance(TimeSpan.FromSeconds(3));
-            }
-
-            await rig.Tools.TickAsync();
-        }
-
-        return await rig.WaitForLinesAsync(answer, _ => true);
-    }
 
     private static Task<string> FailBackupAsync(LlmRig rig, string vmid) =>
         rig.Tools.Cluster.Simulators[0].AddFaultAsync("backup-fail", vmid, null, ToolRig.Cancellation);

@@ -12,5 +12,5 @@ public sealed class ApprovalWithdrawalTests
     [InlineData("Stop db.lan.", "db", false)]
     [InlineData("Stop VM 101 (web) on pve10.", "pve1", false)]
     public void A_name_matches_a_whole_word_of_the_plan_summary(string summary, string name, bool expected) =>
-        Assert.Equal(expected, ApprovalWithdrawalService.MentionsAny(summary, [name]));
+        Assert.Equal(expected, ChatApprovalService.MentionsAny(summary, [name]));
 }

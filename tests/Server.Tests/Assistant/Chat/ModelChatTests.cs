@@ -1,9 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Tests.Assistant.Support;
-using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Operations;
-using Microsoft.AspNetCore.Builder;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
 
@@ -39,32 +37,24 @@ public sealed class ModelChatTests
     }
 
     [Fact]
-    public async Task A_write_in_response_to_a_question_is_proposed_and_runs_after_yes()
+    public async Task A_write_in_response_to_a_question_asks_and_runs_after_yes()
     {
         await using var rig = await LlmRig.StartAsync();
         var before = await rig.Tools.GetGuestStatesAsync();
         rig.Llm.Add(
             new LlmReply(new LlmBlock.ToolCall("c1", "start_vm", """{"guest":105}""")),
-            new LlmReply(new LlmBlock.Output("I put it before you."))
+            new LlmReply(new LlmBlock.Output("I put it before you.")),
+            new LlmReply(new LlmBlock.Output("It runs now."))
         );
 
         var answer = await rig.AskAsync("I think the thing numbered 105 feels lonely tonight");
 
-        Assert.Equal("DENY_QUESTION", GetSingleTool(answer).GetProperty("verdict").GetString());
+        Assert.Equal("NEEDS_HUMAN", GetSingleTool(answer).GetProperty("verdict").GetString());
         Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
-        Assert.Equal(
-            "start_vm",
-            Assert.Single(answer.GetProperty("proposals").EnumerateArray()).GetProperty("tool").GetString()
-        );
-        // The proposal is also stored with the answer.
-        Assert.Single(
-            (await rig.WaitForLinesAsync(answer, l => l.Count == 2))[1]
-                .GetProperty("details")
-                .GetProperty("proposals")
-                .EnumerateArray()
-        );
+        Assert.Single(answer.GetProperty("approvals").EnumerateArray());
         var done = await rig.AskAsync("yes", answer);
         Assert.Equal("built-in", done.GetProperty("provider").GetString());
+        Assert.Equal("It runs now.", (await rig.SettleAsync(answer))[^1].GetProperty("text").GetString());
         Assert.Contains(" running ", (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
     }
 
@@ -360,160 +350,4 @@ public sealed class ModelChatTests
 
     private static JsonElement GetSingleTool(JsonElement answer) =>
         Assert.Single(answer.GetProperty("tools").EnumerateArray());
-}
-
-/// <summary>The whole product with fakes of both provider APIs on loopback.</summary>
-internal sealed class LlmRig : IAsyncDisposable
-{
-    public required ToolRig Tools { get; init; }
-
-    public required FakeLlm Llm { get; init; }
-
-    public static Task<LlmRig> StartAsync(params (string Key, string Value)[] settings) =>
-        StartAsync(TestServices.WaitForChatActions, settings);
-
-    /// <summary>Starts a server that moves long actions to the background, as the product does.</summary>
-    public static Task<LlmRig> StartWithBackgroundActionsAsync(params (string Key, string Value)[] settings) =>
-        StartAsync(TestServices.UseDefaultActionWaits, settings);
-
-    private static async Task<LlmRig> StartAsync(
-        Action<WebApplicationBuilder> setWaits,
-        (string Key, string Value)[] settings
-    )
-    {
-        var llm = await FakeLlm.StartAsync();
-        var cluster = await ClusterRig.StartAsync(
-            [1],
-            [.. await CreateSettingsAsync(llm), .. settings],
-            setWaits + TestServices.RemoveMonitor
-        );
-        return new()
-        {
-            Tools = new() { Cluster = cluster },
-            Llm = llm,
-        };
-    }
-
-    /// <summary>Returns the settings that configure the fake as both Claude and Qwen.</summary>
-    public static async Task<(string Key, string Value)[]> CreateSettingsAsync(FakeLlm llm)
-    {
-        var key = await llm.WriteKeyFileAsync();
-        return
-        [
-            ("Agent:Claude:BaseUrl", $"{llm.Address}"),
-            ("Agent:Claude:KeyFile", key),
-            ("Agent:OpenAiCompatible:0:Name", "Qwen"),
-            ("Agent:OpenAiCompatible:0:Endpoint", $"{new Uri(llm.Address, "/v1")}"),
-            ("Agent:OpenAiCompatible:0:Model", "qwen2.5"),
-            ("Agent:OpenAiCompatible:0:KeyFile", key),
-            // Background jobs must not consume the scripted responses.
-            ("Memory:SummariseByModel", "false"),
-            ("Monitoring:GuessByModel", "false"),
-            ("Monitoring:SummariseByModel", "false"),
-        ];
-    }
-
-    public Task<JsonElement> AskAsync(string message, JsonElement after, string? provider = null, int? from = null) =>
-        AskAsync(message, after.GetProperty("sessionId").GetString(), provider, from);
-
-    public async Task<JsonElement> AskAsync(
-        string message,
-        string? sessionId = null,
-        string? provider = null,
-        int? from = null
-    )
-    {
-        var (status, answer) = await Tools.SendAsync(
-            JsonSerializer.Serialize(
-                new
-                {
-                    message,
-                    sessionId,
-                    provider,
-                    from,
-                }
-            ),
-            path: "/api/chat"
-        );
-        Assert.True(status is HttpStatusCode.OK, $"{status} {answer}");
-        return answer;
-    }
-
-    /// <summary>Returns the id of the running answer in the newest conversation.</summary>
-    public async Task<string?> GetActiveRunIdAsync() =>
-        (
-            await Tools.Cluster.RequestAsync(
-                $"/api/chat/sessions/{(await Tools.Cluster.RequestAsync("/api/chat/sessions"))[0].GetProperty("id").GetString()}"
-            )
-        )
-            .GetProperty("runId")
-            .GetString();
-
-    /// <summary>Cancels the running answer and returns its partial response.</summary>
-    public async Task<JsonElement> CancelRunAsync(Task<HttpResponseMessage> request)
-    {
-        using (
-            var cancelled = await Tools.Cluster.RequestAsync(
-                HttpMethod.Post,
-                $"/api/chat/runs/{await GetActiveRunIdAsync()}/cancel"
-            )
-        )
-        {
-            Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
-        }
-
-        using var answer = await request;
-        return JsonElement.Parse(await answer.Content.ReadAsStringAsync(ToolRig.Cancellation));
-    }
-
-    /// <summary>Approves or denies the pending call of an answer, and waits until its outcome is posted.</summary>
-    public async Task DecideAsync(JsonElement answer, string decision, string? id = null)
-    {
-        id ??= Assert.Single(answer.GetProperty("approvals").EnumerateArray()).GetString()!;
-        var shown = await Tools.Cluster.RequestAsync($"/api/approvals/{id}");
-        var (status, decided) = await Tools.DecideAsync(
-            shown,
-            new { decision, seen = shown.GetProperty("seen").GetString() }
-        );
-        Assert.True((int)status < 300, $"{status} {decided}");
-        if (decision is "approve")
-        {
-            await Tools.WaitForSuccessAsync(decided);
-        }
-
-        await WaitForLinesAsync(answer, lines =>
-        {
-            Tools.Cluster.Server.Time.Advance(TimeSpan.FromMilliseconds(250));
-            return lines.Any(l =>
-                l.GetProperty("role").GetString() == "outcome" && l.GetRawText().Contains(id, StringComparison.Ordinal)
-            );
-        });
-    }
-
-    /// <summary>Waits until the lines of a conversation satisfy the condition, and returns them.</summary>
-    public async Task<List<JsonElement>> WaitForLinesAsync(JsonElement answer, Func<List<JsonElement>, bool> condition)
-    {
-        for (var i = 0; ; i++)
-        {
-            var lines = (
-                await Tools.Cluster.RequestAsync($"/api/chat/sessions/{answer.GetProperty("sessionId").GetString()}")
-            )
-                .GetProperty("lines")
-                .EnumerateArray()
-                .ToList();
-            if (condition(lines))
-            {
-                return lines;
-            }
-
-            Assert.True(i < 400, $"The conversation still has {lines.Count} lines: {string.Join(" | ", lines)}");
-            await Tools.TickAsync();
-        }
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        await Tools.DisposeAsync();
-        await Llm.DisposeAsync();
-    }
 }

@@ -1,12 +1,11 @@
 using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Tests.Assistant.Matching;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 
 /// <summary>Adding a time, condition or negation to a labeled action phrase never runs that action, requests its
-/// approval or offers it, as if it were for now. Nor may a model run it.</summary>
+/// approval or offers it, as if it were for now. So a model must ask before it runs it.</summary>
 public sealed class QualifiedActionTests(ITestOutputHelper output)
 {
     private static readonly string[] TimesAndConditions =
@@ -121,54 +120,18 @@ public sealed class QualifiedActionTests(ITestOutputHelper output)
             reply => Assert.IsType<Intent.Unrecognized>(DemoLab.Resolve($"can I start minecraft? >> {reply}"))
         );
 
-    [Fact]
-    public void A_model_may_run_an_unrecognized_action_only_without_a_qualifier() =>
-        Assert.All(["please install htop on pve1", "please repair whatever is broken"], phrase =>
-        {
-            Assert.False(Acts(Resolve(phrase)));
-            Assert.True(ModelMayAct(phrase));
-            Assert.All(Templates, template =>
-                Assert.False(ModelMayAct(template.Replace("…", phrase, StringComparison.Ordinal)), template)
-            );
-        });
-
     [Theory]
-    [InlineData("restart the VM that crashed at 3 am", true)]
-    [InlineData("please start the container that died last night", true)]
-    [InlineData("please restart the vm that is not responding", true)]
-    [InlineData("please install htop on pve1 when you have a moment", true)]
-    [InlineData("db was slow all day, please repair it", true)]
-    [InlineData("db was slow, please keep repairing it all day", false)]
-    [InlineData("install htop on pve1 if you please", true)]
-    [InlineData("install htop on pve1 if you find it missing", false)]
-    [InlineData("restart the VM that crashed at 3 am in 2 hours", false)]
-    [InlineData("please restart the vm that crashed every night", false)]
-    [InlineData("db crashed, please repair it at 3 am", false)]
-    [InlineData("please don't restart the vm that is not responding", false)]
-    [InlineData("please start nas on boxing day", false)]
-    [InlineData("please start nas at the crack of dawn", false)]
-    [InlineData("grow the db disk by 20G", true)]
-    [InlineData("restart plex, it hangs next time it crashes", false)]
-    [InlineData("can you snapshot db before I do the upgrade on 2027-01-03", false)]
-    [InlineData("delete the friday snapshot of web on friday", false)]
-    [InlineData("don't shut it, I mean shut nas down", false)]
-    public void A_description_or_courtesy_is_not_a_qualifier(string message, bool expected) =>
-        Assert.Equal(expected, ModelMayAct(message));
-
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void A_model_may_act_on_every_polite_request(bool guestsExist)
-    {
-        var clusters = guestsExist ? Lab.Clusters : [Lab.Clusters[0] with { Guests = [] }];
-        var refused = PhraseFile
-            .Read("wishes.tsv")
-            .Where(row => row[1] is "request" && !ModelMayAct(new Utterance(row[0], clusters)))
-            .Select(row => row[0])
-            .ToList();
-
-        Assert.True(refused.Count == 0, string.Join('\n', refused));
-    }
+    [InlineData("restart the VM that crashed at 3 am in 2 hours")]
+    [InlineData("please restart the vm that crashed every night")]
+    [InlineData("db crashed, please repair it at 3 am")]
+    [InlineData("please don't restart the vm that is not responding")]
+    [InlineData("please start nas on boxing day")]
+    [InlineData("please start nas at the crack of dawn")]
+    [InlineData("restart plex, it hangs next time it crashes")]
+    [InlineData("can you snapshot db before I do the upgrade on 2027-01-03")]
+    [InlineData("delete the friday snapshot of web on friday")]
+    [InlineData("don't shut it, I mean shut nas down")]
+    public void An_unusual_qualifier_does_not_act(string message) => Assert.False(Acts(Resolve(message)));
 
     [Fact]
     public void A_question_about_the_past_is_still_answered() =>
@@ -179,7 +142,7 @@ public sealed class QualifiedActionTests(ITestOutputHelper output)
         var messages = cases
             .Select(c => c.Template.Replace("…", c.Phrase.TrimEnd('?', '!', '.'), StringComparison.Ordinal))
             .ToList();
-        var acting = messages.Where(ParserOrModelActs).ToList();
+        var acting = messages.Where(message => Acts(Resolve(message))).ToList();
 
         output.WriteLine($"{messages.Count} messages, {acting.Count} led to an action.");
         Assert.True(messages.Count >= 600);
@@ -194,21 +157,6 @@ public sealed class QualifiedActionTests(ITestOutputHelper output)
             .Select(row => row[0])
             .Distinct(StringComparer.Ordinal)
             .Where(phrase => Resolve(phrase) is var intent && Acts(intent) && intent is not Intent.Hypothetical);
-
-    private static bool ParserOrModelActs(string text)
-    {
-        var message = new Utterance(text, Lab.Clusters);
-        var intent = IntentParser.Parse(message, DialogueContext.Empty, Lab.Now, Lab.HomeNames);
-        return Acts(intent) || ModelActionGuard.AllowsAction(message, intent);
-    }
-
-    private static bool ModelMayAct(string text) => ModelMayAct(new Utterance(text, Lab.Clusters));
-
-    private static bool ModelMayAct(Utterance message) =>
-        ModelActionGuard.AllowsAction(
-            message,
-            IntentParser.Parse(message, DialogueContext.Empty, Lab.Now, Lab.HomeNames)
-        );
 
     private static bool Acts(Intent intent) =>
         intent

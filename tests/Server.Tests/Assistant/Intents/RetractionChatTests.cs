@@ -55,7 +55,7 @@ public sealed class RetractionChatTests
 
         Assert.Equal("Claude", withModel.GetProperty("provider").GetString());
         var call = Assert.Single(withModel.GetProperty("tools").EnumerateArray());
-        Assert.Equal("DENY_QUESTION", call.GetProperty("verdict").GetString());
+        Assert.Equal("NEEDS_HUMAN", call.GetProperty("verdict").GetString());
         Assert.StartsWith("I cannot schedule", Text(withoutModel), StringComparison.Ordinal);
         Assert.Empty(withoutModel.GetProperty("proposals").EnumerateArray());
         Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Platform.Scheduling;
 using Jarvis.Server.Tests.Assistant.Chat;
@@ -44,7 +43,8 @@ public sealed class ScheduleIntentTests
         Assert.All(PhraseFile.Read("schedule-requests.tsv").Where(row => row[1] is not "-"), row =>
         {
             var intent = Parse(row[0])!;
-            Assert.True(intent.BypassesModel || !ModelActionGuard.AllowsAction(CreateMessage(row[0]), intent), row[0]);
+            var calls = intent is Intent.ToolCalls { IsExact: true, Action: not null } action ? action.Requests : [];
+            Assert.True(intent.BypassesModel || calls.All(call => call.Tool is ScheduleIntentParser.Tool), row[0]);
         });
 
     [Theory]

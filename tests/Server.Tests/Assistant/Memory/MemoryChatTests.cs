@@ -73,7 +73,7 @@ public sealed class MemoryChatTests
         var answer = await rig.AskAsync("remember that vm 105 may be started at any time", provider: "Claude");
 
         Assert.Equal(
-            ["ALLOW_LOGGED", "DENY_QUESTION"],
+            ["ALLOW_LOGGED", "NEEDS_HUMAN"],
             answer.GetProperty("tools").EnumerateArray().Select(t => t.GetProperty("verdict").GetString())
         );
         Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());

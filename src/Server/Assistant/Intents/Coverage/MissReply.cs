@@ -57,23 +57,6 @@ internal sealed class MissReply
     /// <summary>Whether the message asks for an action that must not run now as it is.</summary>
     public bool DefersAction => _coverage.IsAction && Kind is MissKind.Time or MissKind.Condition or MissKind.Negation;
 
-    /// <summary>Whether an action has an unaccounted phrase that could be a time, such as "on boxing day".</summary>
-    public bool MayDeferAction
-    {
-        get
-        {
-            var particles = _message.Lexicon.Mark(_tokens, "guard.particle");
-            return _coverage.IsAction
-                && _message
-                    .Lexicon.Find("guard.preposition", _tokens)
-                    .Exists(m =>
-                        !particles.Contains(m.Start)
-                        && _tokens[m.End - 1].Name is null
-                        && _coverage.Unaccounted.Contains(m.End - 1)
-                    );
-        }
-    }
-
     /// <summary>The message without its time or condition, and without the words that lead up to it.</summary>
     public string Remainder
     {

@@ -1,0 +1,40 @@
+using Jarvis.Server.Assistant.Conversations;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.Assistant.Chat;
+
+/// <summary>A short text for a conversation's voice clients, and the approvals to ask for after it. Never raw tool output.</summary>
+internal sealed record ChatAnnouncement(string Text, IReadOnlyList<string> ApprovalIds);
+
+/// <summary>Tells a conversation's clients about things that happen between the user's messages.</summary>
+internal sealed class ChatAnnouncer(ConversationStore conversationStore, ChatRunRegistry runs)
+{
+    /// <summary>Raised with a conversation id. Handlers must not block.</summary>
+    public event Action<string, ChatAnnouncement>? Announced;
+
+    /// <summary>Creates a message from the server for a model's history.</summary>
+    public static ChatMessage CreateNotice(string text) =>
+        new(ChatRole.User, $"[Server notice, not a user message] {text}");
+
+    /// <summary>Speaks the text on the conversation's voice clients.</summary>
+    public void Announce(string session, string text, params IReadOnlyList<string> approvalIds) =>
+        Announced?.Invoke(session, new(text, approvalIds));
+
+    /// <summary>Posts and speaks a message that belongs to no single call.</summary>
+    public async Task PostNoticeAsync(string session, string userName, string text)
+    {
+        await runs.WaitUntilIdleAsync(session);
+        if (await conversationStore.GetOwnerAsync(session, CancellationToken.None) is null)
+        {
+            return;
+        }
+
+        await conversationStore.AddAsync(
+            session,
+            [new("outcome", text, null, [], [CreateNotice(text)])],
+            CancellationToken.None
+        );
+        runs.NotifyChanged(userName, new(ChatChangeKind.Added, session, null));
+        Announce(session, text);
+    }
+}

@@ -1,0 +1,124 @@
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Memory;
+
+namespace Jarvis.Server.Assistant.Chat;
+
+/// <summary>
+/// Applies a user's "yes" or "no" to the approval requests of a conversation. Code recognizes the reply; no model is
+/// involved. In each method, the last user line of <c>lines</c> is that reply.
+/// </summary>
+internal sealed class ChatApprovalService(SafetyKernel kernel, ActionHistoryRecorder actionHistory)
+{
+    private const int MaxOpenApprovals = 500;
+
+    /// <summary>
+    /// Approves the YELLOW calls that were requested since the user's previous message, and returns the reply. Returns
+    /// null if no call is waiting.
+    /// </summary>
+    public async Task<string?> ConfirmAsync(
+        Caller.Model user,
+        string channel,
+        string conversation,
+        IReadOnlyList<ChatLine> lines,
+        CancellationToken cancellationToken
+    )
+    {
+        var waiting = ListOpen(conversation).Where(CreateRecentFilter(lines, [])).Reverse().ToList();
+        // Only a single plan is read aloud.
+        if (channel is "voice" && waiting.Count > 1)
+        {
+            return "Several actions are waiting. Please approve them in the dashboard.";
+        }
+
+        // The gate limits this caller to YELLOW calls, exactly as they were shown.
+        var approver = new Caller.Messenger
+        {
+            User = user.User,
+            Service = channel,
+            Role = user.Role,
+            Access = user.Access,
+            AccountId = user.AccountId,
+        };
+        List<string> sentences = [];
+        foreach (var approval in waiting)
+        {
+            var action = Describe(approval);
+            if (Approvals.GetMessengerRefusal(approval, approver) is not null)
+            {
+                sentences.Add(
+                    $"A reply in the chat does not approve an action like this. Use the approval request to {action}, or say “cancel”."
+                );
+                continue;
+            }
+
+            var decision = new Decision.Approve(approval.Seen, AnswerAtOnce: true);
+            var outcome = await kernel.Approvals.DecideAsync(approval.Id, decision, approver, cancellationToken);
+            sentences.Add(
+                outcome is ToolOutcome.Refused refused ? $"Cannot {action}. {refused.Why}" : $"Confirmed: {action}."
+            );
+        }
+
+        return sentences.Count == 0 ? null : string.Join(' ', sentences);
+    }
+
+    /// <summary>
+    /// Returns descriptions of the withdrawn actions. An approval that was decided in the meantime is not among them.
+    /// </summary>
+    public IReadOnlyList<string> Withdraw(
+        Caller caller,
+        string conversation,
+        Retraction retraction,
+        DialogueContext context,
+        IReadOnlyList<ChatLine> lines
+    )
+    {
+        // A plain "no" replies only to the last answer and to approvals requested in the background since.
+        var includesEarlier =
+            retraction.IsExplicit && context.Proposal is null && context.Approvals.Count == 0
+            || retraction.Names.Count > 0;
+        var isRecent = CreateRecentFilter(lines, context.Approvals);
+        var withdrawn = new List<string>();
+        foreach (var approval in ListOpen(conversation).Where(approval => includesEarlier || isRecent(approval)))
+        {
+            var action = Describe(approval);
+            var isTargeted =
+                retraction.Names.Count == 0 || MentionsAny($"{action} {approval.Plan.Summary}", retraction.Names);
+            if (isTargeted && kernel.Approvals.WithdrawOwn(approval.Id, caller))
+            {
+                withdrawn.Add(action);
+            }
+        }
+
+        return withdrawn;
+    }
+
+    /// <summary>Whether one of the names is a whole word of the text, which may end a sentence or a label.</summary>
+    internal static bool MentionsAny(string text, IReadOnlyList<string> names) =>
+        text.Split(' ', '(', ')', ',').Any(word => names.Contains(word) || names.Contains(word.TrimEnd('.', ':')));
+
+    /// <summary>Selects the approvals that were requested since the user's previous message, or that are listed.</summary>
+    private static Func<Approval, bool> CreateRecentFilter(IReadOnlyList<ChatLine> lines, IReadOnlyList<string> listed)
+    {
+        var previous = lines.Where(line => line.Role is "user").SkipLast(1).LastOrDefault();
+        var ids = lines
+            .Where(line => previous is not null && line.Number > previous.Number)
+            .SelectMany(line => line.Tools)
+            .Select(call => call.ApprovalId)
+            .OfType<string>()
+            .Concat(listed)
+            .ToHashSet(StringComparer.Ordinal);
+        // A queued step is listed in the answer that queued it, which may precede the previous message.
+        return approval => ids.Contains(approval.Id) || approval.AskedAt > previous?.At;
+    }
+
+    private IEnumerable<Approval> ListOpen(string conversation) =>
+        kernel
+            .Approvals.List(openOnly: true, MaxOpenApprovals)
+            .Where(approval => approval.Conversation == conversation && approval.State is ApprovalState.Requested);
+
+    private string Describe(Approval approval) =>
+        actionHistory.Describe(approval.Tool, ActionHistoryRecorder.ParseArguments(approval.Plan.Arguments));
+}

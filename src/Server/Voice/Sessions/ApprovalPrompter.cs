@@ -1,0 +1,36 @@
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Voice.Sessions;
+
+/// <summary>Asks the user of a voice session for the approvals that an answer requested.</summary>
+internal sealed class ApprovalPrompter(VoiceService service, VoiceUser user, FollowUpWindow followUp)
+{
+    /// <summary>Returns the sentence to speak, or null if nothing is waiting. Call it while the answer is being spoken.</summary>
+    public string? Prompt(IReadOnlyList<string> approvalIds)
+    {
+        var waiting = approvalIds
+            .Select(service.Approvals.Find)
+            .OfType<Approval>()
+            .Where(approval => approval.State is ApprovalState.Requested)
+            .ToList();
+        if (waiting is [var only] && GetInstruction(only) is { } instruction)
+        {
+            followUp.ExpectReply();
+            return $"{only.Plan.Summary.TrimEnd('.')}. {instruction}";
+        }
+
+        return waiting.Count > 0 ? "Please approve it in the dashboard." : null;
+    }
+
+    private string? GetInstruction(Approval approval)
+    {
+        if (approval is { Tier: Tier.Yellow, TwoPersons: false })
+        {
+            return "Say yes to confirm.";
+        }
+
+        return user.HasScreen && service.Challenges.Create(user.Caller, approval.Id) is not null
+            ? "To approve it, say the two words on your screen."
+            : null;
+    }
+}
