@@ -8,7 +8,16 @@ public interface IStructuredResult
 {
     /// <summary>
     /// Returns the result in a form that contains only numbers, fixed words and identifiers that Proxmox validates, or
-    /// null if it has no such form.
+    /// null if it has no such form. A result that returns itself taints no caller.
     /// </summary>
     object? WithoutUntrustedText();
+}
+
+/// <summary>A result, or a row of one, that is always returned whole, and taints only if it quotes untrusted text.</summary>
+public interface IQuotingResult : IStructuredResult
+{
+    /// <summary>Whether it holds free text from outside, such as a note, a comment, a log line or an error.</summary>
+    bool QuotesUntrustedText();
+
+    object? IStructuredResult.WithoutUntrustedText() => QuotesUntrustedText() ? null : this;
 }

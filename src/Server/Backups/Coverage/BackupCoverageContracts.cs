@@ -9,7 +9,11 @@ namespace Jarvis.Server.Backups.Coverage;
 public sealed record BackupCoverage(
     IReadOnlyList<GuestBackupCoverage> Items,
     IReadOnlyList<UnavailableBackupSource> Unavailable
-);
+)
+{
+    /// <summary>When the storages were listed, for the cluster with the oldest listing.</summary>
+    internal DateTimeOffset? ListedAt { get; init; }
+}
 
 /// <summary>A storage that could not be read. <c>Storage</c> is null if the whole cluster could not be read.</summary>
 public sealed record UnavailableBackupSource(string Cluster, string? Storage, string Reason);
@@ -72,6 +76,16 @@ public sealed record GuestBackupCoverage
     public required IReadOnlyList<BackupCause> Causes { get; init; }
 
     public required BackupCalendar Calendar { get; init; }
+
+    /// <summary>Whether the reasons, the last error and the causes hold no untrusted text.</summary>
+    internal bool IsDescriptionTrusted { get; init; }
+
+    /// <summary>Returns the form for tools, in which a healthy target does not quote the comments of its jobs.</summary>
+    internal GuestBackupCoverage WithTrustedJobNames() =>
+        this with
+        {
+            Targets = [.. Targets.Select(target => target with { Jobs = target.TrustedJobs })],
+        };
 }
 
 /// <summary>Ordered from worst to best.</summary>
@@ -114,7 +128,11 @@ public sealed record BackupTargetCoverage(
     int Copies,
     BackupResult? LastResult,
     DateTimeOffset? LastAttemptAt
-);
+)
+{
+    /// <summary><see cref="Jobs"/>, with the schedule and storage in place of a name that is untrusted text.</summary>
+    internal IReadOnlyList<string> TrustedJobs { get; init; } = [];
+}
 
 /// <summary>A gap in a guest's backups. A guest with a current backup can still have some.</summary>
 public sealed record BackupCause(BackupCauseKind Kind, string Message)

@@ -18,23 +18,24 @@ internal sealed class BackupCoverageService(CoverageSourceReader sourceReader, B
         {
             var evaluator = await evaluators.CreateAsync(cluster, sources, cancellationToken);
             items.AddRange(
-                evaluator
-                    .EvaluateAll(cluster.Current.View)
-                    .Select(verdict => verdict.Coverage)
-                    .Select(item =>
-                        item.LastTask is { } task && !cluster.CanSeeAll() && !cluster.CanSeeTask(task)
-                            ? item with
-                            {
-                                LastTask = null,
-                            }
-                            : item
-                    )
+                evaluator.EvaluateAll(cluster.Current.View).Select(verdict => LimitToScope(cluster, verdict.Coverage))
             );
             unavailable.AddRange(GetUnavailable(cluster, sources.Status));
         }
 
-        return new([.. items.OrderBy(item => item.State)], unavailable);
+        return new([.. items.OrderBy(item => item.State)], unavailable)
+        {
+            ListedAt = allSources.Min(sources => sources.Status.ListedAt),
+        };
     }
+
+    public static GuestBackupCoverage LimitToScope(LiveCluster cluster, GuestBackupCoverage item) =>
+        item.LastTask is { } task && !cluster.CanSeeAll() && !cluster.CanSeeTask(task)
+            ? item with
+            {
+                LastTask = null,
+            }
+            : item;
 
     public static IEnumerable<UnavailableBackupSource> GetUnavailable(LiveCluster cluster, BackupStatus status) =>
         status.Error is { } error

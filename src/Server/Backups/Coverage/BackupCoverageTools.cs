@@ -16,7 +16,13 @@ public sealed record BackupCoverageReport(
     IReadOnlyList<GuestBackupCoverage> Items,
     int NotShown,
     IReadOnlyList<UnavailableBackupSource> Unavailable
-);
+) : IQuotingResult
+{
+    /// <summary>When the storages were listed. Null if no cluster could be read.</summary>
+    public DateTimeOffset? CheckedAt { get; init; }
+
+    public bool QuotesUntrustedText() => Unavailable.Count > 0 || Items.Any(item => !item.IsDescriptionTrusted);
+}
 
 /// <summary>Tools that report backup coverage and include an excluded disk.</summary>
 internal sealed class BackupCoverageTools(
@@ -53,10 +59,13 @@ internal sealed class BackupCoverageTools(
         var report = await coverage.GetAsync(resolver.GetClusters(cluster), cancellationToken);
         var items = report.Items.Where(item => guest is null || item.Vmid == guest.Value.Id.Value).ToList();
         return new(
-            [.. items.Take(FanOutQuery.MaxRows)],
+            [.. items.Take(FanOutQuery.MaxRows).Select(item => item.WithTrustedJobNames())],
             Math.Max(0, items.Count - FanOutQuery.MaxRows),
             report.Unavailable
-        );
+        )
+        {
+            CheckedAt = report.ListedAt,
+        };
     }
 
     [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanIncludeDiskInBackupAsync))]

@@ -118,6 +118,11 @@ internal sealed class BackupEvaluator(
                 doubt is null,
                 now.ToOffset(_status.Config.UtcOffset)
             ),
+            IsDescriptionTrusted =
+                unreadable is null
+                && protection.Value is not BackupProtection.Ignored
+                && (failure is null || IsTrusted(failure))
+                && causes.TrueForAll(IsTrusted),
         };
         return new(guest, coverage)
         {
@@ -194,6 +199,18 @@ internal sealed class BackupEvaluator(
 
     private static string DescribeFailure(BackupAttempt failure) =>
         $"The last backup{(failure.Storage is null ? "" : $" to {failure.Storage}")} failed: {BackupErrors.Describe(failure.Error!)}.";
+
+    /// <summary>The error and the storage's name come from the task's log.</summary>
+    private bool IsTrusted(BackupAttempt failure) =>
+        !BackupErrors.IsQuoted(failure.Error!)
+        && (failure.Storage is null || _visibleStorages.Contains(failure.Storage));
+
+    /// <summary>A cause can quote an error, or the comment that names a job.</summary>
+    private bool IsTrusted(BackupCause cause) =>
+        cause.Kind is not (BackupCauseKind.RestoreTestFailed or BackupCauseKind.NotChecked)
+        && !_status.Jobs.Any(job =>
+            ScheduledBackup.IsFreeText(job.Comment) && cause.Message.Contains(job.Name, StringComparison.Ordinal)
+        );
 
     /// <summary>The state is the worst news about the guest, on any storage.</summary>
     private static (BackupCoverageState State, string? Reason) GetState(
@@ -332,7 +349,10 @@ internal sealed class BackupEvaluator(
                 restorable.Count,
                 attempt?.Result,
                 attempt?.StartedAt
-            ),
+            )
+            {
+                TrustedJobs = [.. jobs.Select(job => job.TrustedName)],
+            },
             overdue
         );
     }

@@ -29,6 +29,9 @@ internal static partial class BackupErrors
                 _ => Shorten(error).TrimEnd('.', ' '),
             };
 
+    /// <summary>Whether <see cref="Describe"/> returns the error in Proxmox's words, which are untrusted text.</summary>
+    public static bool IsQuoted(string error) => FindRemovedGuest(error) is null && Find(error)?.Title is null or "";
+
     /// <summary>Explains an error whose log is not available.</summary>
     public static ErrorExplanation? Explain(string error) =>
         new ErrorCatalog().ExplainTask(BackupLog.TaskType, [error]);

@@ -14,6 +14,7 @@ internal sealed record ScheduledBackup(
     BackupSelection Selection
 )
 {
+    private const int MaxLabelLength = 20;
     private const long MaxUtcOffsetSeconds = 14 * 3600;
 
     public bool Enabled { get; init; } = true;
@@ -36,6 +37,9 @@ internal sealed record ScheduledBackup(
 
     public string Name => GetName(Comment, ScheduleText, Storage);
 
+    /// <summary>The name, or the schedule and storage if the name is untrusted text.</summary>
+    public string TrustedName => GetName(IsFreeText(Comment) ? null : Comment, ScheduleText, Storage);
+
     /// <summary>False for a disabled job, and for one whose last date has passed.</summary>
     public bool WillRun => Enabled && (NextRun is not null || !Schedule.IsLimitedToYears);
 
@@ -47,6 +51,10 @@ internal sealed record ScheduledBackup(
     /// <summary>Returns a job's name for users. Proxmox generates the ID, which says nothing.</summary>
     public static string GetName(string? comment, string? schedule, string? storage) =>
         string.IsNullOrWhiteSpace(comment) ? $"{schedule} to {storage ?? "the default storage"}" : comment.Trim();
+
+    /// <summary>A comment of one short word, such as "nightly", is a label like a tag. Any other is untrusted text.</summary>
+    public static bool IsFreeText(string? comment) =>
+        comment is not null && (comment.Length > MaxLabelLength || !comment.All(char.IsAsciiLetterOrDigit));
 
     /// <summary>Makes one call, and a second for the time zone if a job does not run every day.</summary>
     public static async Task<IReadOnlyList<ScheduledBackup>> ReadAllAsync(

@@ -1,4 +1,6 @@
+using Jarvis.Safety;
 using Jarvis.Server.Backups.Coverage;
+using Jarvis.Server.Backups.Inventory;
 
 namespace Jarvis.Server.Backups.Jobs;
 
@@ -6,7 +8,11 @@ namespace Jarvis.Server.Backups.Jobs;
 public sealed record BackupJobList(
     IReadOnlyList<BackupJobView> Items,
     IReadOnlyList<UnavailableBackupSource> Unavailable
-);
+) : IQuotingResult
+{
+    public bool QuotesUntrustedText() =>
+        Unavailable.Count > 0 || Items.Any(job => ScheduledBackup.IsFreeText(job.Comment));
+}
 
 /// <summary>A backup job. It selects a pool, a list of guests, or all guests except some.</summary>
 public sealed record BackupJobView

@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Platform.Inputs;
 
@@ -25,7 +26,16 @@ public sealed record PbsServerView(
     IReadOnlyList<PbsJobView> Jobs,
     IReadOnlyList<string> JobErrors,
     bool Asleep
-);
+) : IQuotingResult
+{
+    /// <summary>The server validates names, schedules and retention settings. Errors and reasons are free text.</summary>
+    public bool QuotesUntrustedText() =>
+        Error is not null
+        || JobErrors.Count > 0
+        || Datastores.Any(store => (store.Error ?? store.Paused) is not null)
+        || Datastores.SelectMany(store => store.Namespaces).Any(ns => ns.Error is not null)
+        || Jobs.Any(job => job.Reason is not null || job.LastResult is not (null or "OK"));
+}
 
 /// <summary>A privilege that the token lacks on an ACL path, and the feature that needs it.</summary>
 public sealed record PbsMissingPrivilege(string Privilege, string Path, string NeededTo);

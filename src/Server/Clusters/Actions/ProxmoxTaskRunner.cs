@@ -20,8 +20,9 @@ public sealed partial record TaskReport(
 ) : IStructuredResult
 {
     /// <summary>Omits the log of a successful task. <c>get_task_log</c> returns it for the UPID.</summary>
-    public object? WithoutUntrustedText() =>
-        SuccessStatus().IsMatch(ExitStatus) ? this with { LastLogLines = [] } : null;
+    public object? WithoutUntrustedText() => IsSuccessStatus(ExitStatus) ? this with { LastLogLines = [] } : null;
+
+    internal static bool IsSuccessStatus(string exitStatus) => SuccessStatus().IsMatch(exitStatus);
 
     [GeneratedRegex(@"\A(?:OK|WARNINGS: [0-9]{1,9})\z")]
     private static partial Regex SuccessStatus();

@@ -322,4 +322,7 @@ public sealed record ReplicationRow(
     double? DurationSeconds,
     int Failures,
     string? Error
-);
+) : IQuotingResult
+{
+    public bool QuotesUntrustedText() => Error is not null;
+}

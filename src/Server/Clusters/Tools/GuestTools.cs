@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using System.ComponentModel;
 using System.Net;
 using Jarvis.Safety;
@@ -221,8 +222,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
             client => client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, CancellationToken.None),
             cancellationToken
         );
-        return
-        [
+        return new SnapshotList([
             .. rows.Where(r => r.Name != "current")
                 .OrderBy(r => r.SnapTime ?? long.MaxValue)
                 .Select(r => new SnapshotRow(
@@ -234,7 +234,12 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
                     r.Parent,
                     r.VmState is true
                 )),
-        ];
+        ]);
+    }
+
+    private sealed class SnapshotList(List<SnapshotRow> rows) : ReadOnlyCollection<SnapshotRow>(rows), IQuotingResult
+    {
+        public bool QuotesUntrustedText() => this.Any(row => !string.IsNullOrEmpty(row.Description));
     }
 }
 
@@ -266,7 +271,7 @@ public sealed record GuestStatusReport(
     string? InsideUnknown,
     IReadOnlyList<string> Addresses,
     IReadOnlyList<FileSystemRow> FileSystems
-) : IStructuredResult
+) : IQuotingResult
 {
     /// <summary>
     /// The VM has no working balloon driver, so <c>MemoryBytes</c> is what the host spends on it. That is often above
@@ -277,7 +282,7 @@ public sealed record GuestStatusReport(
     /// <summary>Whether the report quotes an error from the guest or a name that is not a standard one.</summary>
     internal bool HasGuestText { get; init; } = true;
 
-    public object? WithoutUntrustedText() => HasGuestText ? null : this;
+    public bool QuotesUntrustedText() => HasGuestText;
 }
 
 public sealed record FileSystemRow(string MountPoint, string? Type, long? UsedBytes, long? TotalBytes);

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
+using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
@@ -126,9 +127,13 @@ internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters, Error
 }
 
 /// <summary>Tasks, newest first. <c>More</c> is set if there are older ones.</summary>
-public sealed record TaskPage(IReadOnlyList<TaskRow> Items, bool More, IReadOnlyList<UnreadSource> Unread);
+public sealed record TaskPage(IReadOnlyList<TaskRow> Items, bool More, IReadOnlyList<UnreadSource> Unread)
+    : IQuotingResult
+{
+    public bool QuotesUntrustedText() => Unread.Count > 0 || Items.Any(task => task.QuotesUntrustedText());
+}
 
-public sealed record TaskRow(
+public sealed partial record TaskRow(
     string Cluster,
     string Node,
     string Upid,
@@ -166,6 +171,15 @@ public sealed record TaskRow(
 
     internal static string GetState(bool running, string? exitStatus) =>
         running ? "running" : TaskResult.OutcomeOf(exitStatus).ToString().ToLowerInvariant();
+
+    /// <summary>A failed task has its error as its status, and a target other than a guest can be a file name.</summary>
+    internal bool QuotesUntrustedText() =>
+        (ExitStatus is not null && !TaskReport.IsSuccessStatus(ExitStatus))
+        || !Target.All(char.IsAsciiDigit)
+        || (User is not null && !PlainUser().IsMatch(User));
+
+    [GeneratedRegex(@"\A[A-Za-z0-9._-]{1,32}@[A-Za-z0-9._-]{1,32}(?:![A-Za-z0-9._-]{1,32})?\z")]
+    private static partial Regex PlainUser();
 }
 
 /// <summary>The end of a task's log; <c>EarlierLines</c> counts those before it.</summary>

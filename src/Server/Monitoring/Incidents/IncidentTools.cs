@@ -261,7 +261,10 @@ public sealed record AlertRow(
     DateTimeOffset? SilencedUntil,
     string? Cause,
     [property: JsonPropertyName("why")] IReadOnlyList<string> Evidence
-);
+) : IQuotingResult
+{
+    public bool QuotesUntrustedText() => ProblemKind.Get(Kind).Trusted is not TrustedAlertText.All;
+}
 
 /// <summary>
 /// An incident. <c>Proposal</c> is the fix that awaits approval. <c>modelGuess</c> is a model's unverified hypothesis.

@@ -35,6 +35,9 @@ public sealed record Problem
     /// <summary>The most specific description. May contain untrusted text.</summary>
     public required string Summary { get; init; }
 
+    /// <summary>Whether the summaries, the cause and the fix hold no untrusted text.</summary>
+    internal bool IsDescriptionTrusted { get; init; }
+
     /// <summary>The summaries of the other alerts with the same cause.</summary>
     public IReadOnlyList<string> Related { get; init; } = [];
 

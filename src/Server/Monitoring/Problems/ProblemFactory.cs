@@ -39,6 +39,7 @@ internal static class ProblemFactory
             Title = AlertKinds.IsApp(lead.Kind) ? lead.Summary.TrimEnd('.') : title,
             TrustedTitle = title,
             Summary = lead.Summary,
+            IsDescriptionTrusted = IsDescriptionTrusted(group, incident),
             Related = [.. alerts.Select(alert => alert.Summary).Except([lead.Summary]).Take(MaxRelated)],
             Affected = [.. affected.Take(MaxAffected)],
             AffectedCount = affected.Count,
@@ -75,6 +76,7 @@ internal static class ProblemFactory
             Target = target,
             Title = title,
             Summary = $"{title}.",
+            IsDescriptionTrusted = true,
             Affected = [new(target, name ?? snapshot.View.Header.Name) { Cluster = snapshot.View.Key }],
             AffectedCount = 1,
             Fix = CreateFix(ProblemKind.Get(kind).Advice, null),
@@ -93,6 +95,7 @@ internal static class ProblemFactory
             Target = ResourceRef.Cluster,
             Title = title,
             Summary = $"{title}.",
+            IsDescriptionTrusted = true,
             Fix = CreateFix(ProblemKind.Get(ProblemKind.BackgroundJob).Advice, null),
         };
     }
@@ -107,6 +110,17 @@ internal static class ProblemFactory
                 .ThenByDescending(problem => ResourceRef.Parse(problem.Target).Kind is ResourceKind.Guest)
                 .ThenBy(problem => problem.Title, StringComparer.Ordinal),
         ];
+
+    /// <summary>A diagnosis can quote logs, and the description and obstacle of a fix can quote errors.</summary>
+    private static bool IsDescriptionTrusted(ProblemGroup group, Incident? incident) =>
+        group.Alerts.Count > 0
+        && group
+            .Alerts.Concat(group.Dependents)
+            .All(alert =>
+                ProblemKind.Get(alert.Kind).Trusted is not TrustedAlertText.None
+                && Evidence.FindCause(alert.Evidence) is null
+            )
+        && incident is null or { LikelyCause: null, NextStep: null, Proposal: null, Blocked: null };
 
     private static Problem AddAttention(Problem problem, IAcknowledgeable source, DateTimeOffset now)
     {

@@ -19,6 +19,8 @@ internal sealed record ProblemKind(string Family, string Advice, int Rank)
 
     public static FrozenDictionary<string, ProblemKind> All { get; } = Load();
 
+    public TrustedAlertText Trusted { get; init; }
+
     public bool IsNodeOutage => Family is NodeOutageFamily;
 
     /// <summary>A kind that this version does not know has no advice.</summary>
@@ -38,10 +40,23 @@ internal sealed record ProblemKind(string Family, string Advice, int Rank)
             .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Skip(1)
             .Select(line => line.Split('\t'))
-            .Select(
-                (row, rank) =>
-                    KeyValuePair.Create(row[0], new ProblemKind(row[1] is "" ? row[0] : row[1], row[2], rank))
-            )
+            .Select((row, rank) => KeyValuePair.Create(row[0], Parse(row, rank)))
             .ToFrozenDictionary(StringComparer.Ordinal);
     }
+
+    private static ProblemKind Parse(string[] row, int rank) =>
+        new(row[1] is "" ? row[0] : row[1], row[2], rank)
+        {
+            Trusted = row.Length > 3 ? Enum.Parse<TrustedAlertText>(row[3], ignoreCase: true) : TrustedAlertText.None,
+        };
+}
+
+/// <summary>The parts of a kind's alerts that hold only figures, fixed words and names that Proxmox validates.</summary>
+internal enum TrustedAlertText
+{
+    None,
+
+    /// <summary>The summary and the advice. The evidence can quote a log or a comment.</summary>
+    Summary,
+    All,
 }

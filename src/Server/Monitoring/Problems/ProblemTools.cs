@@ -45,7 +45,7 @@ internal sealed class ProblemTools(ProblemService problems, TargetResolver resol
         );
     }
 
-    private static ProblemRow ToRow(Problem problem) =>
+    internal static ProblemRow ToRow(Problem problem) =>
         new(
             problem.Id,
             problem.Cluster,
@@ -63,7 +63,10 @@ internal sealed class ProblemTools(ProblemService problems, TargetResolver resol
             problem.AcknowledgedBy,
             problem.SilencedUntil,
             problem.SilenceReason ?? problem.AcknowledgeReason
-        );
+        )
+        {
+            IsDescriptionTrusted = problem.IsDescriptionTrusted,
+        };
 }
 
 /// <summary>An open problem. <c>Reason</c> is why a user silenced or acknowledged it.</summary>
@@ -81,4 +84,9 @@ public sealed record ProblemRow(
     string? AcknowledgedBy,
     DateTimeOffset? SilencedUntil,
     string? Reason
-);
+) : IQuotingResult
+{
+    internal bool IsDescriptionTrusted { get; init; }
+
+    public bool QuotesUntrustedText() => !IsDescriptionTrusted || Reason is not null;
+}

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Safety;
 
 namespace Jarvis.Server.Platform.Tools;
 
@@ -6,7 +7,12 @@ namespace Jarvis.Server.Platform.Tools;
 /// A list result: the rows, the number of omitted rows, and the sources that could not be read. Nothing may be
 /// concluded about an unread source.
 /// </summary>
-public sealed record Rows<T>(IReadOnlyList<T> Items, int NotShown, IReadOnlyList<UnreadSource> Unread);
+public sealed record Rows<T>(IReadOnlyList<T> Items, int NotShown, IReadOnlyList<UnreadSource> Unread) : IQuotingResult
+{
+    /// <summary>A row that does not implement <see cref="IQuotingResult"/> counts as untrusted, and so does any error.</summary>
+    public bool QuotesUntrustedText() =>
+        Unread.Count > 0 || Items.Any(item => item is not IQuotingResult row || row.QuotesUntrustedText());
+}
 
 /// <summary>A node, storage or cluster (<c>what</c>) that could not be read, and the error (<c>why</c>).</summary>
 public sealed record UnreadSource(
