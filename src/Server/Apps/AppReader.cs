@@ -62,6 +62,10 @@ internal sealed class AppReader(
         return [.. clusters.SelectMany(cluster => Read(cluster, vmid))];
     }
 
+    /// <summary>Returns the latest state of a guest from an earlier result, or that result if discovery is now off.</summary>
+    public CurrentGuestApps GetLatest(CurrentGuestApps earlier) =>
+        Read(earlier.Cluster, earlier.Guest.Vmid).FirstOrDefault() ?? earlier;
+
     private IEnumerable<CurrentGuestApps> Read(LiveCluster cluster, int? vmid)
     {
         var selection = settings.Get(cluster.Key);

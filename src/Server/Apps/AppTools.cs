@@ -27,6 +27,18 @@ public sealed record AppRow(
     string Id,
     string Cluster,
     int Vmid
+)
+{
+    /// <summary>When the app's guest was last read.</summary>
+    public DateTimeOffset? CheckedAt { get; init; }
+}
+
+/// <summary>Apps, problems first. <c>AgeSeconds</c> is the age of the oldest state among the apps of running guests.</summary>
+public sealed record AppReport(
+    IReadOnlyList<AppRow> Items,
+    int NotShown,
+    IReadOnlyList<UnreadSource> Unread,
+    int? AgeSeconds
 );
 
 /// <summary>The latest log lines of an app, oldest first.</summary>
@@ -43,6 +55,7 @@ public sealed record AppLog(
 [RequiresIntegration(Integration.Apps)]
 internal sealed class AppTools(
     AppReader reader,
+    OnDemandAppReader onDemand,
     AppDiscoveryStore settings,
     AppRefresher refresher,
     GuestAppShell shell,
@@ -63,7 +76,7 @@ internal sealed class AppTools(
     [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
     [Description(
         "Lists the apps inside guests (Docker and Podman containers, services) with state, health, version, ports "
-            + "and URL, problems first."
+            + "and URL, problems first. One guest, or an app in one guest, is read again; else see ageSeconds."
     )]
     [Examples(
         "list my apps",
@@ -74,7 +87,7 @@ internal sealed class AppTools(
         "which apps have an image update",
         "show the Compose stacks"
     )]
-    public async Task<Rows<AppRow>> GetAppsAsync(
+    public async Task<AppReport> GetAppsAsync(
         [Description("name or ID"), Length(1, 300)] string? app = null,
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
         ClusterKey? cluster = null,
@@ -83,8 +96,16 @@ internal sealed class AppTools(
     {
         var clusters = resolver.GetClusters(cluster);
         var guests = await reader.ReadAsync(clusters, guest?.Id.Value, cancellationToken);
-        List<CurrentApp> all = [.. guests.SelectMany(g => g.Apps)];
-        var apps = app is null ? all : AppLookup.FindWithProject(all, app);
+        var apps = Select(guests, app);
+        var hosts = guests.Where(g => guest is not null || (app is not null && g.Apps.Any(apps.Contains))).ToList();
+        if (hosts is [var host])
+        {
+            // The guest comes first, so that the limit on unread guests does not hide a failure to read it.
+            guests = [await onDemand.RefreshAsync(host, cancellationToken), .. guests.Where(g => g != host)];
+            apps = Select(guests, app);
+        }
+
+        var oldest = apps.Where(a => a.Guest.Status is GuestStatus.Running).Min(a => a.Item.CheckedAt);
         var unread = guests
             .Where(g => g.IsPending || g.UnreadReason is not null)
             .Select(g => new UnreadSource(g.Guest.DisplayName, g.UnreadReason ?? "The guest has not been read yet."))
@@ -96,7 +117,12 @@ internal sealed class AppTools(
             .ThenBy(item => item.Update is not AppUpdateStatus.Available)
             .Take(MaxRows)
             .Select(ToRow);
-        return new([.. rows], Math.Max(0, apps.Count - MaxRows), [.. unread.Take(MaxUnread)]);
+        return new(
+            [.. rows],
+            Math.Max(0, apps.Count - MaxRows),
+            [.. unread.Take(MaxUnread)],
+            (int?)(time.GetUtcNow() - oldest)?.TotalSeconds
+        );
     }
 
     [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
@@ -210,6 +236,12 @@ internal sealed class AppTools(
         };
     }
 
+    private static IReadOnlyList<CurrentApp> Select(IReadOnlyList<CurrentGuestApps> guests, string? app)
+    {
+        List<CurrentApp> all = [.. guests.SelectMany(g => g.Apps)];
+        return app is null ? all : AppLookup.FindWithProject(all, app);
+    }
+
     private static Verification CheckRestart(CurrentApp before, CurrentApp after)
     {
         var isSameRun =
@@ -294,5 +326,8 @@ internal sealed class AppTools(
             item.Id,
             item.Cluster,
             item.Vmid
-        );
+        )
+        {
+            CheckedAt = item.CheckedAt,
+        };
 }

@@ -116,7 +116,8 @@ internal static class AppsApi
         }
 
         var isCovered = (await reader.ReadAsync([cluster], guest.Vmid, cancellationToken)).Count > 0;
-        if (FindObstacle(cluster, guest, isCovered) is { } obstacle)
+        var obstacle = isCovered ? AppRefresher.FindObstacle(cluster, guest) : "app discovery is off for this guest";
+        if (obstacle is not null)
         {
             return ApiError
                 .Conflict("APPS_UNREADABLE", $"Cannot read the apps of {guest.DisplayName}: {obstacle}.")
@@ -132,16 +133,6 @@ internal static class AppsApi
         await refresher.RefreshAsync(resolver.CreateHandle(cluster, guest), cancellationToken);
         return TypedResults.Ok(await reader.ListAsync([cluster], guest.Vmid, cancellationToken));
     }
-
-    private static string? FindObstacle(LiveCluster cluster, GuestView guest, bool isCovered) =>
-        guest switch
-        {
-            _ when !isCovered => "app discovery is off for this guest",
-            _ when cluster.Entry.Paused => "its cluster is paused",
-            { Status: not GuestStatus.Running } => "it is not running",
-            { Lock: not null } => "it is locked by another operation",
-            _ => null,
-        };
 
     private static async Task<Ok<AppDiscoveryStatus>> GetSettingsAsync(
         LiveClusters clusters,

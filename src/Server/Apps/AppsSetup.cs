@@ -32,6 +32,7 @@ internal static class AppsSetup
             .AddSingleton<IAppUpdateSource, ImageUpdateSource>()
             .AddWorker<ImageCheckWorker>()
             .AddSingleton<AppReader>()
+            .AddSingleton<OnDemandAppReader>()
             .AddSingleton<AppLogReader>()
             .AddSingleton<AppNameSource>()
             .AddSingleton<IGuestContentSource>(s => s.GetRequiredService<AppNameSource>())

@@ -6,4 +6,7 @@ internal readonly record struct AppUpdate(AppUpdateStatus Status, string? Note =
 internal interface IAppUpdateSource
 {
     AppUpdate GetUpdate(string cluster, GuestApp app);
+
+    /// <summary>Returns when the app's registry last answered, or null if it was not asked.</summary>
+    DateTimeOffset? GetCheckTime(GuestApp app);
 }

@@ -3,8 +3,9 @@ namespace Jarvis.Server.Apps;
 /// <summary>Limits the refreshes that users request, which the call budget does not count.</summary>
 internal sealed class RefreshLimiter(TimeProvider time)
 {
+    public static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
+
     private const int MaxPerWindow = 5;
-    private static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
     private readonly List<(string Cluster, int Vmid, long At)> _recent = [];
     private readonly Lock _lock = new();
 

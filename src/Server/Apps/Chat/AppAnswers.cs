@@ -19,7 +19,7 @@ internal static class AppAnswers
 
         var apps = subject.Broken.Union(subject.Members).Select(app => app.Item).ToList();
         var guest = subject.Guest.Guest.DisplayName;
-        var age = subject.Guest.Record?.CheckedAt is { } at ? $"Last read {DisplayFormat.Ago(at, now)}." : "";
+        var age = DescribeAge(subject.Guest, now);
         if (apps is [var only])
         {
             return $"{AppText.GetDisplayName(only.Name)} in {guest} {DescribeState(only)} {age}".TrimEnd();
@@ -32,7 +32,7 @@ internal static class AppAnswers
         return $"{headline} {age}\n\n{string.Join('\n', rows)}";
     }
 
-    public static string DescribeContents(ToolAnswer answer, CurrentGuestApps guest)
+    public static string DescribeContents(ToolAnswer answer, CurrentGuestApps guest, DateTimeOffset now)
     {
         if (answer.Status is not ToolStatus.Completed)
         {
@@ -42,7 +42,8 @@ internal static class AppAnswers
         var rows = guest
             .Apps.Take(DisplayFormat.MaxListed)
             .Select(app => $"- {AppText.GetDisplayName(app.App.Name)} {DescribeState(app.Item)}");
-        return $"{guest.Guest.DisplayName} has {Plural.Format(guest.Apps.Count, "app")}.\n\n{string.Join('\n', rows)}";
+        var headline = $"{guest.Guest.DisplayName} has {Plural.Format(guest.Apps.Count, "app")}.";
+        return $"{headline} {DescribeAge(guest, now)}\n\n{string.Join('\n', rows)}";
     }
 
     public static string DescribeLog(ToolAnswer answer, CurrentApp app)
@@ -119,6 +120,9 @@ internal static class AppAnswers
     }
 
     /// <summary>Names the app's guest, with its cluster if the list covers several.</summary>
+    private static string DescribeAge(CurrentGuestApps guest, DateTimeOffset now) =>
+        guest.Record?.CheckedAt is { } at ? $"Last read {DisplayFormat.Ago(at, now)}." : "";
+
     private static string DescribeGuest(CurrentApp app, IReadOnlyList<CurrentGuestApps> guests)
     {
         var clusters = guests

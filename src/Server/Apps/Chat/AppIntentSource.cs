@@ -13,7 +13,8 @@ using Jarvis.Server.Clusters.State;
 namespace Jarvis.Server.Apps.Chat;
 
 /// <summary>Turns messages about apps into tool calls.</summary>
-internal sealed class AppIntentSource(AppNameSource source, LiveClusters clusters, TimeProvider time) : IIntentSource
+internal sealed class AppIntentSource(AppNameSource source, AppReader reader, LiveClusters clusters, TimeProvider time)
+    : IIntentSource
 {
     private const int MaxChoices = 4;
     private const int MaxRestarts = 10;
@@ -201,9 +202,9 @@ internal sealed class AppIntentSource(AppNameSource source, LiveClusters cluster
         };
     }
 
-    private static Intent.ToolCalls CreateContentsLookup(CurrentGuestApps guest) =>
+    private Intent.ToolCalls CreateContentsLookup(CurrentGuestApps guest) =>
         Lookup([new("get_apps", new() { ["guest"] = guest.Guest.Vmid, ["cluster"] = guest.Cluster.Key })], answers =>
-            AppAnswers.DescribeContents(answers[0], guest)
+            AppAnswers.DescribeContents(answers[0], reader.GetLatest(guest), time.GetUtcNow())
         );
 
     private Intent.ToolCalls CreateCauseLookup(AppSubject subject)
@@ -234,8 +235,13 @@ internal sealed class AppIntentSource(AppNameSource source, LiveClusters cluster
             : Lookup([status], answers => DescribeStatus(answers[0], subject));
     }
 
+    /// <summary>The lookup has read the guest again, so the subject's own state is out of date.</summary>
     private string DescribeStatus(ToolAnswer answer, AppSubject subject) =>
-        AppAnswers.DescribeStatus(answer, subject, time.GetUtcNow());
+        AppAnswers.DescribeStatus(
+            answer,
+            AppSubject.Find(subject.Name, reader.GetLatest(subject.Guest)),
+            time.GetUtcNow()
+        );
 
     private static ToolCallRequest CreateLogsCall(AppSubject subject, int lines)
     {

@@ -20,6 +20,9 @@ internal sealed record AppSubject(
     /// <summary>The member whose log is of most interest.</summary>
     public CurrentApp Focus => Broken.Concat(Named.OrderBy(app => app.Address is null)).First();
 
+    public static AppSubject Find(string name, CurrentGuestApps guest) =>
+        new(name, guest, AppLookup.Find(guest.Apps, name), AppLookup.FindWithProject(guest.Apps, name));
+
     /// <summary>Returns the app's name, or its ID if the name is not safe or not unique in the guest.</summary>
     public string GetArgument(CurrentApp app) =>
         AppText.IsSafeName(app.App.Name) && AppLookup.Find(Guest.Apps, app.App.Name).Count == 1

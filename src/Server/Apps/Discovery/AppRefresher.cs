@@ -4,6 +4,7 @@ using Jarvis.Server.Apps.Storage;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
+using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Apps.Discovery;
@@ -18,6 +19,16 @@ internal sealed class AppRefresher(
 )
 {
     private long _sequence;
+
+    /// <summary>Returns a clause that says why the guest cannot be read on request, or null if it can.</summary>
+    public static string? FindObstacle(LiveCluster cluster, GuestView guest) =>
+        guest switch
+        {
+            _ when cluster.Entry.Paused => "its cluster is paused",
+            { Status: not GuestStatus.Running } => "it is not running",
+            { Lock: not null } => "it is locked by another operation",
+            _ => null,
+        };
 
     /// <summary>Reads the guest now. Returns null, and runs nothing, if discovery does not cover the guest.</summary>
     public Task<GuestAppRecord?> RefreshAsync(GuestHandle handle, CancellationToken cancellationToken) =>

@@ -50,6 +50,9 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
         return new(AppUpdateStatus.Unknown, isFromRegistry is false ? ImageNotes.Foreign : pendingNote);
     }
 
+    public DateTimeOffset? GetCheckTime(PulledImage image) =>
+        _tags.GetValueOrDefault(image.Tag) is { Digest: not null } state ? state.CheckedAt : null;
+
     /// <summary>Checks the first tags that are due, one at a time per registry. Calls must not overlap.</summary>
     public Task CheckDueAsync(IEnumerable<PulledImage> images, CancellationToken cancellationToken)
     {

@@ -39,4 +39,9 @@ internal sealed class ImageUpdateSource(
 
         return image.HasRegistryDigests ? checker.GetUpdate(image) : new(AppUpdateStatus.Unknown, ImageNotes.Local);
     }
+
+    public DateTimeOffset? GetCheckTime(GuestApp app) =>
+        app.Container is { } container && PulledImage.FromContainer(container) is ({ } image, _)
+            ? checker.GetCheckTime(image)
+            : null;
 }

@@ -78,6 +78,7 @@ internal sealed class DiskTracker(ListedDisk disk, DateTimeOffset listedAt)
         return new(_disk.Id, SensorKind.Disk, _disk.Device, current?.Celsius)
         {
             ChipLabel = DriverName,
+            QueriedAt = QueriedAt,
             State = isLeftAlone || current?.Status is SourceStatus.Asleep ? SensorState.Idle : SensorState.Unknown,
             Limits = current?.Celsius is null
                 ? null

@@ -91,6 +91,7 @@ internal sealed class TemperatureTools(
             Device = sensor.Kind is SensorKind.Nvme or SensorKind.Disk ? sensor.Name : null,
             State = sensor.State,
             Limits = sensor.Limits,
+            CheckedAt = sensor.QueriedAt,
         };
 }
 
@@ -110,6 +111,9 @@ public sealed record Temperature(string Sensor, double Celsius)
     public string? Device { get; init; }
     public SensorState State { get; init; }
     public TemperatureLimits? Limits { get; init; }
+
+    /// <summary>When a disk was last queried, up to 15 minutes ago. Null for a sensor that was read just now.</summary>
+    public DateTimeOffset? CheckedAt { get; init; }
 }
 
 /// <summary>A disk without a current temperature: it is idle, or its state is unknown.</summary>

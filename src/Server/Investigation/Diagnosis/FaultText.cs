@@ -121,7 +121,7 @@ internal static class FaultText
             { Node.Online: false } => $"Check the power, network and console of {fault.Node.Name}.",
             { Failure: not null } => "Read the task's log in the list of tasks.",
             _ when fault.Symptom.IsTaskFailure() => "",
-            { Guest: not null } => $"Check the logs inside {fault.Guest}, which Jarvis does not read.",
+            { Guest: not null } => $"Read the logs of the apps and services inside {fault.Guest}.",
             _ => "Read the node's journal around that time.",
         };
 

@@ -26,9 +26,10 @@ internal sealed record AppFacts
     public IReadOnlyList<string> Log { get; init; } = [];
 }
 
-/// <summary>Reads the broken apps of a guest from the inventory, and their logs from the guest.</summary>
+/// <summary>Reads the broken apps of a guest, and their logs.</summary>
 internal sealed class AppFactsReader(
     AppReader apps,
+    OnDemandAppReader onDemand,
     AppLogReader logs,
     GuestInspector inspector,
     TargetResolver resolver
@@ -56,14 +57,14 @@ internal sealed class AppFactsReader(
 
         try
         {
-            if (await apps.ReadAsync([reader.Cluster], guest.Vmid, cancellationToken) is not [var current])
+            if (await apps.ReadAsync([reader.Cluster], guest.Vmid, cancellationToken) is not [var known])
             {
                 return [];
             }
 
-            reader.AddSource(
-                new(Source, current.IsPending ? "The guest has not been read yet." : current.UnreadReason)
-            );
+            var current = await onDemand.RefreshAsync(known, cancellationToken);
+            var pending = current.IsPending ? "The guest has not been read yet." : null;
+            reader.AddSource(new(Source, current.UnreadReason ?? pending));
             var broken = current
                 .Apps.Select(app => (App: app, Kind: AppProblemRules.FindKind(current, app)))
                 .Where(entry => entry.Kind is not null)
