@@ -23,6 +23,7 @@ public sealed class ReadBackTests(SharedServers shared) : IClassFixture<SharedSe
                 "execute_in_guest NoReadBack",
                 "execute_ssh ChangesNothing",
                 "get_container_updates ChangesNothing",
+                "get_guest_updates ChangesNothing",
                 "inspect_guest ChangesNothing",
                 "notify NoReadBack",
                 "refresh_container_updates NoReadBack",

@@ -35,6 +35,13 @@ describe.each([
       .toMatchObject({ newest: [{ volume, storage, backups: 1 }] })
   })
 
+  test('get_guest_backups lists that backup', async () => {
+    const volume = await getOnlyBackup(guest)
+    await expect
+      .poll(() => guest.run('get_guest_backups'))
+      .toMatchObject({ items: [{ volume, storage, restorable: true }] })
+  })
+
   test('restore_backup restores it as a new, stopped guest', async () => {
     const volume = await getOnlyBackup(guest)
     await jarvis.run('restore_backup', { volume, node, new_vmid: restored.vmid, storage: guest.storage })

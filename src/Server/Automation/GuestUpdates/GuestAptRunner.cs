@@ -44,15 +44,23 @@ internal sealed class GuestAptRunner(GuestAppShell shell, AptRunner apt, TimePro
     )
     {
         var host = GetHost(handle);
-        if (system.OtherManager is { } manager)
-        {
-            await manager.RefreshAsync(host, run, cancellationToken);
-            return await manager.ListAsync(host, cancellationToken);
-        }
-
-        await apt.RefreshAsync(host, skipThirdParty: false, run, cancellationToken);
-        return await UpgradeSelector.ListAvailableAsync(host, cancellationToken);
+        await (
+            system.OtherManager is { } manager
+                ? manager.RefreshAsync(host, run, cancellationToken)
+                : apt.RefreshAsync(host, skipThirdParty: false, run, cancellationToken)
+        );
+        return await ListAsync(handle, system, cancellationToken);
     }
+
+    /// <summary>Returns all pending updates from the current package lists. Changes nothing.</summary>
+    public Task<PendingUpgrade> ListAsync(
+        GuestHandle handle,
+        GuestSystem system,
+        CancellationToken cancellationToken
+    ) =>
+        system.OtherManager is { } manager
+            ? manager.ListAsync(GetHost(handle), cancellationToken)
+            : UpgradeSelector.ListAvailableAsync(GetHost(handle), cancellationToken);
 
     /// <summary>
     /// Restarts the services that use replaced libraries, so that the checks test the new code, and records what still

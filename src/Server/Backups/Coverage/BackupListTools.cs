@@ -10,7 +10,7 @@ using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Backups.Coverage;
 
-/// <summary>The read-only tool that lists backups.</summary>
+/// <summary>The read-only tools that list backups.</summary>
 internal sealed class BackupListTools(
     TargetResolver resolver,
     CoverageSourceReader sourceReader,
@@ -155,6 +155,49 @@ internal sealed class BackupListTools(
             Problems = [.. problems.OrderBy(problem => problem.State).Take(FanOutQuery.MaxRows)],
             ProblemsNotShown = Math.Max(0, problems.Count - FanOutQuery.MaxRows),
         };
+    }
+
+    [
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
+        Description(
+            "All backups of one guest, newest first, each with the volume and node for restore_backup, and the "
+                + "verdict on whether the guest can be restored."
+        )
+    ]
+    [Examples(
+        "backup history of {guest}",
+        "show all older backups of {guest} with their dates",
+        "which backup archives of {guest} are kept",
+        "volume IDs of the backups of {guest}",
+        "how far back do the backups of {guest} go"
+    )]
+    public async Task<GuestBackupReport> GetGuestBackupsAsync(
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        [Range(1, FanOutQuery.MaxRows)] int limit = 20,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var sources = await ReadAsync(handle.Cluster, guest, cancellationToken);
+        if (sources.Status.Error is { } error)
+        {
+            throw new ReadFailedException(error);
+        }
+
+        var evaluator = await evaluators.CreateAsync(handle.Cluster, sources, cancellationToken);
+        var verdict = handle.Guest.Template
+            ? null
+            : BackupCoverageService.LimitToScope(handle.Cluster, evaluator.Evaluate(handle.Guest).Coverage);
+        var backups = sources.Status.Inventory.GetBackups(handle.Guest).ToList();
+        var unread = BackupCoverageService.GetUnavailable(handle.Cluster, sources.Status);
+        return new(
+            verdict?.WithTrustedJobNames(),
+            [.. backups.Take(limit).Select(backup => GuestBackupRow.Create(handle.Cluster, backup))],
+            Math.Max(0, backups.Count - limit),
+            [.. unread.Select(source => new UnreadSource($"{source.Cluster}/{source.Storage}", source.Reason))],
+            sources.Status.ListedAt
+        );
     }
 
     /// <summary>Returns the part of a guest's state that concerns one storage.</summary>

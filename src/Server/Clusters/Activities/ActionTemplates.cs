@@ -60,6 +60,7 @@ internal static class ActionTemplates
             ["expire_safety_snapshots"] = "delete old safety snapshots",
             ["forget"] = "{undo=true}restore a memory | delete a memory",
             ["get_container_updates"] = "check the containers on {node} for updates",
+            ["get_guest_updates"] = "list the updates of {guest}",
             ["include_disk_in_backup"] = "include {disk} of {guest} in backups",
             ["insert_iso"] = "insert {iso:file} into {guest}",
             ["inspect_guest"] = "run a read-only command in {guest}",

@@ -56,6 +56,9 @@ public sealed record SensorReading(string Id, SensorKind Kind, string Name, doub
     /// <summary>A further sensor of a device, such as a CPU core. It has no history and raises no alert.</summary>
     internal bool IsDetail { get; init; }
 
+    /// <summary>When a disk was queried. Null for the other sensors, which every read queries.</summary>
+    internal DateTimeOffset? QueriedAt { get; init; }
+
     internal bool IsTemperature => Kind is not (SensorKind.Fan or SensorKind.Power);
 
     internal bool HasProblem => State is SensorState.Warning or SensorState.Critical or SensorState.Stopped;

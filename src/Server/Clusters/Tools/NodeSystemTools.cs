@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Journal;
@@ -9,7 +8,7 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Clusters.Tools;
 
 /// <summary>Read-only tools for the package updates, services and journals of nodes.</summary>
-internal sealed partial class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader journal)
+internal sealed class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader journal)
 {
     private const int MaxLineLength = JournalText.MaxLineLength;
     private const int MaxTotalLength = 40_000;
@@ -35,36 +34,7 @@ internal sealed partial class NodeSystemTools(FanOutQuery fanOut, NodeJournalRea
         NodeName node,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) =>
-        fanOut.QueryNodeAsync(
-            node,
-            cluster,
-            "updates",
-            async (client, target) =>
-            {
-                var rows = (await client.GetUpdatesAsync(target.Node, CancellationToken.None))
-                    .Select(p => new UpdateRow(
-                        p.Package,
-                        p.OldVersion,
-                        p.Version,
-                        p.Origin,
-                        p.Section,
-                        p.Origin is "Debian" && DebianStableUpdatePattern().IsMatch(p.Version ?? "")
-                    ))
-                    .OrderBy(p => p.LikelySecurity ? 0 : 1)
-                    .ThenBy(p => p.Package, StringComparer.Ordinal)
-                    .ToList();
-                return new NodeUpdates(
-                    target.Key,
-                    target.Node,
-                    rows.Count,
-                    rows.Count(p => p.LikelySecurity),
-                    [.. rows.Take(FanOutQuery.MaxRows)],
-                    Math.Max(0, rows.Count - FanOutQuery.MaxRows)
-                );
-            },
-            cancellationToken
-        );
+    ) => fanOut.QueryNodeAsync(node, cluster, "updates", NodeUpdateQuery.ReadAsync, cancellationToken);
 
     [
         Tool(Tier.Green, Outside = false, Scope = ScopeAccess.WholeClusters),
@@ -196,12 +166,6 @@ internal sealed partial class NodeSystemTools(FanOutQuery fanOut, NodeJournalRea
                 .Reverse(),
         ];
     }
-
-    /// <summary>
-    /// Matches the version suffix of a Debian stable update. Proxmox does not report which updates are security fixes.
-    /// </summary>
-    [GeneratedRegex(@"[+~]deb\d+u\d+")]
-    private static partial Regex DebianStableUpdatePattern();
 }
 
 /// <summary>
@@ -215,7 +179,11 @@ public sealed record NodeUpdates(
     int LikelySecurity,
     IReadOnlyList<UpdateRow> Packages,
     int NotShown
-);
+)
+{
+    /// <summary>When a Proxmox task last refreshed the node's package lists. Null if that is unknown.</summary>
+    public DateTimeOffset? CheckedAt { get; init; }
+}
 
 public sealed record UpdateRow(
     string Package,

@@ -1,0 +1,69 @@
+using System.Text.Json;
+using Jarvis.Server.Automation.PendingUpdates;
+using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Tests.Operations;
+using static Jarvis.Server.Tests.Clusters.Readings;
+
+namespace Jarvis.Server.Tests.Automation.PendingUpdates;
+
+public sealed class PendingUpdateToolsTests
+{
+    [Fact]
+    [CoversTools("get_pending_updates", "get_guest_updates")]
+    public async Task The_updates_of_a_guest_are_unknown_until_they_are_listed()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var before = await rig.ReadAsync("get_pending_updates");
+        var node = await rig.ReadAsync("get_updates", new { node = "pve1" });
+        Assert.Equal(["pve1", "pve2", "pve3"], GetRows(before).Keys.Order(StringComparer.Ordinal));
+        Assert.Equal(node.GetProperty("total").GetInt32(), GetRows(before)["pve1"].GetProperty("total").GetInt32());
+        Assert.Equal(
+            [
+                "lab1: packages in web (100), dns (101), db (102), cache (103), ci (104)",
+                "lab1: packages in spare (105), files (106)",
+                "lab1: app images in web (100), dns (101), db (102), cache (103), ci (104)",
+            ],
+            GetUnknown(before)
+        );
+        await rig.AssertRefusedAsync("get_guest_updates", new { guest = 105 }, "not running");
+
+        var startedAt = rig.Cluster.Server.Time.GetUtcNow();
+        var listed = await rig.ReadAsync("get_guest_updates", new { guest = 104 });
+        await rig.RunAsync("refresh_updates", new { node = "pve1" });
+        await rig.AdvanceOneMinuteAsync();
+
+        var after = await rig.ReadAsync("get_pending_updates");
+        var rows = GetRows(after);
+        Assert.NotEmpty(listed.GetProperty("packages").EnumerateArray());
+        Assert.Equal(listed.GetProperty("packages").GetArrayLength(), rows["ci"].GetProperty("total").GetInt32());
+        Assert.All([rows["ci"], rows["pve1"]], row =>
+            Assert.InRange(
+                row.GetProperty("checkedAt").GetDateTimeOffset(),
+                startedAt.AddSeconds(-1),
+                rig.Cluster.Server.Time.GetUtcNow().AddSeconds(-30)
+            )
+        );
+        Assert.Equal("lab1: packages in web (100), dns (101), db (102), cache (103)", GetUnknown(after)[0]);
+    }
+
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData("E: stop VM 104", true)]
+    public void Only_the_error_of_a_check_is_untrusted(string? error, bool expected)
+    {
+        var view = Build(Reading(0, Node("pve1"), Guest(100), Guest(101)));
+        var builder = new PendingUpdateReportBuilder();
+        builder.AddGuests(view, [new PendingGuestUpdates(100, Start, error is null ? 3 : null, null, error)]);
+
+        var report = builder.Build();
+
+        Assert.Equal(expected, report.QuotesUntrustedText());
+        Assert.Equal(expected ? (0, 2) : (1, 1), (report.Items.Count, report.Unread.Count));
+    }
+
+    private static Dictionary<string, JsonElement> GetRows(JsonElement report) =>
+        report.GetProperty("items").EnumerateArray().ToDictionary(row => row.GetProperty("name").GetString()!);
+
+    private static List<string> GetUnknown(JsonElement report) =>
+        [.. report.GetProperty("unread").EnumerateArray().Select(source => source.GetProperty("what").GetString()!)];
+}
