@@ -36,6 +36,7 @@ internal static class InvestigationApi
         string id,
         IncidentStore incidents,
         InvestigationWorker worker,
+        InvestigationToolbox toolbox,
         ClaimsPrincipal user,
         ICallerResolver callerResolver,
         CancellationToken cancellationToken
@@ -49,7 +50,7 @@ internal static class InvestigationApi
         var result = await worker.FindAsync(id, cancellationToken);
         if (result is not null && callerResolver.ResolveOperator(user) is not { Role: >= Role.Operator })
         {
-            result = result with { CostMicros = null };
+            result = toolbox.LimitToViewer(result);
         }
 
         return TypedResults.Ok(new InvestigationResponse(result));

@@ -43,7 +43,7 @@ internal sealed class InvestigationLoop
         var maxToolCalls = _card is { CallsTools: true, ContextTokens: >= MinContextForTools }
             ? options.MaxToolCalls
             : 0;
-        if (maxToolCalls > 0 && toolbox.Declare(run) is { Count: > 0 } tools)
+        if (maxToolCalls > 0 && toolbox.Declare(run, _card.ContextTokens) is { Count: > 0 } tools)
         {
             _chatOptions.Tools = [.. tools];
         }

@@ -13,9 +13,13 @@ namespace Jarvis.Server.Investigation.Agent;
 internal sealed class InvestigationToolbox(SafetyKernel kernel)
 {
     private const int MaxArgumentsLength = 200;
+    private const int MinContextForAllTools = 16_000;
+
+    /// <summary>The autonomy level at which the gate lets a runbook run a YELLOW tool.</summary>
+    private const int YellowAutonomy = 3;
 
     /// <summary>
-    /// Other GREEN tools are left out on purpose: they reach the web, files, memories or the smart home, and every
+    /// Other reads are left out on purpose: they reach the web, node files, memories or the smart home, and every
     /// viewer can read an incident's report.
     /// </summary>
     internal static IReadOnlyList<string> ReadTools { get; } =
@@ -43,6 +47,21 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
         "get_task_log",
         "get_ups_status",
         "get_zfs_pools",
+        "inspect_guest",
+    ];
+
+    /// <summary>Further reads. In a small context, their declarations would leave no room for results.</summary>
+    internal static IReadOnlyList<string> AdditionalReadTools { get; } =
+    [
+        "get_backup_jobs",
+        "get_container_updates",
+        "get_disks",
+        "get_guest_backups",
+        "get_guest_updates",
+        "get_pbs_status",
+        "get_replication",
+        "get_service_checks",
+        "get_snapshots",
     ];
 
     internal static IReadOnlyList<string> FixTools { get; } =
@@ -71,8 +90,39 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
             Autonomy = 0,
         };
 
-    public IReadOnlyList<AITool> Declare(InvestigationRun run) =>
-        [.. FindTools(GetReadTools(run.Caller)).Select(ToolDeclarations.Declare)];
+    public IReadOnlyList<AITool> Declare(InvestigationRun run, int contextTokens) =>
+        [
+            .. GetReadTools(run.Caller)
+                .Where(tool => contextTokens >= MinContextForAllTools || ReadTools.Contains(tool.Name))
+                .Select(ToolDeclarations.Declare),
+        ];
+
+    /// <summary>Removes the cost, and the output of the reads that need the operator role.</summary>
+    public InvestigationResult LimitToViewer(InvestigationResult result)
+    {
+        var restricted = result
+            .Steps.Where(step => kernel.Invoker.Catalogue.Find(step.Name) is { Tier: > Tier.Green })
+            .ToList();
+        var steps = result.Steps.Select(step =>
+            step.State is InvestigationStepState.Failed && restricted.Contains(step) ? step with { Error = null } : step
+        );
+        var limited = result with { CostMicros = null, Steps = [.. steps] };
+        if (restricted.Count == 0 || result.Report is not { } report)
+        {
+            return limited;
+        }
+
+        // A quotation that was not verified can come from any source.
+        var claims = report.Claims.Select(claim =>
+            claim.Status is ClaimStatus.Verified && !restricted.Exists(step => step.Source == claim.Source)
+                ? claim
+                : claim with
+                {
+                    Quote = null,
+                }
+        );
+        return limited with { Report = report with { Claims = [.. claims] } };
+    }
 
     /// <summary>Lists the tools that a report may propose, each with its required arguments.</summary>
     public string DescribeFixTools() =>
@@ -148,14 +198,40 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
         return null;
     }
 
-    private static List<string> GetReadTools(Caller caller) =>
-        [.. ReadTools.Where(name => caller.Scope is null || caller.Scope.Contains(name))];
+    /// <summary>Nobody answers an approval request during an investigation, so a read must not need one.</summary>
+    private static bool MayReadInGuests(Caller caller) =>
+        caller
+            is Caller.Operator
+                or Caller.Model
+                or Caller.Runbook
+                or Caller.ApiKey { Limit: >= Tier.Yellow }
+                or Caller.McpClient { Limit: >= Tier.Yellow }
+        && caller.Role >= Role.Operator;
 
     private static IEnumerable<string?> GetRequired(Tool tool) =>
         tool.Schema.TryGetProperty("required", out var names) ? names.EnumerateArray().Select(n => n.GetString()) : [];
 
     private IEnumerable<Tool> FindTools(IEnumerable<string> names) =>
         names.Select(name => kernel.Invoker.Catalogue.Find(name)).OfType<Tool>();
+
+    private IEnumerable<Tool> GetReadTools(Caller caller) =>
+        FindTools(ReadTools.Concat(AdditionalReadTools))
+            .Where(tool => caller.Scope is null || caller.Scope.Contains(tool.Name))
+            .Where(tool => tool.Tier is Tier.Green || (tool.OnlyReads && MayReadInGuests(caller)));
+
+    /// <summary>Returns a caller that the gate allows only the reads, with the lowest role that this call needs.</summary>
+    private Caller RestrictCaller(Caller requester, string toolName)
+    {
+        var tools = GetReadTools(requester).ToList();
+        var viewer = requester with { Role = Role.Viewer, Scope = [.. tools.Select(tool => tool.Name)] };
+        if (!tools.Exists(tool => tool.Name == toolName && tool.Tier is Tier.Yellow))
+        {
+            return viewer;
+        }
+
+        var caller = viewer with { Role = Role.Operator };
+        return caller is Caller.Runbook runbook ? runbook with { Tool = toolName, Autonomy = YellowAutonomy } : caller;
+    }
 
     private async Task<ToolOutcome> InvokeAsync(
         InvestigationRun run,
@@ -164,8 +240,7 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
         CancellationToken cancellationToken
     )
     {
-        // The gate refuses every other tool for this caller, and every change for a viewer.
-        var caller = run.Caller with { Role = Role.Viewer, Scope = GetReadTools(run.Caller) };
+        var caller = RestrictCaller(run.Caller, call.Name);
         if (RawArguments.GetError(call) is { } error)
         {
             return error is RawArguments.UndeclaredToolError
