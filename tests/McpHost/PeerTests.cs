@@ -22,7 +22,7 @@ public sealed class PeerTests
         var report = JsonElement.Parse(output);
         await decision;
         Assert.Equal(
-            ["get_journal", "get_much", "get_node_status", "start_vm", "stop_vm"],
+            ["get_journal", "get_much", "get_node_status", "start_vm", "stop_vm", "wait_for_outcome"],
             report.GetProperty("tools").EnumerateArray().Select(t => t.GetString())
         );
         Assert.Equal(

@@ -114,13 +114,13 @@ public sealed class ProtocolTests
     }
 
     [Fact]
-    public async Task The_facade_has_three_tools_and_at_most_two_thousand_tokens()
+    public async Task The_facade_has_five_tools_and_at_most_two_thousand_tokens()
     {
         await using var host = await Host.StartAsync();
         var (_, body) = await host.SendAsync(ListToolsRequest, query: "?profile=facade");
         var tools = body.GetProperty("result").GetProperty("tools");
         Assert.Equal(
-            ["call_tool", "describe_tool", "search_tools"],
+            ["call_tool", "describe_tool", "read_tool", "search_tools", "wait_for_outcome"],
             tools.EnumerateArray().Select(t => t.GetProperty("name").GetString())
         );
         Assert.InRange(Encoding.UTF8.GetByteCount(tools.GetRawText()) / 4, 1, 2000);
@@ -178,8 +178,12 @@ public sealed class ProtocolTests
     {
         await using var host = await Host.StartAsync(scope: ["get_node_status"]);
         Assert.Equal(
-            1,
-            (await host.SendAsync(ListToolsRequest)).Body.GetProperty("result").GetProperty("tools").GetArrayLength()
+            ["get_node_status", "wait_for_outcome"],
+            (await host.SendAsync(ListToolsRequest))
+                .Body.GetProperty("result")
+                .GetProperty("tools")
+                .EnumerateArray()
+                .Select(tool => tool.GetProperty("name").GetString())
         );
         Assert.StartsWith(
             "DENY_ROLE",
@@ -198,7 +202,7 @@ public sealed class ProtocolTests
         var refused = await host.CallAsync("start_vm", """{"guest":101}""");
 
         Assert.Equal(
-            ["get_journal", "get_much", "get_node_status"],
+            ["get_journal", "get_much", "get_node_status", "wait_for_outcome"],
             tools.EnumerateArray().Select(tool => tool.GetProperty("name").GetString())
         );
         Assert.Equal("""{"tools":[]}""", Text(found.GetProperty("result")));

@@ -44,16 +44,16 @@ internal sealed class GatedMcpTool(Safety.Tool tool, McpToolCallHandler handler)
         );
 
     /// <summary>
-    /// Annotations are based on the tool's base tier. A tool whose arguments can raise its tier is marked as
-    /// destructive.
+    /// Annotations are based on the tool's base tier. A tool that changes something and whose arguments can raise its
+    /// tier is marked as destructive.
     /// </summary>
     internal static ToolAnnotations CreateAnnotations(Safety.Tool tool) =>
         new()
         {
             Title = ToolTitles.Format(tool.Name),
-            ReadOnlyHint = tool.Tier == Tier.Green,
-            DestructiveHint = tool.Tier is not (Tier.Green or Tier.Yellow) || tool.CanBeRaised,
-            IdempotentHint = tool.Tier == Tier.Green,
+            ReadOnlyHint = tool.OnlyReads,
+            DestructiveHint = !tool.OnlyReads && (tool.Tier is not Tier.Yellow || tool.CanBeRaised),
+            IdempotentHint = tool.OnlyReads,
             OpenWorldHint = tool.Sends,
         };
 }

@@ -6,56 +6,67 @@ using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
-using Tool = ModelContextProtocol.Protocol.Tool;
+using Tool = Jarvis.Safety.Tool;
 
 namespace Jarvis.Server.Mcp;
 
 /// <summary>
-/// Three generic tools that give access to all others, for clients with limited context: <c>/mcp?profile=facade</c>.
+/// A few generic tools that give access to all others, for clients with limited context: <c>/mcp?profile=facade</c>.
 /// </summary>
-internal static class McpFacade
+internal sealed class McpFacade(McpToolCallHandler handler, DelegateMcpTool waitTool)
 {
-    private const int MaxResults = 20;
+    public const string Instructions =
+        $"Find a tool with search_tools and its arguments with describe_tool. Call it with {ReadTool} if it is "
+        + $"read-only, and otherwise with {CallTool}.";
 
-    public static IReadOnlyList<McpServerTool> CreateTools(McpToolCallHandler handler) =>
+    private const string ReadTool = "read_tool";
+    private const string CallTool = "call_tool";
+    private const int MaxResults = 20;
+    private const string CallSchema =
+        """{"type":"object","properties":{"tool":{"type":"string"},"arguments":{"type":"object"}},"required":["tool"],"additionalProperties":false}""";
+
+    public IReadOnlyList<McpServerTool> CreateTools() =>
         [
-            new FacadeTool(
+            new DelegateMcpTool(
                 "search_tools",
                 "Searches the Proxmox VE tools by name, keywords or a description of the task. "
                     + "An empty query lists the first 20.",
                 """{"type":"object","properties":{"query":{"type":"string"}},"additionalProperties":false}""",
                 readOnly: true,
-                (request, arguments, _) => SearchAsync(handler, request, GetText(arguments, "query") ?? "")
+                (request, arguments, _) => SearchAsync(request, DelegateMcpTool.GetText(arguments, "query") ?? "")
             ),
-            new FacadeTool(
+            new DelegateMcpTool(
                 "describe_tool",
                 "Returns the description, tier and argument schema of one tool.",
                 """{"type":"object","properties":{"tool":{"type":"string"}},"required":["tool"],"additionalProperties":false}""",
                 readOnly: true,
-                (request, arguments, _) =>
-                    ValueTask.FromResult(Describe(handler, GetClient(request), GetText(arguments, "tool") ?? ""))
+                (request, arguments, _) => ValueTask.FromResult(Describe(GetClient(request), GetToolName(arguments)))
             ),
-            new FacadeTool(
-                "call_tool",
-                "Calls a tool with its arguments. Tiers: GREEN is read-only; YELLOW is non-destructive; "
-                    + "RED and ORANGE need a user's approval at the URL in the result.",
-                """{"type":"object","properties":{"tool":{"type":"string"},"arguments":{"type":"object"}},"required":["tool"],"additionalProperties":false}""",
+            new DelegateMcpTool(
+                ReadTool,
+                "Calls a read-only tool with its arguments, including read-only commands in guests. "
+                    + "Refuses every tool that can change something.",
+                CallSchema,
+                readOnly: true,
+                ReadAsync
+            ),
+            new DelegateMcpTool(
+                CallTool,
+                "Calls any tool with its arguments. Tiers: GREEN is read-only; YELLOW is non-destructive; "
+                    + "RED and ORANGE need a user's approval at the URL in the result. "
+                    + $"If the outcome is waiting or running, continue with {McpOutcomeWaiter.ToolName}.",
+                CallSchema,
                 readOnly: false,
-                (request, arguments, cancellationToken) =>
-                    handler.CallAsync(
-                        request,
-                        GetText(arguments, "tool") ?? "",
-                        GetInnerArguments(arguments),
-                        cancellationToken
-                    )
+                CallAsync
             ),
+            waitTool,
         ];
 
     /// <summary>
     /// Whether a tool is listed to a client: its role, allow list and scope must permit a call. A tool above the
     /// client's ceiling stays listed, because the client can request a user's approval.
     /// </summary>
-    public static bool IsVisible(Jarvis.Safety.Tool tool, Caller.McpClient client) =>
+    public static bool IsVisible(Tool tool, Caller.McpClient client) =>
         tool.Tier != Tier.Black
         && !tool.UserOnly
         && !tool.PowerPlanOnly
@@ -64,56 +75,82 @@ internal static class McpFacade
         && (client.Scope is null || client.Scope.Contains(tool.Name))
         && tool.Scope.Allows(client.Access);
 
-    private static async ValueTask<CallToolResult> SearchAsync(
-        McpToolCallHandler handler,
+    private ValueTask<CallToolResult> ReadAsync(
         RequestContext<CallToolRequestParams> request,
-        string query
+        JsonElement arguments,
+        CancellationToken cancellationToken
+    ) =>
+        handler.Catalog.Find(GetToolName(arguments)) is { OnlyReads: false } tool
+            ? ValueTask.FromResult(
+                handler.Refuse(GetClient(request), tool.Name, $"{tool.Name} is not read-only. Use {CallTool}.")
+            )
+            : CallAsync(request, arguments, cancellationToken);
+
+    private ValueTask<CallToolResult> CallAsync(
+        RequestContext<CallToolRequestParams> request,
+        JsonElement arguments,
+        CancellationToken cancellationToken
     )
+    {
+        var name = GetToolName(arguments);
+        return name is McpOutcomeWaiter.ToolName
+            ? waitTool.CallAsync(request, GetInnerArguments(arguments), cancellationToken)
+            : handler.CallAsync(request, name, GetInnerArguments(arguments), cancellationToken);
+    }
+
+    private async ValueTask<CallToolResult> SearchAsync(RequestContext<CallToolRequestParams> request, string query)
     {
         var client = GetClient(request);
         var index = request.Services!.GetRequiredService<CapabilityIndex>();
         var found = string.IsNullOrWhiteSpace(query)
             ? handler.Catalog.Tools.Where(tool => IsVisible(tool, client))
             : await index.FindToolsAsync(handler.Catalog, query, tool => IsVisible(tool, client), MaxResults);
-        return CreateResult(
-            new JsonObject
-            {
-                ["tools"] = new JsonArray([
-                    .. found
-                        .Take(MaxResults)
-                        .Select(t => new JsonObject
-                        {
-                            ["name"] = t.Name,
-                            ["tier"] = GetTierName(t),
-                            ["description"] = t.Description,
-                        }),
-                ]),
-            }
-        );
+        var tools = found.Take(MaxResults).ToList();
+        var answer = new JsonObject { ["tools"] = new JsonArray([.. tools.Select(Summarize)]) };
+        if (tools.Exists(tool => !tool.OnlyReads))
+        {
+            answer["note"] = McpOutcomeWaiter.Instructions;
+        }
+
+        return CreateResult(answer);
     }
 
-    private static CallToolResult Describe(McpToolCallHandler handler, Caller.McpClient client, string name) =>
-        handler.Catalog.Find(name) is { } tool && IsVisible(tool, client)
-            ? CreateResult(
-                new JsonObject
-                {
-                    ["name"] = tool.Name,
-                    ["tier"] = GetTierName(tool),
-                    ["description"] = tool.Description,
-                    ["arguments"] = JsonNode.Parse(PublishedSchema.Create(tool.Schema).GetRawText()),
-                }
-            )
-            : CreateError($"There is no tool named {PlainText.Shown(name, 60)}. Use search_tools to find one.");
+    private CallToolResult Describe(Caller.McpClient client, string name)
+    {
+        if (name is McpOutcomeWaiter.ToolName)
+        {
+            var description = Summarize(name, Tier.Green, waitTool.ProtocolTool.Description, readOnly: true);
+            return CreateDescription(description, waitTool.ProtocolTool.InputSchema);
+        }
 
-    private static string GetTierName(Jarvis.Safety.Tool tool) => tool.Tier.ToString().ToUpperInvariant();
+        return handler.Catalog.Find(name) is { } tool && IsVisible(tool, client)
+            ? CreateDescription(Summarize(tool), PublishedSchema.Create(tool.Schema))
+            : McpResults.CreateError(
+                $"There is no tool named {PlainText.Shown(name, 60)}. Use search_tools to find one."
+            );
+    }
+
+    private static JsonObject Summarize(Tool tool) => Summarize(tool.Name, tool.Tier, tool.Description, tool.OnlyReads);
+
+    private static JsonObject Summarize(string name, Tier tier, string? description, bool readOnly) =>
+        new()
+        {
+            ["name"] = name,
+            ["tier"] = tier.ToString().ToUpperInvariant(),
+            ["description"] = description,
+            ["callWith"] = readOnly ? ReadTool : CallTool,
+        };
+
+    private static CallToolResult CreateDescription(JsonObject summary, JsonElement schema)
+    {
+        summary["arguments"] = JsonNode.Parse(schema.GetRawText());
+        return CreateResult(summary);
+    }
 
     private static Caller.McpClient GetClient(RequestContext<CallToolRequestParams> request) =>
         request.Services!.GetRequiredService<McpRequestContext>().Client!;
 
-    private static string? GetText(JsonElement arguments, string name) =>
-        arguments.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String
-            ? value.GetString()
-            : null;
+    private static string GetToolName(JsonElement arguments) => DelegateMcpTool.GetText(arguments, "tool") ?? "";
 
     private static ReadOnlyMemory<byte> GetInnerArguments(JsonElement arguments) =>
         arguments.TryGetProperty("arguments", out var inner)
@@ -126,57 +163,4 @@ internal static class McpFacade
             Content = [new TextContentBlock { Text = answer.ToJsonString() }],
             StructuredContent = JsonSerializer.SerializeToElement<JsonNode>(answer),
         };
-
-    private static CallToolResult CreateError(string reason) =>
-        new() { Content = [new TextContentBlock { Text = reason }], IsError = true };
-
-    private sealed class FacadeTool(
-        string name,
-        string description,
-        string schema,
-        bool readOnly,
-        Func<RequestContext<CallToolRequestParams>, JsonElement, CancellationToken, ValueTask<CallToolResult>> answer
-    ) : McpServerTool
-    {
-        public override Tool ProtocolTool { get; } =
-            new()
-            {
-                Name = name,
-                Description = description,
-                InputSchema = JsonElement.Parse(schema),
-                Annotations = new()
-                {
-                    ReadOnlyHint = readOnly,
-                    DestructiveHint = !readOnly,
-                    IdempotentHint = readOnly,
-                    OpenWorldHint = false,
-                },
-            };
-
-        public override IReadOnlyList<object> Metadata { get; } = [];
-
-        public override async ValueTask<CallToolResult> InvokeAsync(
-            RequestContext<CallToolRequestParams> request,
-            CancellationToken cancellationToken = default
-        )
-        {
-            var call = request.Services!.GetRequiredService<McpRequestContext>();
-            call.IsHandled = true;
-            using var arguments = JsonDocument.Parse(call.Arguments);
-            var root = arguments.RootElement;
-            if (root.ValueKind != JsonValueKind.Object)
-            {
-                return CreateError("The arguments must be an object.");
-            }
-
-            var names = root.EnumerateObject().Select(p => p.Name).ToList();
-            var allowed = ProtocolTool.InputSchema.GetProperty("properties");
-            if (names.Distinct().Count() != names.Count || names.Exists(n => !allowed.TryGetProperty(n, out _)))
-            {
-                return CreateError($"{name} accepts only these arguments, each once: {allowed}.");
-            }
-
-            return await answer(request, root, cancellationToken);
-        }
-    }
 }

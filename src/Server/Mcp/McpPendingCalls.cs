@@ -54,11 +54,11 @@ internal sealed class McpPendingCalls(TimeProvider time)
             : null;
 
     /// <summary>Called once the outcome is delivered. From then on, an identical call is a new call.</summary>
-    public void Remove(string approvalId, Caller.McpClient client, string tool, ReadOnlyMemory<byte> arguments)
+    public void Remove(string approvalId)
     {
-        if (_byCall.TryGetValue(GetCallKey(client, tool, arguments), out var entry) && entry.ApprovalId == approvalId)
+        foreach (var call in _byCall.Where(call => call.Value.ApprovalId == approvalId))
         {
-            _byCall.TryRemove(KeyValuePair.Create(entry.CallKey, entry));
+            _byCall.TryRemove(call);
         }
     }
 

@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Platform.Http;
 using ModelContextProtocol.Protocol;
 using Tool = Jarvis.Safety.Tool;
 
@@ -31,6 +30,7 @@ internal static class McpResults
         };
         if (tool.Tier > Tier.Green)
         {
+            properties["approval"] = new JsonObject { ["type"] = "object" };
             var states = Enum.GetValues<VerificationState>().Select(state => JsonValue.Create(GetName(state)));
             properties["verification"] = new JsonObject
             {
@@ -66,11 +66,8 @@ internal static class McpResults
         {
             ToolOutcome.Completed done => ("completed", done.Output.Text),
             ToolOutcome.Failed failed => ("failed", failed.Why),
-            ToolOutcome.Waiting waiting => ("waiting", FormatApprovalRequired(waiting.Approval, baseUrl)),
-            ToolOutcome.Running => (
-                "running",
-                $"Still running, with audit id {outcome.AuditId}. The result will be shown in Jarvis."
-            ),
+            ToolOutcome.Waiting waiting => ("waiting", McpApprovalFormatter.FormatRequest(waiting.Approval, baseUrl)),
+            ToolOutcome.Running => ("running", $"Still running. {McpOutcomeWaiter.DescribeCall(outcome.AuditId)}"),
             ToolOutcome.Unknown unknown => (
                 "unknown",
                 $"The result is unknown, and the call will not be retried: {unknown.Why}"
@@ -107,6 +104,11 @@ internal static class McpResults
         else
         {
             fields["text"] = text;
+        }
+
+        if (outcome is ToolOutcome.Waiting { Approval: var approval })
+        {
+            fields["approval"] = McpApprovalFormatter.CreateFields(approval, baseUrl);
         }
 
         var isUntrusted = tool is { Outside: true } && outcome.MayContainUntrustedText();
@@ -168,12 +170,8 @@ internal static class McpResults
         return result;
     }
 
-    public static string GetApprovalUrl(string approval, string baseUrl) => baseUrl + DashboardLinks.Approval(approval);
+    public static CallToolResult CreateError(string reason) =>
+        new() { Content = [new TextContentBlock { Text = reason }], IsError = true };
 
     private static string GetName(VerificationState state) => JsonNamingPolicy.CamelCase.ConvertName($"{state}");
-
-    private static string FormatApprovalRequired(Approval approval, string baseUrl) =>
-        $"APPROVAL_REQUIRED id={approval.Id} url={GetApprovalUrl(approval.Id, baseUrl)}\nA signed-in user must "
-        + $"approve it at that URL by {approval.ExpiresAt:u}. "
-        + "Then repeat the same call to get its outcome. Repeating it does not create a second approval request.";
 }

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Cameras;
 using Jarvis.Server.Platform.Tools;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
@@ -14,17 +13,15 @@ internal sealed class McpToolCallHandler(
     SafetyKernel kernel,
     KeyTurns turns,
     McpPendingCalls pendingCalls,
-    CameraImageStore images,
+    McpResultFactory results,
     TimeProvider time
 )
 {
     private const string ApprovalInputKey = "approval";
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>
-    /// How long a repeated call waits for the user's decision. Below the usual client timeout of one minute.
-    /// </summary>
-    private static readonly TimeSpan ApprovalWaitTimeout = TimeSpan.FromSeconds(40);
+    /// <summary>How long a repeated call waits for the user's decision.</summary>
+    private static readonly TimeSpan ApprovalWaitTimeout = TimeSpan.FromSeconds(McpOutcomeWaiter.MaxWaitSeconds);
 
     public ToolCatalogue Catalog => kernel.Invoker.Catalogue;
 
@@ -64,16 +61,7 @@ internal sealed class McpToolCallHandler(
         );
         await progress.CompleteAsync();
         var definition = Catalog.Find(tool);
-        var (image, withheld) = outcome is ToolOutcome.Completed { Output: { IsJson: true } output }
-            ? await images.GetForToolResultAsync(JsonElement.Parse(output.Text), cancellationToken)
-            : default;
-        // An image is untrusted: someone could hold written instructions in front of the camera.
-        if (image is not null)
-        {
-            turn.Mark(tool);
-        }
-
-        turns.End(client.Key, turn, initialTaintCount, definition, outcome);
+        var answer = await results.CreateAsync(call, definition, outcome, turn, initialTaintCount, cancellationToken);
         if (outcome is ToolOutcome.Waiting { Approval: var approval })
         {
             if (SupportsUrlElicitation(request))
@@ -95,24 +83,20 @@ internal sealed class McpToolCallHandler(
             }
             else
             {
-                pendingCalls.Remove(approvalId, client, tool, arguments);
+                pendingCalls.Remove(approvalId);
             }
-        }
-
-        var answer = McpResults.Create(outcome, definition, turn, call.BaseUrl);
-        if (image is not null)
-        {
-            answer.Content.Add(ImageContentBlock.FromBytes(image, "image/jpeg"));
-        }
-
-        if (withheld is not null)
-        {
-            answer.Content.Add(new TextContentBlock { Text = withheld });
         }
 
         return approvalId is not null && state is null && !isNewRun && FindApproval(approvalId) is { } earlierApproval
             ? McpResults.AddEarlierCallNote(answer, earlierApproval, outcome)
             : answer;
+    }
+
+    /// <summary>Refuses and audits a call without passing it to the safety gate.</summary>
+    public CallToolResult Refuse(Caller.McpClient client, string tool, string reason)
+    {
+        var turn = turns.Begin(client.Key, new Turn("mcp", client.Key));
+        return McpResults.Create(kernel.Invoker.Malformed(tool, reason, client, turn), null, turn, "");
     }
 
     /// <summary>
@@ -291,8 +275,8 @@ internal sealed class McpToolCallHandler(
                     {
                         Mode = "url",
                         ElicitationId = approval.Id,
-                        Url = McpResults.GetApprovalUrl(approval.Id, baseUrl),
-                        Message = $"A user must approve this in Jarvis: {approval.Plan.Summary}",
+                        Url = McpApprovalFormatter.GetUrl(approval, baseUrl),
+                        Message = $"A user must approve this in Jarvis.\n{McpApprovalFormatter.FormatPlan(approval)}",
                     }
                 ),
             },
