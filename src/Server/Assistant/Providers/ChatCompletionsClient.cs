@@ -1,7 +1,9 @@
 using System.ClientModel;
 using System.ClientModel.Primitives;
 using System.Runtime.CompilerServices;
+using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Providers.Middleware;
 using Microsoft.Extensions.AI;
 using OpenAI;
@@ -28,7 +30,8 @@ internal sealed class ChatCompletionsClient(HttpClient http, Uri endpoint, strin
     {
         var details = new ReasoningDetails();
         var sdkOptions = new ChatOptions { RawRepresentationFactory = _ => CreateRequest(options) };
-        await foreach (var update in base.GetStreamingResponseAsync(Prepare(messages), sdkOptions, cancellationToken))
+        var prepared = Prepare([.. messages], RequestParameters.From(options).Replay);
+        await foreach (var update in base.GetStreamingResponseAsync(prepared, sdkOptions, cancellationToken))
         {
             // The last update repeats the tool calls in parsed form.
             if (update.RawRepresentation is not StreamingChatCompletionUpdate raw)
@@ -36,9 +39,13 @@ internal sealed class ChatCompletionsClient(HttpClient http, Uri endpoint, strin
                 continue;
             }
 
+            var field = ReadField(ref raw.Patch, ChunkNormalizer.ReasoningFieldPath);
             List<AIContent> contents =
             [
-                .. update.Contents.OfType<TextReasoningContent>().Where(reasoning => reasoning.Text.Length > 0),
+                .. update
+                    .Contents.OfType<TextReasoningContent>()
+                    .Where(reasoning => reasoning.Text.Length > 0)
+                    .Select(reasoning => PlainReasoning.Create(reasoning.Text, field.ToString())),
                 .. update.Contents.OfType<TextContent>().Where(text => text.Text.Length > 0),
             ];
             var chunk = ReadChunk(raw);
@@ -110,16 +117,25 @@ internal sealed class ChatCompletionsClient(HttpClient http, Uri endpoint, strin
         return request;
     }
 
-    private List<ChatMessage> Prepare(IEnumerable<ChatMessage> messages)
+    private List<ChatMessage> Prepare(List<ChatMessage> messages, ReasoningReplay replay)
     {
+        // DeepSeek and Kimi also require the field on messages that Jarvis or another model wrote.
+        var usesContentField = messages
+            .SelectMany(message => message.Contents.OfType<TextReasoningContent>())
+            .Any(reasoning => PlainReasoning.GetField(reasoning) is PlainReasoning.ContentField);
+        if (usesContentField && replay is ReasoningReplay.AsReceived)
+        {
+            replay = ReasoningReplay.Required;
+        }
+
         List<ChatMessage> prepared = [];
         foreach (var message in messages)
         {
             if (message.Role == ChatRole.Assistant)
             {
-                prepared.Add(
-                    new(message.Role, message.Contents) { RawRepresentation = CreateAssistantMessage(message) }
-                );
+                var assistant = CreateAssistantMessage(message);
+                AddReasoning(assistant, message, replay);
+                prepared.Add(new(message.Role, message.Contents) { RawRepresentation = assistant });
             }
             else if (message.Role == ChatRole.User && prepared is [.., var previous] && previous.Role == ChatRole.User)
             {
@@ -149,12 +165,30 @@ internal sealed class ChatCompletionsClient(HttpClient http, Uri endpoint, strin
             assistant.Content.Add(ChatMessageContentPart.CreateTextPart(message.Text));
         }
 
-        if (message.Contents.OfType<TextReasoningContent>().FirstOrDefault()?.ProtectedData is { } details)
+        return assistant;
+    }
+
+    private static void AddReasoning(AssistantChatMessage assistant, ChatMessage message, ReasoningReplay replay)
+    {
+        var parts = message.Contents.OfType<TextReasoningContent>().ToList();
+        if (assistant.ToolCalls.Count > 0 && parts.Find(part => part.ProtectedData is not null) is { } signed)
         {
-            assistant.Patch.Set("$.reasoning_details"u8, BinaryData.FromString(details));
+            assistant.Patch.Set("$.reasoning_details"u8, BinaryData.FromString(signed.ProtectedData!));
+            return;
         }
 
-        return assistant;
+        var text = string.Concat(parts.Select(part => part.Text));
+        var field = replay switch
+        {
+            ReasoningReplay.Required => PlainReasoning.ContentField,
+            ReasoningReplay.AsReceived => parts.Select(PlainReasoning.GetField).OfType<string>().FirstOrDefault(),
+            _ => null,
+        };
+        if (field is not null)
+        {
+            var json = JsonValue.Create(text.Length > 0 ? text : PlainReasoning.Placeholder).ToJsonString();
+            assistant.Patch.Set(Encoding.UTF8.GetBytes($"$.{field}"), BinaryData.FromString(json));
+        }
     }
 
     private ChatToolCall CreateToolCall(FunctionCallContent call)

@@ -14,6 +14,9 @@ internal sealed class ChunkNormalizer(HttpMessageHandler inner) : DelegatingHand
 
     public static ReadOnlySpan<byte> ReasoningDetailsPath => "$.reasoning_details"u8;
 
+    /// <summary>The name of the field in which the server sent the chunk's reasoning.</summary>
+    public static ReadOnlySpan<byte> ReasoningFieldPath => "$.reasoning_field"u8;
+
     protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request,
         CancellationToken cancellationToken
@@ -45,7 +48,12 @@ internal sealed class ChunkNormalizer(HttpMessageHandler inner) : DelegatingHand
         var delta = Take(choice, "delta") as JsonObject ?? [];
         var details = Take(delta, "reasoning_details");
         var finish = Take(choice, "finish_reason");
-        delta["reasoning_content"] ??= Take(delta, "reasoning");
+        var reasoningField = PlainReasoning.Fields.FirstOrDefault(field => delta[field]?.ToString().Length > 0);
+        if (reasoningField is not null)
+        {
+            delta[PlainReasoning.ContentField] = Take(delta, reasoningField);
+        }
+
         delta.Remove("role");
         foreach (var (position, call) in (delta["tool_calls"] as JsonArray ?? []).OfType<JsonObject>().Index())
         {
@@ -62,6 +70,7 @@ internal sealed class ChunkNormalizer(HttpMessageHandler inner) : DelegatingHand
         var normalized = new JsonObject
         {
             ["choices"] = new JsonArray(new JsonObject { ["delta"] = delta }),
+            ["reasoning_field"] = reasoningField,
             ["usage"] = Take(chunk, "usage"),
             ["finish_reason"] = finish?.ToString() is { Length: > 0 } ? finish : null,
         };

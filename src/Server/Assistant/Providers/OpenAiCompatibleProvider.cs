@@ -96,7 +96,8 @@ internal sealed class OpenAiCompatibleProvider(
         var http = ProviderHeaders.CreateClient(new ChunkNormalizer(_http.Value), ReadKey());
         IChatClient client = new ChatCompletionsClient(http, _endpoint, model.Id);
         client = new TimeoutClient(client, Name, limits, time);
-        client = new ReasoningReplayClient(client, $"{Name}/{model.Id}");
+        // Reasoning contains real names or aliases, so it does not outlast a change of that setting either.
+        client = new ReasoningReplayClient(client, $"{Name}/{model.Id}/{_endpoint}/{HidesNames}");
         client = new ToolCallBufferingChatClient(Name, model, client);
         client = new ThinkTagClient(client);
         client = new ParameterFallbackClient(client, model, _support);

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Providers.Middleware;
@@ -25,9 +26,24 @@ internal enum ThinkingControl
     LowEffort,
 }
 
+/// <summary>How <see cref="PlainReasoning"/> is sent back.</summary>
+internal enum ReasoningReplay
+{
+    /// <summary>In the field in which it arrived.</summary>
+    AsReceived,
+
+    /// <summary>Every assistant message has <c>reasoning_content</c>, with a placeholder if it has no reasoning.</summary>
+    Required,
+
+    /// <summary>For servers that produce the field but reject it in requests.</summary>
+    Omitted,
+}
+
 /// <summary>The parameters of one attempt that differ between servers and models.</summary>
 internal sealed record RequestParameters(ThinkingControl Thinking, bool UsesMaxCompletionTokens)
 {
+    public ReasoningReplay Replay { get; init; }
+
     public static RequestParameters From(ChatOptions? options) =>
         options?.AdditionalProperties?.GetValueOrDefault(nameof(RequestParameters)) as RequestParameters
         ?? new(ThinkingControl.ModelDefault, false);
@@ -52,13 +68,15 @@ internal sealed class ThinkingControls(params ThinkingControl[] candidates)
 internal sealed record ParameterSupport(ThinkingControls Auto, ThinkingControls Off)
 {
     public bool UsesMaxCompletionTokens { get; set; }
+
+    public ReasoningReplay Replay { get; set; }
 }
 
 /// <summary>
 /// No single parameter turns thinking off everywhere, and servers reject the ones they do not support. When an error names such a
 /// parameter, this client sends the request again with the next candidate and remembers the one that worked.
 /// </summary>
-internal sealed class ParameterFallbackClient(IChatClient inner, ModelCard model, ParameterSupport support)
+internal sealed partial class ParameterFallbackClient(IChatClient inner, ModelCard model, ParameterSupport support)
     : StreamingClient(inner)
 {
     private static readonly string[] ThinkingTerms = ["think", "reasoning", "effort", "chat_template_kwargs"];
@@ -74,9 +92,13 @@ internal sealed class ParameterFallbackClient(IChatClient inner, ModelCard model
         var controls = isOff ? support.Off : support.Auto;
         var index = controls.Accepted;
         var usesMaxCompletionTokens = support.UsesMaxCompletionTokens;
+        var replay = support.Replay;
         while (true)
         {
-            var parameters = new RequestParameters(controls.Candidates[index], usesMaxCompletionTokens);
+            var parameters = new RequestParameters(controls.Candidates[index], usesMaxCompletionTokens)
+            {
+                Replay = replay,
+            };
             await using var updates = base.GetStreamingResponseAsync(sent, parameters.AddTo(options), cancellationToken)
                 .GetAsyncEnumerator(cancellationToken);
             bool hasUpdate;
@@ -89,6 +111,13 @@ internal sealed class ParameterFallbackClient(IChatClient inner, ModelCard model
                 usesMaxCompletionTokens = true;
                 continue;
             }
+            catch (ProviderException e) when (replay is not ReasoningReplay.Omitted && RejectsReasoningField(e))
+            {
+                // The error does not say in a standard way whether the field is missing or unsupported.
+                var mayBeMissing = replay is ReasoningReplay.AsReceived && Rejects(e, PlainReasoning.ContentField);
+                replay = mayBeMissing ? ReasoningReplay.Required : ReasoningReplay.Omitted;
+                continue;
+            }
             catch (ProviderException e) when (index + 1 < controls.Candidates.Count && Rejects(e, ThinkingTerms))
             {
                 index++;
@@ -97,6 +126,7 @@ internal sealed class ParameterFallbackClient(IChatClient inner, ModelCard model
 
             controls.Accepted = index;
             support.UsesMaxCompletionTokens = usesMaxCompletionTokens;
+            support.Replay = replay;
             while (hasUpdate)
             {
                 yield return updates.Current;
@@ -109,4 +139,10 @@ internal sealed class ParameterFallbackClient(IChatClient inner, ModelCard model
 
     private static bool Rejects(ProviderException e, params string[] terms) =>
         e.Status is 400 or 422 && terms.Any(term => e.Message.Contains(term, StringComparison.OrdinalIgnoreCase));
+
+    private static bool RejectsReasoningField(ProviderException e) =>
+        e.Status is 400 or 422 && ReasoningField.IsMatch(e.Message);
+
+    [GeneratedRegex(@"\breasoning_content\b|\bmessages\b.*\breasoning\b")]
+    private static partial Regex ReasoningField { get; }
 }

@@ -1,18 +1,24 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
+using System.Text;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Providers.Middleware;
 
 /// <summary>
-/// Sends a signed thinking block back only to the model that produced it, and only if everything before the block is unchanged.
-/// Anthropic rejects any other replay with HTTP 400. The prefix changes when results are shortened, old turns are summarized or a
-/// name gets a new alias, so each block is stamped with a hash of the request that produced it.
+/// Sends reasoning back only to the model that produced it. A signed thinking block also needs everything before it to
+/// be unchanged, because Anthropic rejects any other replay with HTTP 400. The prefix changes when results are
+/// shortened, old turns are summarized or a name gets a new alias, so each block is stamped with a hash of the request
+/// that produced it. <see cref="PlainReasoning"/> is valid after any prefix.
 /// </summary>
 internal sealed class ReasoningReplayClient(IChatClient inner, string origin) : StreamingClient(inner)
 {
     private const string PrefixHash = "prefix_hash";
+    private const string OriginHash = "origin_hash";
+
+    // Hashed, because it is stored with the conversation and can contain the server's address.
+    private readonly string _originHash = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(origin)));
 
     public override async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
         IEnumerable<ChatMessage> messages,
@@ -28,6 +34,7 @@ internal sealed class ReasoningReplayClient(IChatClient inner, string origin) : 
                 foreach (var reasoning in update.Contents.OfType<TextReasoningContent>())
                 {
                     (reasoning.AdditionalProperties ??= [])[PrefixHash] = requestHash;
+                    reasoning.AdditionalProperties[OriginHash] = _originHash;
                 }
             }
 
@@ -41,7 +48,7 @@ internal sealed class ReasoningReplayClient(IChatClient inner, string origin) : 
     )
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        Append(hash, origin);
+        Append(hash, _originHash);
         foreach (var tool in (options?.Tools ?? []).OfType<AIFunctionDeclaration>())
         {
             Append(hash, tool.Name);
@@ -56,7 +63,8 @@ internal sealed class ReasoningReplayClient(IChatClient inner, string origin) : 
             if (message.Contents.Any(content => content is TextReasoningContent))
             {
                 var prefix = Convert.ToHexString(hash.GetCurrentHash());
-                filtered = new(message.Role, [.. message.Contents.Where(content => CanReplay(content, prefix))]);
+                var contents = message.Contents.Select(content => GetReplayable(content, prefix));
+                filtered = new(message.Role, [.. contents.OfType<AIContent>()]);
             }
 
             sent.Add(filtered);
@@ -70,10 +78,26 @@ internal sealed class ReasoningReplayClient(IChatClient inner, string origin) : 
         return (sent, Convert.ToHexString(hash.GetCurrentHash()));
     }
 
-    private static bool CanReplay(AIContent content, string prefix) =>
-        content is not TextReasoningContent reasoning
-        || !string.IsNullOrEmpty(reasoning.ProtectedData)
-            && reasoning.AdditionalProperties?.GetValueOrDefault(PrefixHash)?.ToString() == prefix;
+    /// <summary>Returns the content as it may be sent after this prefix, or null if it must be left out.</summary>
+    private AIContent? GetReplayable(AIContent content, string prefix)
+    {
+        if (content is not TextReasoningContent reasoning)
+        {
+            return content;
+        }
+
+        if (!string.IsNullOrEmpty(reasoning.ProtectedData) && GetStamp(reasoning, PrefixHash) == prefix)
+        {
+            return reasoning;
+        }
+
+        return GetStamp(reasoning, OriginHash) == _originHash && PlainReasoning.GetField(reasoning) is { } field
+            ? PlainReasoning.Create(reasoning.Text, field)
+            : null;
+    }
+
+    private static string? GetStamp(TextReasoningContent reasoning, string key) =>
+        reasoning.AdditionalProperties?.GetValueOrDefault(key)?.ToString();
 
     private static void Append(IncrementalHash hash, AIContent content)
     {

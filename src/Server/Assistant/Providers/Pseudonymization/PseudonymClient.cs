@@ -8,8 +8,8 @@ using Microsoft.Extensions.AI;
 namespace Jarvis.Server.Assistant.Providers.Pseudonymization;
 
 /// <summary>
-/// Replaces names and addresses with aliases in requests, and restores them in answers and tool calls. Reasoning is
-/// sent back unchanged, because the provider signs it.
+/// Replaces names and addresses with aliases in requests, and restores them in answers and tool calls. Signed
+/// reasoning is sent back unchanged.
 /// </summary>
 internal sealed class PseudonymClient(IChatClient inner, string provider, PseudonymStore store) : StreamingClient(inner)
 {
@@ -121,9 +121,19 @@ internal sealed class PseudonymClient(IChatClient inner, string provider, Pseudo
                                 result.CallId,
                                 pseudonymizer.Pseudonymize(GetText(result) ?? "")
                             ),
+                            TextReasoningContent reasoning when PlainReasoning.GetField(reasoning) is not null =>
+                                Pseudonymize(pseudonymizer, reasoning),
                             _ => content,
                         }
                     ),
                 ]
             );
+
+    // Reasoning is stored with its aliases. They are restored first, because a name can be a part of an alias.
+    private static TextReasoningContent Pseudonymize(Pseudonymizer pseudonymizer, TextReasoningContent reasoning) =>
+        new(pseudonymizer.Pseudonymize(pseudonymizer.Restore(reasoning.Text)))
+        {
+            ProtectedData = reasoning.ProtectedData,
+            AdditionalProperties = reasoning.AdditionalProperties,
+        };
 }
