@@ -6,7 +6,7 @@ namespace Jarvis.Server.Assistant.Loop;
 
 /// <summary>A statement in an answer that an action was performed.</summary>
 /// <param name="Sentence">The sentence as it appears in the answer.</param>
-/// <param name="Clause">The clause that makes the claim.</param>
+/// <param name="Clause">The clause that makes the claim, without a final comparison or exception.</param>
 /// <param name="ToolPrefixes">Name prefixes of the tools or tool actions that could back the claim. Null matches any.</param>
 /// <param name="IsOnlyStarted">The claim says only that the action was started.</param>
 internal sealed record ActionClaim(
@@ -63,7 +63,7 @@ internal static partial class ClaimDetector
                 {
                     yield return new(
                         plain.Length > MaxQuoteLength ? plain[..MaxQuoteLength] : plain,
-                        clause,
+                        RemoveOtherResources(clause, match),
                         GetToolPrefixes(match),
                         match.Groups["begun"].Success
                     );
@@ -109,23 +109,48 @@ internal static partial class ClaimDetector
             ? match
             : null;
 
+    private static string RemoveOtherResources(string clause, Match claim) =>
+        ComparisonOrException().Match(clause, claim.Index + claim.Length) is { Success: true } tail
+            ? clause[..tail.Index]
+            : clause;
+
     private static IReadOnlyList<string>? GetToolPrefixes(Match match) =>
         ToolPrefixesByKind.FirstOrDefault(d => match.Groups[d.Kind].Success).Tools;
 
     private static readonly (string Kind, IReadOnlyList<string> Tools)[] ToolPrefixesByKind =
     [
         ("restart", ["restart", "reboot"]),
-        ("start", ["start", "resume", "restart", "reboot"]),
+        ("start", ["start", "resume", "restart", "reboot", "wake"]),
+        ("running", ["start", "resume", "restart", "reboot", "wake", "migrate", "evacuate", "return", "rollback"]),
         ("stop", ["stop", "shutdown", "suspend"]),
-        ("move", ["migrate", "evacuate", "return"]),
-        ("copy", ["clone"]),
+        ("move", ["migrate", "evacuate", "return", "move"]),
+        ("copy", ["clone", "copy", "transfer"]),
         ("snapshot", ["create_snapshot", "snapshot"]),
         ("backup", ["backup"]),
+        ("covered", ["backup", "add_to_backup", "create_backup", "update_backup", "include_disk"]),
         ("taken", ["create_snapshot", "snapshot", "backup"]),
-        ("back", ["rollback", "restore"]),
-        ("create", ["create", "clone", "restore", "backup", "snapshot"]),
-        ("delete", ["delete", "destroy", "remove", "wipe", "forget"]),
-        ("change", ["update", "resize", "install", "refresh", "unlock", "lock", "set", "enable", "disable"]),
+        ("back", ["rollback", "restore", "revert"]),
+        ("create", ["create", "clone", "restore", "backup", "snapshot", "add", "set_reminder"]),
+        ("delete", ["delete", "destroy", "remove", "wipe", "forget", "expire", "detach", "eject"]),
+        (
+            "change",
+            [
+                "update",
+                "resize",
+                "install",
+                "refresh",
+                "unlock",
+                "lock",
+                "set",
+                "enable",
+                "disable",
+                "upgrade",
+                "add",
+                "include",
+                "create_backup_job",
+            ]
+        ),
+        ("ran", [""]),
     ];
 
     /// <summary>
@@ -138,7 +163,7 @@ internal static partial class ClaimDetector
     );
 
     private const string PastActionPattern =
-        @"(?<action>(?:(?<begun>(?:started|begun|initiated|triggered|kicked off) (?:a|an"
+        @"\b(?<action>(?:(?<begun>(?:started|begun|initiated|triggered|kicked off) (?:a|an"
         + @"|the) (?:[\w-]+ )?(?:backup|snapshot|migration|move|clone|copy|restore|restart|reboot|shutdown"
         + @"|update|upgrade))"
         + @"|(?<restart>restarted|rebooted|power-cycled)|(?<start>started|booted|powered on|turned on"
@@ -151,11 +176,11 @@ internal static partial class ClaimDetector
         + @"|(?<back>rolled(?: [\w.-]+){0,3} back|reverted|restored)|(?<create>created)"
         + @"|(?<delete>deleted|removed|destroyed|wiped|erased)|(?<change>resized|enlarged|extended|increased"
         + @"|raised|lowered|changed|updated|upgraded|set|enabled|disabled|renamed|installed|unlocked|locked)"
-        + @"|(?<taken>taken)|(?<any>executed|ran|applied|cancelled|acknowledged|silenced|fixed))\b"
+        + @"|(?<taken>taken)|(?<ran>executed|ran)|(?<any>applied|cancelled|acknowledged|silenced|fixed))\b"
         // "I started by looking" and "I created a summary" do not describe changes.
         + @"(?! (?:by(?! (?:me|jarvis)\b)|with|looking|reading|checking|from|out|there|short|into|on to|before"
-        + @"|at the|my|nothing|none|get_\w+|(?:a|an|the|this) (?:[\w-]+ )?(?:summary|list|plan|table|overview"
-        + @"|draft|search|query|check|report|look))\b))";
+        + @"|at the|my|nothing|none|no(?= )|neither|zero|get_\w+|(?:a|an|the|this) (?:[\w-]+ )?(?:summary|list"
+        + @"|plan|table|overview|draft|search|query|check|report|look))\b))";
 
     private const string AdverbPattern =
         "now|just|already|also|then|successfully|safely|cleanly|gone ahead and|went ahead and";
@@ -187,15 +212,17 @@ internal static partial class ClaimDetector
     [GeneratedRegex(
         $@"\b(?:(?:has|have) (?:(?:{AdverbPattern}) )*been|was|were|got) (?:(?:now|just|successfully|safely"
             + $@"|cleanly) )*{PastActionPattern}|\b(?:is|are) (?:now )?(?:back )?(?<=now "
-            + $@"|back )(?:{PastActionPattern}|(?<action>(?<start>running|up|online)|(?<stop>down|off))\b)",
+            + $@"|back )(?:(?<action>(?<covered>backed up))|{PastActionPattern}"
+            + @"|(?<action>(?<running>running|up|online)|(?<stop>down|off))\b)",
         RegexOptions.IgnoreCase
     )]
     private static partial Regex PassiveAction();
 
-    // "Plex restarted successfully.", "Snapshot created."
+    // "Plex restarted successfully.", "Snapshot created.", but not the end of "Nothing was stopped, moved or deleted."
     [GeneratedRegex(
         $@"\bsuccessfully {PastActionPattern}|{PastActionPattern} (?:successfully|cleanly|as (?:you )?(?:asked"
-            + $@"|requested|wished))\b|^(?:[\w.-]+ ){{1,4}}(?<action>(?<restart>restarted|rebooted)|(?<move>migrated)"
+            + $@"|requested|wished))\b|^(?:[\w.-]+ ){{1,4}}(?<!\bn?or )"
+            + @"(?<action>(?<restart>restarted|rebooted)|(?<move>migrated)"
             + @"|(?<copy>cloned)|(?<create>created)|(?<delete>deleted|removed)|(?<back>restored|rolled back)"
             + @"|(?<taken>taken)|(?<change>resized|updated|installed|unlocked))[.!]*$",
         RegexOptions.IgnoreCase
@@ -204,12 +231,21 @@ internal static partial class ClaimDetector
 
     // Words before an action that negate it or make it conditional, future or hypothetical.
     [GeneratedRegex(
-        @"\b(?:not|never|nothing|nobody|none|no|cannot|\w+n['’]t|unable|failed|refused|denied|waits?|waiting"
-            + @"|awaiting|will|would|could|can(?! confirm)|should|may|might|must|to be|being|if|whether|when|once"
-            + @"|after|before|unless|until|as soon as|how|why|what|please|let me know)\b|['’](?:ll|d)\b",
+        @"^0\b|\b(?:not|never|neither|nor|zero|nothing|nobody|none|no|cannot|\w+n['’]t|unable|failed|refused"
+            + @"|denied|waits?|waiting|awaiting|will|would|could|can(?! confirm)|should|may|might|must|to be|being|if"
+            + @"|whether|when|once|after|before|unless|until|as soon as|how|why|what|please|let me know)\b"
+            + @"|['’](?:ll|d)\b",
         RegexOptions.IgnoreCase
     )]
     private static partial Regex NegationOrCondition();
+
+    // Introduces resources that were not acted on: "like pihole", "the same tags as pihole", "not nas".
+    [GeneratedRegex(
+        @"\b(?:(?:un)?like|to match|matching|(?:same|many|much)\b[\w ]*? as|as (?:on|in|for)|based on|similar to"
+            + @"|instead of|rather than|except|apart from|not|without|and (?:left|kept|skipped)|leaving)(?= )",
+        RegexOptions.IgnoreCase
+    )]
+    private static partial Regex ComparisonOrException();
 
     // An actor or source other than the assistant.
     [GeneratedRegex(

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Safety;
@@ -11,6 +12,11 @@ namespace Jarvis.Server.Assistant.Loop;
 /// <summary>Verifies a model's claims against receipts: the write calls that the safety gate actually ran.</summary>
 internal static class Receipts
 {
+    private static readonly SearchValues<string> Locations = SearchValues.Create(
+        [" in ", " inside ", " on ", " from "],
+        StringComparison.OrdinalIgnoreCase
+    );
+
     /// <summary>
     /// Returns the first sentence that claims an action for which this conversation has no receipt, or null.
     /// </summary>
@@ -27,8 +33,10 @@ internal static class Receipts
         }
 
         var receipts = answerBuilder
-            .Tools.Where(t => t is { Status: ToolStatus.Completed or ToolStatus.Running, Tier: > Tier.Green })
-            .Select(t => Receipt.FromCall(t.Name, t.Args) with { IsRunning = t.Status is ToolStatus.Running })
+            .Tools.Where(t =>
+                t is { Status: ToolStatus.Completed or ToolStatus.Running or ToolStatus.Failed, Tier: > Tier.Green }
+            )
+            .Select(t => Receipt.FromCall(t.Name, t.Args, t.Status!.Value))
             .Concat(GetEarlierReceipts(history))
             .ToList();
         var views = clusters.All.Select(c => c.Current.View).ToList();
@@ -50,39 +58,63 @@ internal static class Receipts
         var guests = mentions.Where(m => m.Guest is not null).ToList();
         if (guests.Count > 0)
         {
-            return guests.All(g =>
-                matching.Any(d =>
-                    d.Targets(g.Guest!.Name) || d.Targets(g.Guest.Vmid.ToString(CultureInfo.InvariantCulture))
-                )
-            );
+            return guests.All(mention => matching.Exists(receipt => ActsOn(receipt, mention.Guest!)))
+                || guests.Count == 1 && matching.Exists(receipt => NamesApp(claim, receipt));
         }
 
-        var nodesAndStorages = mentions.Where(m => m.Node is not null || m.Storage is not null).ToList();
-        return nodesAndStorages.Count > 0
-            ? nodesAndStorages.Any(p => matching.Any(d => d.Targets(p.Called)))
-            : matching.Count > 0;
+        // The calls on a guest's disks and snapshots do not name their storage.
+        var places = mentions
+            .Where(m => m.Node is not null || m.Storage is not null)
+            .Where(m => !IsLocation(claim, m) || matching.Exists(receipt => receipt.NamesStorage))
+            .ToList();
+        return places.Count > 0 ? places.Any(p => matching.Any(d => d.Targets(p.Called))) : matching.Count > 0;
     }
 
+    // An app is often named after its guest, as in paperless-webserver.
+    private static bool ActsOn(Receipt receipt, GuestView guest) =>
+        receipt.Targets(guest.Name)
+        || receipt.Targets(guest.Vmid.ToString(CultureInfo.InvariantCulture))
+        || receipt.App?.Split('-', '_')[0].Equals(guest.Name, StringComparison.OrdinalIgnoreCase) is true;
+
+    /// <summary>Whether the claim names the call's app followed by its guest, which the call need not name.</summary>
+    private static bool NamesApp(ActionClaim claim, Receipt receipt) =>
+        receipt.App is { } app
+        && claim.Clause.IndexOf(app, StringComparison.OrdinalIgnoreCase) is >= 0 and var index
+        && claim.Clause.AsSpan(index).ContainsAny(Locations);
+
+    private static bool IsLocation(ActionClaim claim, Mention mention) =>
+        mention.Storage is not null
+        && claim.Clause.IndexOf($" {mention.Called}", StringComparison.OrdinalIgnoreCase) is >= 0 and var index
+        && claim.Clause.AsSpan(0, index + 1).ContainsAny(Locations);
+
     /// <summary>Returns the completed write calls of earlier answers, including approved ones.</summary>
-    private static IEnumerable<Receipt> GetEarlierReceipts(IReadOnlyList<ChatMessage> history)
+    internal static IEnumerable<Receipt> GetEarlierReceipts(IReadOnlyList<ChatMessage> history)
     {
         var completed = history
             .Select(m => m.AdditionalProperties?.GetValueOrDefault(CompletedWritesKey)?.ToString())
             .OfType<string>()
             .SelectMany(ids => ids.Split(' '))
             .ToHashSet(StringComparer.Ordinal);
-        var approved = history
-            .Select(m => m.AdditionalProperties?.GetValueOrDefault(ApprovedWriteKey)?.ToString())
-            .OfType<string>()
-            .Select(a => a.Split(' ', 2))
-            .Select(a => Receipt.FromCall(a[0], JsonElement.Parse(a[1])));
+        var outcomes = ReadOutcomes(history, ApprovedWriteKey, ToolStatus.Completed)
+            .Concat(ReadOutcomes(history, FailedWriteKey, ToolStatus.Failed));
         return history
             .SelectMany(m => m.Contents)
             .OfType<FunctionCallContent>()
             .Where(c => completed.Contains(c.CallId))
             .Select(c => Receipt.FromCall(c.Name, AgentLoop.GetDisplayArguments(c)))
-            .Concat(approved);
+            .Concat(outcomes);
     }
+
+    private static IEnumerable<Receipt> ReadOutcomes(
+        IReadOnlyList<ChatMessage> history,
+        string key,
+        ToolStatus status
+    ) =>
+        history
+            .Select(m => m.AdditionalProperties?.GetValueOrDefault(key)?.ToString())
+            .OfType<string>()
+            .Select(marker => marker.Split(' ', 2))
+            .Select(parts => Receipt.FromCall(parts[0], JsonElement.Parse(parts[1]), status));
 
     /// <summary>
     /// The key under which an outcome message stores the tool and arguments of an approved call that completed.
@@ -92,6 +124,12 @@ internal static class Receipts
     public static AdditionalPropertiesDictionary CreateApprovedMarker(string tool, JsonElement args) =>
         new() { [ApprovedWriteKey] = $"{tool} {args.GetRawText()}" };
 
+    private const string FailedWriteKey = "failed_write";
+
+    /// <summary>Marks the outcome message of a failed call, which can have performed steps such as a rollback.</summary>
+    public static AdditionalPropertiesDictionary CreateFailedMarker(string tool, JsonElement args) =>
+        new() { [FailedWriteKey] = $"{tool} {args.GetRawText()}" };
+
     /// <summary>
     /// The key under which a result or outcome message stores the space-separated ids of completed write calls.
     /// </summary>
@@ -99,65 +137,4 @@ internal static class Receipts
 
     public static AdditionalPropertiesDictionary? CreateCompletedMarker(IEnumerable<string> callIds) =>
         string.Join(' ', callIds) is { Length: > 0 } ids ? new() { [CompletedWritesKey] = ids } : null;
-}
-
-/// <summary>A write call: its tool and action names, and all of its argument values.</summary>
-internal sealed record Receipt(IReadOnlyList<string> Names, IReadOnlySet<string> Values)
-{
-    /// <summary>Whether the call is still running.</summary>
-    public bool IsRunning { get; init; }
-
-    public static Receipt FromCall(string tool, JsonElement args)
-    {
-        var names = new List<string> { tool };
-        var values = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
-        Add(args);
-        return new(names, values);
-
-        void Add(JsonElement element)
-        {
-            switch (element.ValueKind)
-            {
-                case JsonValueKind.Object:
-                    foreach (var property in element.EnumerateObject())
-                    {
-                        if (property.Name is "tool" or "action" && property.Value.ValueKind is JsonValueKind.String)
-                        {
-                            names.Add(property.Value.GetString()!);
-                        }
-
-                        Add(property.Value);
-                    }
-
-                    break;
-                case JsonValueKind.Array:
-                    foreach (var item in element.EnumerateArray())
-                    {
-                        Add(item);
-                    }
-                    break;
-                case JsonValueKind.String:
-                    values.Add(element.GetString()!);
-                    break;
-                case JsonValueKind.Number:
-                    values.Add(element.GetRawText());
-                    break;
-            }
-        }
-    }
-
-    /// <summary>Whether the call could have performed the action. A shell command matches any action.</summary>
-    public bool MatchesAction(IReadOnlyList<string>? toolPrefixes) =>
-        toolPrefixes is null
-        || Names.Any(n =>
-            n.StartsWith("execute_", StringComparison.Ordinal)
-            || toolPrefixes.Any(d => n.StartsWith(d, StringComparison.Ordinal))
-        );
-
-    /// <summary>
-    /// Whether the call targets this resource. Bulk tools match any name, because their arguments do not list the
-    /// guests.
-    /// </summary>
-    public bool Targets(string name) =>
-        Values.Contains(name) || Names.Any(n => n is "bulk_guests" or "evacuate_node" or "return_guests");
 }

@@ -1,6 +1,8 @@
 using System.Text.Json;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Server.Tests.Assistant.Providers;
+using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Tests.Assistant.Loop;
 
@@ -118,6 +120,73 @@ public sealed class ClaimDetectorTests(ITestOutputHelper output)
             verifies,
             IsVerified(Assert.Single(ClaimDetector.FindClaims("I have stopped plex.")), (tool, args))
         );
+
+    [Theory]
+    [InlineData(
+        "I created jellyfin like pihole and started it.",
+        "create_container",
+        """{"name":"jellyfin","start":true}""",
+        true
+    )]
+    [InlineData(
+        "I created jellyfin and started it.",
+        "create_container",
+        """{"name":"jellyfin","start":false}""",
+        false
+    )]
+    [InlineData("I set the same tags as pihole.", "update_guest", """{"guest":104}""", true)]
+    [InlineData("I took a snapshot of nas and updated it.", "safe_update_guest", """{"guest":102}""", true)]
+    [InlineData("I rolled nas back.", "safe_update_guest", """{"guest":102,"rollback":true}""", false)]
+    [InlineData("I updated web and db.", "safe_update_guest", """{"selector":{"tag":"prod"}}""", true)]
+    [InlineData("I updated web and db.", "safe_update_guest", """{"selector":{"names":["web"]}}""", false)]
+    [InlineData("I upgraded plex.", "upgrade_container", """{"guest":103}""", true)]
+    [InlineData("pve2 was updated and rebooted.", "rolling_update", "{}", true)]
+    [InlineData("I rebooted pve2.", "upgrade_node", """{"node":"pve2","reboot_if_needed":true}""", true)]
+    [InlineData("I rebooted pve2.", "upgrade_node", """{"node":"pve2"}""", false)]
+    [InlineData("I installed the updates on pve2.", "upgrade_node", """{"node":"pve1"}""", false)]
+    [InlineData("Plex is now running on pve1.", "evacuate_node", """{"node":"pve2"}""", true)]
+    [InlineData("Nas is now backed up every night.", "add_to_backup_job", """{"job":"j","guests":[102]}""", true)]
+    [InlineData("I backed up nas.", "add_to_backup_job", """{"job":"j","guests":[102]}""", false)]
+    [InlineData("I restarted immich in nas.", "restart_app", """{"app":"immich"}""", true)]
+    [InlineData("I restarted plex.", "restart_app", """{"app":"plex-server"}""", true)]
+    [InlineData("I restarted plex.", "restart_app", """{"app":"immich"}""", false)]
+    [InlineData("I deleted two snapshots on local-zfs.", "delete_snapshot", """{"guest":102,"name":"old"}""", true)]
+    [InlineData("I deleted the storage tank.", "delete_snapshot", """{"guest":102,"name":"old"}""", false)]
+    [InlineData("I deleted a backup of nas.", "delete_backup", """{"volume":"pbs:backup/vm/102/2026-01-01"}""", true)]
+    [InlineData("I deleted a backup from tank.", "delete_backup", """{"volume":"pbs:backup/vm/102/2026"}""", false)]
+    [InlineData("I ran df in nas.", "inspect_guest", """{"guest":102,"command":"df"}""", true)]
+    [InlineData("I fixed nas.", "inspect_guest", """{"guest":102,"command":"df"}""", false)]
+    [InlineData("I rebooted pve1.", "execute_ssh", """{"node":"pve1","command":"uptime"}""", false)]
+    public void A_summary_is_verified_by_the_steps_of_a_call_that_was_approved_in_an_earlier_turn(
+        string summary,
+        string tool,
+        string args,
+        bool verifies
+    ) =>
+        Assert.Equal(
+            verifies,
+            IsVerifiedByOutcome(summary, Receipts.CreateApprovedMarker(tool, JsonElement.Parse(args)))
+        );
+
+    [Theory]
+    [InlineData("safe_update_guest", "I took a snapshot of nas. The update broke it, so nas was rolled back.", true)]
+    [InlineData("safe_update_guest", "I updated nas.", false)]
+    [InlineData("safe_update_guest", "Done.", false)]
+    [InlineData("rollback_snapshot", "Nas was rolled back.", false)]
+    public void A_failed_call_verifies_only_the_steps_that_undo_it(string tool, string summary, bool verifies) =>
+        Assert.Equal(
+            verifies,
+            IsVerifiedByOutcome(summary, Receipts.CreateFailedMarker(tool, JsonElement.Parse("""{"guest":102}""")))
+        );
+
+    private static bool IsVerifiedByOutcome(string summary, AdditionalPropertiesDictionary marker)
+    {
+        var history = WireFormatTests.RoundTrip([new(ChatRole.User, "outcome") { AdditionalProperties = marker }]);
+        var receipts = Receipts.GetEarlierReceipts(history).ToList();
+        var claims = ClaimDetector.FindClaims(summary).ToList();
+        Assert.NotEmpty(claims);
+        return claims.TrueForAll(claim => Receipts.IsVerified(claim, receipts, Lab.Clusters));
+    }
 
     private static bool IsVerified(ActionClaim claim, (string Tool, string Args) call) =>
         Receipts.IsVerified(claim, [Receipt.FromCall(call.Tool, JsonElement.Parse(call.Args))], Lab.Clusters);
