@@ -1,7 +1,5 @@
 using System.Data.Common;
-using System.Globalization;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Intents.Responses;
@@ -21,18 +19,6 @@ internal sealed partial class ActionHistoryRecorder(
     ILogger<ActionHistoryRecorder> log
 )
 {
-    private static readonly string[] NameArguments =
-    [
-        "guest",
-        "node",
-        "target_node",
-        "storage",
-        "disk",
-        "add_gib",
-        "action",
-        "door",
-    ];
-
     /// <summary>Records the write calls that have finished.</summary>
     public async Task RecordAsync(string userName, IReadOnlyList<ChatToolLine> calls)
     {
@@ -40,20 +26,26 @@ internal sealed partial class ActionHistoryRecorder(
         {
             if (call.Status is { } status)
             {
-                await RecordAsync(userName, call.Name, call.Args, status, call.Verification);
+                await RecordAsync(userName, call.Name, call.Args, status, call.Verification, call.AuditId);
             }
         }
     }
 
+    /// <summary>Records a call. A later outcome with the same audit ID replaces the earlier one.</summary>
     public async Task RecordAsync(
         string userName,
         string tool,
         JsonElement args,
         ToolStatus status,
-        VerificationState? verification
+        VerificationState? verification,
+        string? auditId = null
     )
     {
-        if (kernel.Invoker.Catalogue.Find(tool) is not { Tier: > Tier.Green } || tool is "remember" or "forget")
+        if (
+            kernel.Invoker.Catalogue.Find(tool) is not { Tier: > Tier.Green } definition
+            || definition.ReadBack?.Kind is ReadBackKind.ChangesNothing
+            || tool is "remember" or "forget"
+        )
         {
             return;
         }
@@ -65,6 +57,7 @@ internal sealed partial class ActionHistoryRecorder(
 
         var statusText = status switch
         {
+            ToolStatus.Completed when HasCommandFailed(tool, auditId) => "failed",
             ToolStatus.Completed when verification is VerificationState.NotConfirmed => "not confirmed",
             ToolStatus.Completed => "done",
             ToolStatus.Failed => "failed",
@@ -81,7 +74,10 @@ internal sealed partial class ActionHistoryRecorder(
                         MemoryTier.Episodic
                     ),
                     "Done in a conversation"
-                ),
+                )
+                {
+                    ReplacementKey = string.IsNullOrEmpty(auditId) ? null : $"run:{auditId}",
+                },
                 CancellationToken.None
             );
         }
@@ -105,64 +101,18 @@ internal sealed partial class ActionHistoryRecorder(
     }
 
     /// <summary>Describes a call as a verb phrase that contains only names.</summary>
-    public string Describe(string tool, JsonElement args)
-    {
-        var names = GetNames(args);
-        if (names.Count == 0)
-        {
-            return tool.Replace('_', ' ');
-        }
-
-        return CreatePhrase(tool, args, names)?.Imperative
-            ?? $"{tool.Replace('_', ' ')} ({string.Join(", ", names.Select(n => n.Value))})";
-    }
+    public string Describe(string tool, JsonElement args) => CreateDescriber().Describe(tool, args);
 
     /// <summary>Describes a completed call in the past tense: "Backed up cache (103)". Null if it has no phrase.</summary>
-    public string? DescribeCompleted(string tool, JsonElement args)
-    {
-        var names = GetNames(args);
-        // "Stopped guests" would not say which guests.
-        return names.Count > 0 && tool is not "bulk_guests" && CreatePhrase(tool, args, names) is { } phrase
-            ? DisplayFormat.Capitalize(phrase.Past)
-            : null;
-    }
+    public string? DescribeCompleted(string tool, JsonElement args) => CreateDescriber().DescribeCompleted(tool, args);
 
-    private static ActionPhrase? CreatePhrase(string tool, JsonElement args, JsonObject names) =>
-        tool switch
-        {
-            "update_guest" => new("change", $"settings of {names["guest"]}"),
-            "create_snapshot" => new("create", $"a snapshot of {names["guest"]}"),
-            "rollback_snapshot" => new("roll back", $"{names["guest"]} to a snapshot"),
-            "delete_snapshot" => new("delete", $"a snapshot of {names["guest"]}"),
-            "restart_service" => new("restart", $"{args.ReadString("service")} on {names["node"]}"),
-            "clone_guest" => new("clone", $"{names["guest"]}"),
-            _ => ActionPhrase.Create(new(tool, names)),
-        };
+    private CallDescriber CreateDescriber() => new([.. clusters.All.Select(cluster => cluster.Current.View)]);
 
-    private JsonObject GetNames(JsonElement args)
-    {
-        var names = new JsonObject();
-        foreach (var name in NameArguments)
-        {
-            if (
-                args.ValueKind is JsonValueKind.Object
-                && args.TryGetProperty(name, out var value)
-                && value.ValueKind is JsonValueKind.String or JsonValueKind.Number
-            )
-            {
-                names[name] = name is "guest" ? FormatGuest(value.ToString()) : value.ToString();
-            }
-        }
-
-        return names;
-    }
-
-    // Users know guests by name rather than by VMID.
-    private string FormatGuest(string nameOrId) =>
-        int.TryParse(nameOrId, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
-        && clusters.All.Select(c => c.Current.Guest(vmid)).FirstOrDefault(g => g is not null) is { } guest
-            ? ResourceRef.FormatGuest(guest.Name, vmid)
-            : nameOrId;
+    // The call of a command completes whatever its exit code is.
+    private bool HasCommandFailed(string tool, string? auditId) =>
+        auditId is not null
+        && kernel.Invoker.Find(auditId) is { } outcome
+        && ToolCommandResult.FromAnswer(ToolAnswer.FromOutcome(outcome, tool, null))?.Failure is not null;
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot save a memory of the {Tool} call: {Reason}")]
     private partial void LogRecordFailed(string tool, string reason);

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Providers.Middleware;
@@ -208,6 +209,28 @@ public sealed class MemoryChatTests
         );
         Assert.Equal("Start spare: done.", row.GetProperty("text").GetString());
         Assert.False(row.GetProperty("tainted").GetBoolean());
+    }
+
+    [Fact]
+    public async Task Each_run_is_remembered_once_with_its_target_and_latest_outcome()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var recorder = rig.Tools.Cluster.Server.Services.GetRequiredService<ActionHistoryRecorder>();
+        var args = JsonElement.Parse("""{"job":"nightly","guests":[105]}""");
+
+        await recorder.RecordAsync("admin", "add_to_backup_job", args, ToolStatus.Failed, null, "first");
+        await recorder.RecordAsync("admin", "add_to_backup_job", args, ToolStatus.Unknown, null, "second");
+        await recorder.RecordAsync("admin", "add_to_backup_job", args, ToolStatus.Completed, null, "second");
+        await recorder.RecordAsync("admin", "inspect_guest", args, ToolStatus.Completed, null, "third");
+
+        Assert.Equal(
+            ["Add spare (105) to the backup job: done.", "Add spare (105) to the backup job: failed."],
+            (await rig.Tools.Cluster.RequestAsync("/api/memory?tier=episodic"))
+                .GetProperty("items")
+                .EnumerateArray()
+                .Where(item => item.GetProperty("source").GetString() != IncidentMemoryWorker.Source)
+                .Select(item => item.GetProperty("text").GetString())
+        );
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
@@ -79,10 +80,14 @@ internal sealed record ActionPhrase(string Verb, string Rest)
             "remove_node" => new("remove", $"node {node}"),
             "delete_storage" => new("delete", $"storage {GetArgument("storage")}"),
             "unlock_guest" => new("unlock", guest),
-            "set_reminder" when GetArgument("at") is { Length: >= 16 } time => new(
+            "set_reminder" when Moment.TryParse(GetArgument("at"), out var due) => new(
                 "set",
-                $"a reminder for {time[..10]} at {time[11..16]} UTC"
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"a reminder for {due.At.UtcDateTime:yyyy-MM-dd 'at' HH:mm} UTC"
+                )
             ),
+            "set_reminder" => new("set", "a reminder"),
             "remember" => new("remember", $"“{GetArgument("text").TrimEnd('.')}”"),
             "forget" => new(GetArgument("undo") is "true" ? "restore" : "forget", $"memory {GetArgument("id")}"),
             "lock_door" => new("lock", $"the {GetArgument("door")}"),
@@ -173,7 +178,7 @@ internal sealed record ActionPhrase(string Verb, string Rest)
         static (long Amount, string Unit) ToUnit(long mib) => mib % 1024 == 0 ? (mib / 1024, "GiB") : (mib, "MiB");
     }
 
-    private static string DescribeSelector(JsonNode? selector) =>
+    public static string DescribeSelector(JsonNode? selector) =>
         selector?.AsObject().FirstOrDefault() switch
         {
             { Key: "node", Value: { } node } => $"all guests on {node}",
