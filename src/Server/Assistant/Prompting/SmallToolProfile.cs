@@ -15,6 +15,8 @@ namespace Jarvis.Server.Assistant.Prompting;
 /// and shown under that tool's name.</summary>
 internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters clusters)
 {
+    private const int MaxOptionalArguments = 5;
+
     private static readonly FrozenDictionary<string, (string Guest, string Node, string Storage)> Aspects =
         new Dictionary<string, (string, string, string)>
         {
@@ -29,72 +31,63 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
             ["tasks"] = ("get_recent_tasks", "get_recent_tasks", ""),
         }.ToFrozenDictionary(StringComparer.Ordinal);
 
-    /// <summary>Optional arguments that the list of write tools has no room for. A call can still use them.</summary>
-    private static readonly string[] UnlistedArguments =
+    /// <summary>The most useful reads that the generic tools do not cover.</summary>
+    private static readonly string[] ListedReads =
     [
-        "cluster",
-        "delete_snapshot",
-        "delete_snapshots",
-        "reboot",
-        "security_only",
-        "skip_failed_repositories",
-        "target_storage",
-        "agent",
-        "boot_order",
-        "cpu_type",
-        "kvm",
-        "os_type",
-        "scsi_controller",
-        "shutdown_timeout_s",
-        "start_order",
-        "startup_delay_s",
-        "boot_position",
-        "driver_iso",
-        "virtio_drivers",
-        "apt_only",
-        "backup_fallback",
-        "backup_storage",
-        "community_script",
-        "compose",
-        "packages",
-        "scheduled_comparison",
-        "scheduled_rollback",
+        "get_problems",
+        "diagnose",
+        "investigate",
+        "get_apps",
+        "get_app_logs",
+        "inspect_guest",
+        "get_vms",
+        "get_containers",
+        "get_storage",
+        "get_storage_usage",
+        "get_backup_coverage",
+        "get_backup_jobs",
+        "get_pending_updates",
+        "get_task_log",
+        "get_capacity",
+        "get_rightsizing",
     ];
 
-    /// <summary>Less common tools that the list has no room for either. A model can still find and run them.</summary>
-    private static readonly string[] UnlistedTools =
+    /// <summary>The most common changes. A model can find and run all others.</summary>
+    private static readonly string[] ListedChanges =
     [
-        "add_device",
-        "add_to_ha",
-        "attach_disk",
-        "convert_to_template",
-        "create_replication_job",
-        "detach_disk",
-        "eject_iso",
-        "insert_iso",
-        "move_disk",
-        "refresh_vm_updates",
-        "remove_device",
-        "remove_from_ha",
+        "start_vm",
+        "start_container",
+        "shutdown_vm",
+        "shutdown_container",
+        "stop_vm",
+        "stop_container",
+        "restart_vm",
+        "restart_container",
         "restart_app",
-        "run_power_plan",
-        "shutdown_cluster",
-        "shutdown_node",
-        "start_cluster",
-        "restore_deleted_guest",
-        "revert_pending_changes",
-        "run_replication",
-        "set_container_features",
-        "set_firmware",
-        "update_disk",
-        "upload_iso",
+        "restart_service",
+        "update_guest",
+        "resize_disk",
+        "unlock_guest",
+        "create_snapshot",
+        "rollback_snapshot",
+        "delete_snapshot",
+        "backup_guest",
+        "add_to_backup_job",
+        "migrate_guest",
+        "evacuate_node",
+        "safe_update_guest",
+        "upgrade_node",
+        "install_package",
+        "reboot_node",
+        "remember",
+        "set_reminder",
     ];
 
     private readonly Lazy<IReadOnlyList<AITool>> _all = new(() =>
         [
             new DispatchDeclaration(
                 "act",
-                $"Runs a tool. Write tools (* is required): {DescribeWriteTools(kernel.Invoker.Catalogue)}",
+                DescribeTools(kernel.Invoker.Catalogue),
                 JsonElement.Parse(
                     """{"type":"object","properties":{"tool":{"type":"string"},"args":"""
                         + """{"type":"object","additionalProperties":true}},"required":["tool","args"]}"""
@@ -208,29 +201,30 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
             );
     }
 
-    private static string DescribeWriteTools(ToolCatalogue catalog) =>
+    internal static string DescribeTools(ToolCatalogue catalog) =>
+        $"Runs a tool (* is required). Reads: {DescribeTools(catalog, ListedReads)}. "
+        + $"Changes: {DescribeTools(catalog, ListedChanges)}. {ToolFinder.Name} finds many more.";
+
+    private static string DescribeTools(ToolCatalogue catalog, string[] names) =>
         string.Join(
             "; ",
-            from tool in catalog.Tools
-            where tool.Tier is > Tier.Green and < Tier.Black
-            where !tool.UserOnly && !UnlistedTools.Contains(tool.Name)
-            orderby tool.Name
-            select $"{tool.Name}({DescribeParameters(tool.Schema)})"
+            names.Select(catalog.Find).OfType<Tool>().Select(tool => $"{tool.Name}({DescribeParameters(tool.Schema)})")
         );
 
+    /// <summary>Lists every required argument, and the first optional ones. A call can still use the others.</summary>
     private static string DescribeParameters(JsonElement schema)
     {
         var required = schema.TryGetProperty("required", out var all)
-            ? all.EnumerateArray().Select(r => r.GetString()).ToHashSet()
+            ? all.EnumerateArray().Select(name => name.GetString()!).ToList()
             : [];
-        return string.Join(
-            ", ",
-            schema
-                .GetProperty("properties")
-                .EnumerateObject()
-                .Where(p => !UnlistedArguments.Contains(p.Name))
-                .Select(p => required.Contains(p.Name) ? p.Name + "*" : p.Name)
-        );
+        var optional = schema
+            .GetProperty("properties")
+            .EnumerateObject()
+            .Select(property => property.Name)
+            .Where(name => name is not "cluster" && !required.Contains(name))
+            .ToList();
+        var shown = required.Select(name => $"{name}*").Concat(optional.Take(MaxOptionalArguments));
+        return string.Join(", ", optional.Count > MaxOptionalArguments ? shown.Append("…") : shown);
     }
 
     private static AIFunctionDeclaration Declare(string name, string description, string schema) =>

@@ -21,17 +21,26 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
 
     private const double MaxContextShare = 0.35;
 
-    private readonly Lazy<IReadOnlyList<AITool>> _all = new(() => Create(kernel.Invoker.Catalogue));
+    private readonly Lazy<Profile> _standard = new(() => new(Create(kernel.Invoker.Catalogue)));
+    private readonly Lazy<Profile> _extended = new(() => new(Create(kernel.Invoker.Catalogue, withJobTools: true)));
 
-    private int _tokens;
+    private sealed record Profile(IReadOnlyList<AITool> Tools)
+    {
+        private readonly int _tokens = ContextBudget.EstimateTokens(Tools);
 
-    /// <summary>Each adds about 170 tokens to every request. Tests keep the first request below 8,000.</summary>
+        public bool Fits(ModelCard card) => _tokens <= card.ContextTokens * MaxContextShare;
+    }
+
+    /// <summary>Each adds about 140 tokens to every request. Tests keep the first request below 8,000.</summary>
     internal static FrozenSet<string> CommonTools { get; } =
         FrozenSet.Create(
             StringComparer.Ordinal,
             "backup_guest",
             "create_snapshot",
+            "diagnose",
             "find_resource",
+            "get_app_logs",
+            "get_apps",
             "get_backups",
             "get_cluster_status",
             "get_containers",
@@ -45,6 +54,7 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
             "get_snapshots",
             "get_storage",
             "get_vms",
+            "investigate",
             "remember",
             "restart_container",
             "restart_vm",
@@ -54,6 +64,22 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
             "start_vm",
             "stop_container",
             "stop_vm"
+        );
+
+    /// <summary>The tools that jobs of several steps need most. Declaring one saves a request for looking it up.</summary>
+    internal static FrozenSet<string> JobTools { get; } =
+        FrozenSet.Create(
+            StringComparer.Ordinal,
+            "add_to_backup_job",
+            "get_backup_coverage",
+            "get_backup_jobs",
+            "get_guest_backups",
+            "get_pending_updates",
+            "get_rightsizing",
+            "get_storage_usage",
+            "inspect_guest",
+            "restart_app",
+            "update_guest"
         );
 
     internal static AITool ReadMoreDeclaration { get; } =
@@ -66,10 +92,7 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
             )
         );
 
-    /// <summary>The standard profile, sorted by name.</summary>
-    public IReadOnlyList<AITool> All => _all.Value;
-
-    /// <summary>The standard profile, or the small one if the standard one would crowd the model's context.</summary>
+    /// <summary>The largest profile that does not crowd the model's context, sorted by name.</summary>
     public IReadOnlyList<AITool> GetForModel(ModelCard? card)
     {
         if (card is not { CallsTools: true })
@@ -77,34 +100,28 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
             return [];
         }
 
-        if (_tokens == 0)
+        if (_extended.Value.Fits(card))
         {
-            _tokens = ContextBudget.EstimateTokens(All);
+            return _extended.Value.Tools;
         }
 
-        return _tokens > card.ContextTokens * MaxContextShare ? smallProfile.All : All;
+        return _standard.Value.Fits(card) ? _standard.Value.Tools : smallProfile.All;
     }
 
     /// <summary>Models are not told about tools that they can never run.</summary>
     internal static bool IsOffered(Tool? tool) => tool is { Tier: < Tier.Black, UserOnly: false, PowerPlanOnly: false };
 
-    internal static AIFunctionDeclaration Declare(Tool tool) =>
-        AIFunctionFactory.CreateDeclaration(
-            tool.Name,
-            $"[{tool.Tier.ToString().ToUpperInvariant()}] {tool.Description}",
-            PublishedSchema.Create(tool.Schema)
-        );
+    internal static AIFunctionDeclaration Declare(Tool tool) => Declare(tool, PublishedSchema.Create(tool.Schema));
 
-    internal static IReadOnlyList<AITool> Create(ToolCatalogue catalog)
+    internal static IReadOnlyList<AITool> Create(ToolCatalogue catalog, bool withJobTools = false)
     {
-        var offered = catalog.Tools.Where(IsOffered).ToList();
-        var otherNames = offered
-            .Select(tool => tool.Name)
-            .Where(name => !CommonTools.Contains(name))
-            .Order(StringComparer.Ordinal);
+        var isDeclared = catalog
+            .Tools.Where(IsOffered)
+            .ToLookup(tool => CommonTools.Contains(tool.Name) || withJobTools && JobTools.Contains(tool.Name));
+        var otherNames = isDeclared[false].Select(tool => tool.Name).Order(StringComparer.Ordinal);
         List<AITool> declarations =
         [
-            .. offered.Where(tool => CommonTools.Contains(tool.Name)).Select(Declare),
+            .. isDeclared[true].Select(tool => Declare(tool, CompactSchema.Create(tool.Schema))),
             ToolFinder.Declare($"Run them with {CallTool}. The other tools are: {string.Join(", ", otherNames)}."),
             new DispatchDeclaration(
                 CallTool,
@@ -119,4 +136,11 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
         ];
         return [.. declarations.OrderBy(tool => tool.Name, StringComparer.Ordinal)];
     }
+
+    private static AIFunctionDeclaration Declare(Tool tool, JsonElement schema) =>
+        AIFunctionFactory.CreateDeclaration(
+            tool.Name,
+            $"[{tool.Tier.ToString().ToUpperInvariant()}] {tool.Description}",
+            schema
+        );
 }

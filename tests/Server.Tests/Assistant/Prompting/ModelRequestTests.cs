@@ -101,7 +101,10 @@ public sealed partial class ModelRequestTests
             )
         );
         Assert.All(bodies, a => Assert.Equal(2, a.ToJsonString().Split("# Current state").Length));
-        Assert.Equal(ToolDeclarations.CommonTools.Count + 3, bodies[0]["tools"]!.AsArray().Count);
+        Assert.Equal(
+            ToolDeclarations.CommonTools.Count + ToolDeclarations.JobTools.Count + 3,
+            bodies[0]["tools"]!.AsArray().Count
+        );
         Assert.All(rig.Llm.Requests, s => Assert.DoesNotContain(FakeLlm.Key, s.Text, StringComparison.Ordinal));
     }
 

@@ -36,10 +36,59 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
     public void The_standard_profile_fits_a_context_of_16384_tokens() =>
         Assert.InRange(ContextBudget.EstimateTokens(ToolDeclarations.Create(Catalogue)), 1, 16_384 * 35 / 100);
 
+    /// <summary>A real tokenizer counts about a tenth less, so the first request stays below 8,000 tokens.</summary>
     [Fact]
-    public void Every_tool_is_either_declared_or_listed_by_name()
+    public void The_extended_profile_fits_a_context_of_22000_tokens() =>
+        Assert.InRange(
+            ContextBudget.EstimateTokens(ToolDeclarations.Create(Catalogue, withJobTools: true)),
+            1,
+            22_000 * 35 / 100
+        );
+
+    [Fact]
+    public void Every_tool_that_the_rules_name_is_declared()
     {
-        var declarations = ToolDeclarations.Create(Catalogue);
+        var rules = SystemPromptBuilder.Build([], DateTimeOffset.UnixEpoch, null, null).Rules;
+        var named = Offered
+            .Select(tool => tool.Name)
+            .Where(name => rules.Contains($"`{name}`", StringComparison.Ordinal));
+
+        Assert.Superset(named.ToHashSet(), ToolDeclarations.Create(Catalogue).Select(tool => tool.Name).ToHashSet());
+        Assert.Contains("investigate", named);
+    }
+
+    [Fact]
+    public void A_declared_schema_keeps_its_arguments_without_spelling_rules() =>
+        Assert.Equal(
+            """{"type":"object","properties":{"guest":{"description":"VMID or exact guest name","anyOf":"""
+                + """[{"type":"integer"},{"type":"string"}]},"cluster":{"type":"string"}},"required":["guest"],"additionalProperties":false}""",
+            CompactSchema.Create(Catalogue.Find("start_vm")!.Schema).GetRawText()
+        );
+
+    [Fact]
+    public void The_small_profile_lists_reads_first_and_every_required_argument()
+    {
+        var text = SmallToolProfile.DescribeTools(Catalogue);
+        var listed = Offered.Where(tool => text.Contains($" {tool.Name}(", StringComparison.Ordinal)).ToList();
+
+        Assert.Contains("Reads: get_problems(); ", text, StringComparison.Ordinal);
+        Assert.Contains(" get_apps(app, guest", text, StringComparison.Ordinal);
+        Assert.Contains(" install_package(node*, packages*)", text, StringComparison.Ordinal);
+        Assert.All(listed, tool =>
+        {
+            var arguments = text.Split($" {tool.Name}(")[1].Split(')')[0].Split(", ");
+            Assert.All(tool.Schema.GetProperty("required").EnumerateArray(), name =>
+                Assert.Contains($"{name}*", arguments)
+            );
+        });
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Every_tool_is_either_declared_or_listed_by_name(bool withJobTools)
+    {
+        var declarations = ToolDeclarations.Create(Catalogue, withJobTools);
         var listed = declarations.Single(tool => tool.Name == "find_tools").Description.Split(": ")[^1];
 
         var known = declarations.Select(tool => tool.Name).Concat(listed.TrimEnd('.').Split(", "));
@@ -48,7 +97,9 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
             Offered.Select(tool => tool.Name).Concat(["call_tool", "find_tools", "read_more"]).Order(),
             known.Order()
         );
-        Assert.All(ToolDeclarations.CommonTools, name => Assert.NotNull(Catalogue.Find(name)));
+        Assert.All(ToolDeclarations.CommonTools.Concat(ToolDeclarations.JobTools), name =>
+            Assert.NotNull(Catalogue.Find(name))
+        );
     }
 
     [Fact]
