@@ -7,7 +7,6 @@ using Jarvis.Server.Assistant.Loop;
 namespace Jarvis.Server.Assistant;
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
-[JsonSerializable(typeof(AwaitingApprovalResult))]
 [JsonSerializable(typeof(TurnEvent))]
 [JsonSerializable(typeof(ChatDetails))]
 [JsonSerializable(typeof(RunEvent))]

@@ -1,8 +1,8 @@
-using System.Text;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Assistant.Prompting.ToolResults;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Loop;
@@ -10,26 +10,42 @@ namespace Jarvis.Server.Assistant.Loop;
 /// <summary>Formats tool results for a model. Never includes an approval id, which is only for users.</summary>
 internal static class ToolResultFormatter
 {
+    /// <summary>The history keeps no more of a result than the gate returns at once.</summary>
+    private const int MaxStoredLength = 64 * 1024;
+
+    /// <param name="kernel">Provides the tool, and the rest of a result that the gate truncated.</param>
+    /// <param name="turn">Is tainted if the result can hold untrusted text.</param>
+    /// <param name="call">The call that is answered.</param>
+    /// <param name="answer">The outcome of the call.</param>
+    /// <param name="caller">The caller of the tool. Only it can read the rest of a truncated result.</param>
     public static FunctionResultContent ForModel(
         SafetyKernel kernel,
         Turn turn,
         FunctionCallContent call,
-        ToolAnswer answer
+        ToolAnswer answer,
+        Caller? caller = null
     )
     {
-        var isUntrusted =
-            kernel.Invoker.Catalogue.Find(answer.Tool) is { Outside: true }
-                && answer.Status is ToolStatus.Completed or ToolStatus.Failed
-            || answer.Status is ToolStatus.Unknown && answer.Text is { Length: > 0 };
-        var body = answer.Result is { } result ? result.GetRawText() : answer.Text ?? "";
-        var text = ForModel(answer, isUntrusted ? turn.Wrap(answer.Tool, body) : body);
-        if (answer is { Status: ToolStatus.Completed, Verification: { } verification })
-        {
-            text += $"\n{DescribeVerification(verification, kernel.Invoker.Catalogue.Find(answer.Tool), turn)}";
-        }
-
-        return new(call.CallId, text) { RawRepresentation = answer };
+        var whole =
+            answer.ContinuationHandle is { } handle && caller is not null
+                ? kernel.Invoker.More(handle, caller, 0, int.MaxValue)
+                : null;
+        var content = Format(answer, kernel.Invoker.Catalogue.Find(answer.Tool), turn, whole).ToContent(call.CallId);
+        content.RawRepresentation = answer;
+        return content;
     }
+
+    /// <param name="answer">The outcome of the call.</param>
+    /// <param name="tool">The tool, or null if it is not in the catalog.</param>
+    /// <param name="turn">Is tainted if the result can hold untrusted text.</param>
+    /// <param name="wholeOutput">All of an output that the gate truncated, if it is still available.</param>
+    internal static ResultText Format(ToolAnswer answer, Tool? tool, Turn turn, string? wholeOutput = null) =>
+        answer.Status switch
+        {
+            ToolStatus.Completed => FormatCompleted(answer, tool, turn, wholeOutput),
+            ToolStatus.AwaitingApproval => PlanFormatter.Format(answer.Approval!, tool, turn),
+            _ => new(DescribeIncomplete(answer, tool, turn)),
+        };
 
     /// <summary>Describes a completed change's verification to a model. Only a failed read can quote untrusted text.</summary>
     public static string DescribeVerification(Verification verification, Tool? tool, Turn turn) =>
@@ -56,8 +72,7 @@ internal static class ToolResultFormatter
                     "The call ran, but its change is not confirmed.",
                 ToolStatus.Completed => "Done.",
                 ToolStatus.Failed => "The call failed.",
-                ToolStatus.AwaitingApproval =>
-                    "A user approves or denies this outside the conversation. Do not call again.",
+                ToolStatus.AwaitingApproval => PlanFormatter.Instruction,
                 ToolStatus.Running =>
                     "The call may still be running. The operator will be told the result. Do not call again.",
                 ToolStatus.Unknown => "The result is unknown. Check the target's state before you call again.",
@@ -65,55 +80,71 @@ internal static class ToolResultFormatter
             }
         );
 
-    private static string ForModel(ToolAnswer answer, string body)
+    private static ResultText FormatCompleted(ToolAnswer answer, Tool? tool, Turn turn, string? wholeOutput)
     {
-        var text = new StringBuilder();
-        switch (answer.Status)
+        var isTruncatedJson = answer.Text is ['{' or '[', ..] && tool is { ResultSchema: not null };
+        var result = answer.Result ?? (isTruncatedJson ? ParseJson(wholeOutput) : null);
+        var isRead = tool is { OnlyReads: true };
+        var text = result is { } json ? ResultShaper.Shape(json, keepsAllRows: !isRead) : new(answer.Text ?? "");
+        var isComplete = result is not null && text.Text.Length <= MaxStoredLength;
+        text = text with { Text = text.GetHead(MaxStoredLength) };
+        if (text.Text.Length == 0)
         {
-            case ToolStatus.Completed:
-                text.Append(body.Length > 0 ? body : "Done.");
-                if (answer.ContinuationHandle is { } handle)
-                {
-                    text.Append("\n(truncated; read_more with handle ").Append(handle).Append(" returns the rest)");
-                }
-                return text.ToString();
-            case ToolStatus.AwaitingApproval:
-                return JsonSerializer.Serialize(
-                    new AwaitingApprovalResult(
-                        "awaiting_approval",
-                        answer.Tier?.ToString().ToUpperInvariant() ?? "",
-                        answer.Approval!.ExpiresAt,
-                        answer.Approval.Plan.Summary,
-                        "A user approves or denies this outside the conversation. Do not call again."
-                    ),
-                    AgentJson.Default.AwaitingApprovalResult
-                );
-            // Omit the last log line: it is untrusted text and says nothing about the result.
-            case ToolStatus.Running:
-                return "The call is still running. The operator will be told the result. Do not call again.";
-            case ToolStatus.Queued:
-                return "It is queued behind an earlier action. The server starts it and reports the result. Do not call again.";
-            case ToolStatus.Unknown:
-                text.Append("The result is unknown, and the call will not be retried. ");
-                break;
-            case ToolStatus.Refused when DeletionLink.Applies(answer.Tool):
-                return $"{answer.Verdict}: {DeletionLink.ModelHint}";
-            case ToolStatus.Refused:
-                text.Append(answer.Verdict).Append(": ");
-                break;
-            default:
-                text.Append("The call failed: ");
-                break;
+            text = new(isRead ? "No results." : "Done.");
         }
 
-        return text.Append(body).ToString();
+        if (tool is { Outside: true } && answer.IsUntrusted)
+        {
+            text = text.Wrap(turn, answer.Tool);
+        }
+
+        if (isTruncatedJson && result is null)
+        {
+            text = text.Prepend("This is only the start of the result. It is unknown whether the rest has problems.");
+        }
+
+        if (answer.ContinuationHandle is { } handle && !isComplete)
+        {
+            text = text.Append($"(truncated; read_more with handle {handle} returns the rest)");
+        }
+
+        return answer.Verification switch
+        {
+            null => text,
+            { State: VerificationState.NotConfirmed } failed => text.Prepend(DescribeVerification(failed, tool, turn)),
+            var verification => text.Append(DescribeVerification(verification, tool, turn)),
+        };
+    }
+
+    private static string DescribeIncomplete(ToolAnswer answer, Tool? tool, Turn turn)
+    {
+        var isUntrusted =
+            answer.Status is ToolStatus.Failed && tool is { Outside: true }
+            || answer is { Status: ToolStatus.Unknown, Text.Length: > 0 };
+        var reason = isUntrusted ? turn.Wrap(answer.Tool, answer.Text ?? "") : answer.Text;
+        return answer.Status switch
+        {
+            // Omit the last log line: it is untrusted text and says nothing about the result.
+            ToolStatus.Running => "The call is still running. The operator will be told the result. Do not call again.",
+            ToolStatus.Queued =>
+                "It is queued behind an earlier action. The server starts it and reports the result. Do not call again.",
+            ToolStatus.Unknown => $"The result is unknown, and the call will not be retried. {reason}",
+            ToolStatus.Refused when DeletionLink.Applies(answer.Tool) => $"{answer.Verdict}: {DeletionLink.ModelHint}",
+            ToolStatus.Refused => $"{answer.Verdict}: {reason}",
+            _ => $"The call failed: {reason}",
+        };
+    }
+
+    /// <summary>Returns null if the text is missing, or was too long even for the gate's cache.</summary>
+    private static JsonElement? ParseJson(string? text)
+    {
+        try
+        {
+            return text is null ? null : JsonElement.Parse(text);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
     }
 }
-
-internal sealed record AwaitingApprovalResult(
-    string Status,
-    string Tier,
-    DateTimeOffset ExpiresAt,
-    string Plan,
-    string Note
-);

@@ -1,20 +1,23 @@
-using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using Jarvis.Server.Assistant.Prompting.ToolResults;
 using Jarvis.Server.Assistant.Providers;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Prompting;
 
 /// <summary>
-/// Fits a conversation into a model's context window. The newest messages have priority, tool results are truncated
-/// before messages are dropped, and a question is always sent with its tool calls.
+/// Fits a conversation into a model's context window. The newest messages have priority, tool results stay whole while
+/// they fit and are shortened before messages are dropped, and a question is always sent with its tool calls.
 /// </summary>
 internal static class ContextBudget
 {
     private const double CharactersPerToken = 3.2;
     private const double MaxResultShare = 0.15;
+    private const double MaxProblemsShare = 0.25;
     private const double TotalResultsShare = 0.8;
+    private const double ShorteningStepShare = 0.125;
+    private const double ShrinkFactor = 0.9;
     private const int ShortResultLength = 400;
     private const double ChunkShare = 0.1;
     private const int MaxChunkLength = 8_000;
@@ -73,8 +76,8 @@ internal static class ContextBudget
             : Math.Min(MaxChunkLength, (int)(card.ContextTokens * ChunkShare * CharactersPerToken));
 
     /// <summary>
-    /// Truncates tool results: those of earlier turns to a short excerpt, and those of the current turn so that all of
-    /// them fit.
+    /// Returns the history at its smallest: the results of all earlier turns are excerpts. Only if that does not fit is
+    /// a summary needed.
     /// </summary>
     public static IReadOnlyList<ChatMessage> TruncateResults(
         IReadOnlyList<ChatMessage> history,
@@ -82,31 +85,24 @@ internal static class ContextBudget
         int budget
     )
     {
-        var turnStart = FindTurnStart(history);
-        var results = history.Skip(turnStart).Sum(m => m.Contents.Count(c => c is FunctionResultContent));
-        var maxLength = Math.Max(
-            ShortResultLength,
-            (int)(
-                Math.Min(card.ContextTokens * MaxResultShare, budget * TotalResultsShare / Math.Max(1, results))
-                * CharactersPerToken
-            )
-        );
-        return
-        [
-            .. history.Select(
-                (m, i) =>
-                    i >= turnStart
-                        ? TruncateResults(m, maxLength)
-                        : TruncateResults(WithoutReasoning(m), ShortResultLength)
-            ),
-        ];
+        var messages = FitCurrentTurn(WithoutEarlierReasoning(history), card, budget);
+        ShortenOldest(messages, history, card, ..FindTurnStart(history), int.MaxValue);
+        return messages;
     }
 
     /// <summary>Returns the messages to send.</summary>
     public static IReadOnlyList<ChatMessage> Fit(IReadOnlyList<ChatMessage> history, ModelCard card, int budget)
     {
         var turnStart = FindTurnStart(history);
-        var truncated = TruncateResults(history, card, budget);
+        // Some providers want their earlier reasoning back. It is the first thing to go when space is short.
+        var keepsReasoning = history.Sum(EstimateTokens) <= budget;
+        var truncated = FitCurrentTurn(keepsReasoning ? history : WithoutEarlierReasoning(history), card, budget);
+        // Shortening a result discards the prompt cache after it. Freeing space in large steps keeps the same results
+        // short for many turns.
+        var step = Math.Max(1, (int)(card.ContextTokens * ShorteningStepShare));
+        var steps = (int)Math.Ceiling((double)(truncated.Sum(EstimateTokens) - budget) / step);
+        ShortenOldest(truncated, history, card, ..turnStart, steps * step);
+
         var from = truncated.Count;
         var sum = 0;
         for (var index = truncated.Count - 1; index >= 0; index--)
@@ -142,41 +138,90 @@ internal static class ContextBudget
         return 0;
     }
 
-    // Thinking of finished turns is never sent again, so it must not count against the budget.
+    private static IReadOnlyList<ChatMessage> WithoutEarlierReasoning(IReadOnlyList<ChatMessage> history)
+    {
+        var turnStart = FindTurnStart(history);
+        return [.. history.Select((message, index) => index < turnStart ? WithoutReasoning(message) : message)];
+    }
+
     private static ChatMessage WithoutReasoning(ChatMessage message) =>
         message.Contents.Any(c => c is TextReasoningContent)
             ? new(message.Role, [.. message.Contents.Where(c => c is not TextReasoningContent)])
             : message;
 
-    private static ChatMessage TruncateResults(ChatMessage message, int maxLength) =>
-        !message.Contents.Any(c => c is FunctionResultContent r && GetText(r).Length > maxLength)
-            ? message
-            : new(
-                message.Role,
-                [
-                    .. message.Contents.Select(c =>
-                        c is FunctionResultContent r && GetText(r).Length > maxLength
-                            ? new FunctionResultContent(r.CallId, Truncate(GetText(r), r.CallId, maxLength))
-                            : c
-                    ),
-                ]
-            );
-
-    private static string GetText(FunctionResultContent result) => result.Result?.ToString() ?? "";
-
-    // Keeps the closing tag of untrusted text, or everything after it would appear untrusted too. The full result stays
-    // in the history.
-    private static string Truncate(string text, string callId, int maxLength)
+    /// <summary>Limits each result to its share of the context, and those of the current turn to the budget.</summary>
+    private static List<ChatMessage> FitCurrentTurn(IReadOnlyList<ChatMessage> history, ModelCard card, int budget)
     {
-        var closingTagIndex = text.StartsWith("<outside ", StringComparison.Ordinal)
-            ? text.LastIndexOf("\n</outside ", StringComparison.Ordinal)
-            : -1;
-        var closingTag = closingTagIndex < 0 ? "" : text[closingTagIndex..];
-        var length = Math.Min(maxLength, closingTagIndex < 0 ? text.Length : closingTagIndex);
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"{text[..length]}{closingTag}\n(truncated from {text.Length} characters; "
-                + $"call {ToolDeclarations.ReadMore} with handle {callId} and offset {length} for more)"
-        );
+        var turnStart = FindTurnStart(history);
+        var maxLength = Math.Max(ShortResultLength, GetLength(card, MaxResultShare));
+        var maxProblemsLength = GetLength(card, MaxProblemsShare);
+        var messages = history.Select(message => Truncate(message, maxLength, maxProblemsLength)).ToList();
+        var newest = messages.FindLastIndex(HasResults);
+        if (newest < turnStart)
+        {
+            return messages;
+        }
+
+        var maxTokens = (int)(budget * TotalResultsShare);
+        ShortenOldest(messages, history, card, turnStart..newest, CountTokens() - maxTokens);
+        while (CountTokens() > maxTokens && maxLength > ShortResultLength)
+        {
+            maxLength = Math.Max(ShortResultLength, (int)(maxLength * ShrinkFactor));
+            messages[newest] = Truncate(history[newest], maxLength, maxProblemsLength);
+        }
+
+        // The problems alone do not fit. A cut that says so is better than a request that the provider rejects.
+        if (CountTokens() > budget)
+        {
+            var count = history.Skip(turnStart).Sum(m => m.Contents.Count(c => c is FunctionResultContent));
+            var share = (int)(maxTokens * CharactersPerToken / count);
+            for (var index = turnStart; index <= newest; index++)
+            {
+                messages[index] = Truncate(history[index], ShortResultLength, share);
+            }
+        }
+
+        return messages;
+
+        int CountTokens() => messages.Skip(turnStart).Where(HasResults).Sum(EstimateTokens);
+    }
+
+    /// <summary>Reduces the results in a range to excerpts, oldest first, until enough tokens are saved.</summary>
+    private static void ShortenOldest(
+        List<ChatMessage> messages,
+        IReadOnlyList<ChatMessage> history,
+        ModelCard card,
+        Range range,
+        int tokensToSave
+    )
+    {
+        for (var index = range.Start.Value; index < range.End.Value && tokensToSave > 0; index++)
+        {
+            if (HasResults(history[index]))
+            {
+                var excerpt = Truncate(history[index], ShortResultLength, GetLength(card, MaxProblemsShare));
+                tokensToSave -= EstimateTokens(messages[index]) - EstimateTokens(excerpt);
+                messages[index] = excerpt;
+            }
+        }
+    }
+
+    private static int GetLength(ModelCard card, double share) =>
+        (int)(card.ContextTokens * share * CharactersPerToken);
+
+    private static bool HasResults(ChatMessage message) => message.Contents.Any(c => c is FunctionResultContent);
+
+    // The full result stays in the history, for read_more.
+    private static ChatMessage Truncate(ChatMessage message, int maxLength, int maxProblemsLength)
+    {
+        return HasResults(message) ? new(message.Role, [.. message.Contents.Select(TruncateContent)]) : message;
+
+        AIContent TruncateContent(AIContent content) =>
+            content is FunctionResultContent result
+                ? new FunctionResultContent(
+                    result.CallId,
+                    ResultText.FromContent(result).Truncate(result.CallId, maxLength, maxProblemsLength)
+                )
+                : content;
     }
 }

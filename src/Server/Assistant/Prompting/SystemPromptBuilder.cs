@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text;
+using Jarvis.Server.Assistant.Prompting.ToolResults;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 using Microsoft.Extensions.AI;
@@ -232,7 +233,9 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, IHealthSource h
 
         foreach (
             var storage in view.Storages.Where(s =>
-                !s.Missing && s is { Used: { } used, Total: > 0 and var total } && used > 0.9 * total
+                !s.Missing
+                && s is { Used: { } used, Total: > 0 and var total }
+                && used > ProblemFinder.FullShare * total
             )
         )
         {
@@ -255,7 +258,7 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, IHealthSource h
         {
             yield return string.Create(
                 CultureInfo.InvariantCulture,
-                $"task {task.Type} of {task.Target} on {task.Node} failed at {task.StartedAt:MM-dd HH:mm}"
+                $"task \"{TaskNames.Describe(task.Type, task.Target)}\" on {task.Node} failed at {task.StartedAt:MM-dd HH:mm}"
             );
         }
     }

@@ -72,6 +72,80 @@ public sealed class PromptContextTests
     }
 
     [Fact]
+    public void Earlier_results_stay_whole_while_they_fit()
+    {
+        var history = CreateHistory(turns: 10);
+
+        var sent = ContextBudget.Fit(history, Small with { ContextTokens = 200_000 }, 170_000);
+
+        Assert.Equal(GetResults(history), GetResults(sent));
+    }
+
+    [Fact]
+    public void When_space_is_short_the_oldest_results_are_shortened_and_stay_the_same_for_several_turns()
+    {
+        const int Budget = 45_000;
+        var card = Small with { ContextTokens = 64_000 };
+        List<int> shortenedCounts = [];
+        for (var turns = 40; turns <= 70; turns++)
+        {
+            var history = CreateHistory(turns);
+
+            var sent = ContextBudget.Fit(history, card, Budget);
+
+            Assert.Equal(history.Count, sent.Count);
+            Assert.InRange(sent.Sum(ContextBudget.EstimateTokens), 1, Budget);
+            var shortened = GetResults(sent).TakeWhile(text => text.Length < 600).Count();
+            Assert.Equal(GetResults(history).Skip(shortened), GetResults(sent).Skip(shortened));
+            shortenedCounts.Add(shortened);
+        }
+
+        Assert.Equal(shortenedCounts.Order(), shortenedCounts);
+        Assert.Equal(0, shortenedCounts[0]);
+        Assert.InRange(shortenedCounts.Distinct().Count(), 2, 5);
+    }
+
+    [Theory]
+    [InlineData(5_000, true)]
+    [InlineData(2_500, false)]
+    public void Earlier_reasoning_is_dropped_before_any_result_is_shortened(int budget, bool isKept)
+    {
+        var history = CreateHistory(turns: 2);
+        history[1].Contents.Insert(0, new TextReasoningContent(new string('r', 3_200)));
+
+        var sent = ContextBudget.Fit(history, Small, budget);
+
+        Assert.Equal(isKept, sent[1].Contents[0] is TextReasoningContent);
+        Assert.Equal(GetResults(history), GetResults(sent));
+    }
+
+    [Fact]
+    public void Within_a_turn_the_newest_result_stays_whole()
+    {
+        List<ChatMessage> history = [.. CreateHistory(turns: 6).Where((m, i) => i == 0 || m.Role != ChatRole.User)];
+
+        var lengths = GetResults(ContextBudget.Fit(history, Small, 4_000)).ConvertAll(text => text.Length);
+
+        Assert.InRange(lengths[0], 400, 600);
+        Assert.Equal([3_000, 3_000], lengths[^2..]);
+    }
+
+    [Theory]
+    [InlineData("", "task \"Backup\" on pve1 failed")]
+    [InlineData("104", "task \"Backup of 104\" on pve1 failed")]
+    public void A_failed_task_is_named_with_or_without_a_target(string target, string expected)
+    {
+        var view = Lab.Clusters[0] with
+        {
+            Tasks = [new("UPID:1", "pve1", "vzdump", target, "root@pam", Lab.Now, Lab.Now, TaskState.Failed, "errors")],
+        };
+
+        var state = SystemPromptBuilder.Build([view], Lab.Now, null, null).CurrentState;
+
+        Assert.Contains(expected, state, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Choosing_a_free_model_never_falls_back_to_a_paid_one()
     {
         RoutableProvider[] all = [new("Claude", true, false), new("Qwen", true, true), new("Talker", false, true)];
@@ -103,4 +177,21 @@ public sealed class PromptContextTests
 
         Assert.Equal(2, state.Split("node-with-a-long-name-60 is offline").Length - 1);
     }
+
+    private static List<ChatMessage> CreateHistory(int turns) =>
+        [
+            .. Enumerable
+                .Range(0, turns)
+                .SelectMany(turn =>
+                    new ChatMessage[]
+                    {
+                        new(ChatRole.User, "read the journal"),
+                        new(ChatRole.Assistant, [RawArguments.CreateCall($"c{turn}", "get_journal", "{}")]),
+                        new(ChatRole.Tool, [new FunctionResultContent($"c{turn}", new string('x', 3_000))]),
+                    }
+                ),
+        ];
+
+    private static List<string> GetResults(IEnumerable<ChatMessage> messages) =>
+        [.. messages.SelectMany(m => m.Contents).OfType<FunctionResultContent>().Select(r => $"{r.Result}")];
 }
