@@ -44,6 +44,40 @@ public sealed class DataCompatibilityTests : IDisposable
         await VerifyAsync(data);
     }
 
+    [Theory]
+    [InlineData("1e896eb7")]
+    public async Task The_runs_of_a_killed_release_are_recovered_and_its_power_plan_finishes_the_shutdown(
+        string release
+    )
+    {
+        var data = new ReleasedData(release).Interrupted;
+        data.ExtractDataFolder(DataFolder);
+        await using var restarted = await InterruptedInstallation.StartAsync(
+            data,
+            DataFolder,
+            _folder.File("simulator")
+        );
+
+        await restarted.VerifyRecoveryAsync();
+        await restarted.VerifyPowerCutAsync();
+    }
+
+    [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData("1e896eb7")]
+    public async Task The_runs_in_a_released_backup_are_recovered(string release)
+    {
+        var data = new ReleasedData(release).Interrupted;
+        (await JarvisCommand.RunAsync("restore", data.BackupArchive, "--data", DataFolder)).AssertExitCode(0);
+        await using var restarted = await InterruptedInstallation.StartAsync(
+            data,
+            DataFolder,
+            _folder.File("simulator")
+        );
+
+        await restarted.VerifyRecoveryAsync();
+    }
+
     private async Task VerifyAsync(ReleasedData data)
     {
         var expected = data.ReadExpected();
@@ -72,6 +106,7 @@ public sealed class DataCompatibilityTests : IDisposable
                 Listen = IPEndPoint.Parse($"{expected["proxmox"]!["address"]}"),
                 Token = $"{expected["proxmox"]!["token"]}",
                 SingleEndpoint = true,
+                NutPort = expected["nutPort"]?.GetValue<int>(),
                 DataFolder = _folder.File("simulator"),
             },
             time,
@@ -127,6 +162,11 @@ public sealed class DataCompatibilityTests : IDisposable
             await restart.VerifyAsync(admin);
         }
 
+        if (data.Format >= 3)
+        {
+            await VerifyWatcherAsync(expected["watcherCredential"]!, new(server.Http));
+        }
+
         await VerifySafetyStateAsync(expected, admin);
         await VerifyOutgoingSecretsAsync(expected, admin, mock, time);
         await VerifyFilesAsync(expected, admin);
@@ -179,6 +219,13 @@ public sealed class DataCompatibilityTests : IDisposable
         var session = await anonymous.PostAsync("/api/auth/refresh", null, ("Cookie", $"{expected["refreshCookie"]}"));
         Assert.Equal("vik", $"{(await anonymous.WithToken(session["accessToken"]).GetAsync("/api/auth/me"))["user"]}");
     }
+
+    private static async Task VerifyWatcherAsync(JsonNode credential, JsonClient anonymous) =>
+        await anonymous.PostAsync(
+            "/api/watchers/check-in",
+            new { version = "0.2.0", clusters = new { } },
+            ("Authorization", $"Watcher {credential}")
+        );
 
     private static async Task VerifySafetyStateAsync(JsonNode expected, JsonClient admin)
     {

@@ -13,6 +13,9 @@ internal sealed class ReleasedData(string release)
     /// <summary>The data format; see docs/development/compatibility.md.</summary>
     public int Format => ReadExpected()["format"]?.GetValue<int>() ?? 1;
 
+    /// <summary>A second installation, whose server was killed during several runs. A fixture has it from format 3.</summary>
+    public ReleasedData Interrupted => new(Path.Combine(release, "interrupted"));
+
     public string BackupArchive => PathOf("backup.tar.gz");
 
     /// <summary>The credentials, and what that release itself returned for the data.</summary>

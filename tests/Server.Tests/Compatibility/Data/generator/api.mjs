@@ -35,27 +35,30 @@ export const get = (url, as) => api('GET', url, undefined, { as })
 export const tool = (name, args, options) => api('POST', '/api/tools/execute', { tool: name, args }, options)
 export const getCookies = (response) => response.headers.getSetCookie().map((cookie) => cookie.split(';')[0])
 
-export async function signIn(user, code) {
-  const response = await request('POST', '/api/auth/login', { user, password: passwords[user], code })
+export async function signIn(user, code, password = passwords[user]) {
+  const response = await request('POST', '/api/auth/login', { user, password, code })
   accessTokens[user] = (await response.json()).accessToken
   cookies[user] = getCookies(response)
 }
 
-/** Requests a tool call, approves it as the administrator, and waits until it has ended. */
-export async function runApproved(name, args) {
-  const requested = await tool(name, args)
+/** Requests a tool call and approves it as the administrator. Returns the approval's ID. */
+export async function startApproved(name, args, options) {
+  const requested = await tool(name, args, options)
   const { approval } = requested
   if (!approval) {
     throw new Error(`${name} requested no approval: ${JSON.stringify(requested)}`)
   }
   const keyword = approval.keywordRequired ? KEYWORD : undefined
-  await api('POST', `/api/approvals/${approval.id}/decide`, {
-    decision: 'approve',
-    keyword,
-    seen: approval.seen,
-  })
+  const decision = { decision: 'approve', keyword, seen: approval.seen }
+  await api('POST', `/api/approvals/${approval.id}/decide`, decision, { headers: options?.decisionHeaders })
+  return approval.id
+}
+
+/** Also waits until the call has ended. */
+export async function runApproved(name, args, options) {
+  const id = await startApproved(name, args, options)
   await until(name, async () => (await get('/api/tools/runs')).every((run) => run.tool !== name))
-  const { run: auditId } = await get(`/api/approvals/${approval.id}`)
+  const { run: auditId } = await get(`/api/approvals/${id}`)
   const run = await get(`/api/tools/runs/${auditId}`)
   if (run.outcome !== 'completed') {
     throw new Error(`${name} did not complete: ${JSON.stringify(run)}`)

@@ -1,5 +1,18 @@
-import { api, tool } from './api.mjs'
+import { api, get, signIn, tool } from './api.mjs'
+import { until } from './clock.mjs'
 import { MOCK, secret } from './settings.mjs'
+import { sendToBot, sentMessages } from './telegram.mjs'
+
+/** Leaves a linked account with a conversation. Its approval ends before the data is saved, and the buttons with it. */
+export async function chatInTelegram() {
+  await signIn('admin')
+  const [{ id: channelId }] = (await get('/api/messenger/settings')).channels
+  await api('PUT', '/api/messenger/settings', { enabled: true, channelId, allowRedApprovals: true })
+  sendToBot(`/start ${(await api('POST', '/api/messenger/link/code')).code}`)
+  await until('the link', async () => (await get('/api/messenger/link')).link)
+  sendToBot('force stop vm 104 in lab')
+  await until('the buttons', () => sentMessages.some((message) => message.reply_markup))
+}
 
 export async function createAssistantData(received) {
   await api('POST', '/api/models', {

@@ -1,6 +1,7 @@
 // Schedules, guest updates and rolling updates.
-import { api, get, runApproved } from './api.mjs'
+import { api, get, runApproved, signIn } from './api.mjs'
 import { until } from './clock.mjs'
+import { secret } from './settings.mjs'
 import { callProxmox } from './simulator.mjs'
 
 export async function runUpdates() {
@@ -11,6 +12,17 @@ export async function runUpdates() {
     upgrade: false,
     allow_shutdown: true,
   })
+}
+
+/** Leaves a schedule with a selector, which can never run again because its creator was deleted. */
+export async function createDisownedSchedule() {
+  await signIn('admin')
+  await api('POST', '/api/users', { name: 'dan', role: 'admin', password: secret('former') })
+  await signIn('dan', undefined, secret('former'))
+  const args = { cluster: 'lab', selector: { pool: 'prod' } }
+  const schedule = { tool: 'safe_update_guest', args, schedule: '0 3 20 * *', time_zone: 'UTC' }
+  await runApproved('create_schedule', schedule, { as: 'dan' })
+  await api('DELETE', '/api/users/dan')
 }
 
 /** Leaves an active schedule that has not run, and a paused one with a run and a snapshot. Returns the paused one. */

@@ -1,4 +1,4 @@
-// Backup servers, restore drills, host configuration backups and failed backups.
+// Backup servers, restore drills, a deleted guest, host configuration backups and failed backups.
 import fs from 'node:fs'
 import path from 'node:path'
 import tls from 'node:tls'
@@ -54,6 +54,10 @@ export async function runRestoreDrill() {
   )
 }
 
+export async function deleteGuest() {
+  await runApproved('delete_guest', { cluster: 'lab', guest: 900, confirm_name: 'debian-template' })
+}
+
 /** Leaves two versions. Needs a recent sign-in. */
 export async function backUpHostConfiguration() {
   writeNodeFile('etc/pve/datacenter.cfg', 'keyboard: en-us\n')
@@ -84,7 +88,8 @@ async function runBackup(simulator, node, parameters) {
  * the failure is known. The job on pve2 fails on a guest that does not exist, so its alert is for the node.
  */
 export async function failBackups(simulator) {
-  await addFault(simulator, 'backup-fail', '101')
+  // A retry is proposed only for an error that can pass by itself.
+  await addFault(simulator, 'backup-fail', '101', { error: 'got timeout' })
   await runBackup(simulator, 'pve1', { vmid: '101', storage: 'local' })
   await runBackup(simulator, 'pve2', { vmid: '103,999', storage: 'nfs' })
   await waitForAlert('backup-failed', 'guest/101')

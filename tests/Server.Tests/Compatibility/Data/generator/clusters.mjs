@@ -2,17 +2,38 @@
 import { once } from 'node:events'
 import { accessTokens, api, get, runApproved } from './api.mjs'
 import { until } from './clock.mjs'
-import { PROXMOX, PROXMOX_TOKEN, SERVER } from './settings.mjs'
+import { HOST, PROXMOX, PROXMOX_TOKEN, SERVER, SSH_PORT } from './settings.mjs'
+
+export const waitForClusters = () =>
+  until('all clusters', async () => (await get('/api/clusters')).every(({ guests }) => guests > 0))
+
+export async function addCluster(simulator, name, address) {
+  const cluster = { key: name.toLowerCase(), name, address: `https://${address}`, token: PROXMOX_TOKEN }
+  await api('POST', '/api/clusters', { ...cluster, fingerprint: simulator.fingerprints.pve1 })
+  await waitForClusters()
+}
 
 export async function addClusters(simulator) {
-  const cluster = { key: 'lab', name: 'Lab', address: `https://${PROXMOX}`, token: PROXMOX_TOKEN }
-  await api('POST', '/api/clusters', { ...cluster, fingerprint: simulator.fingerprints.pve1 })
+  await addCluster(simulator, 'Lab', PROXMOX)
   await api('POST', '/api/demo', { scenario: 'three-nodes' })
-  await until('both clusters', async () => (await get('/api/clusters')).every(({ guests }) => guests > 0))
+  await waitForClusters()
   const host = await api('POST', '/api/ssh/hosts/lab/pve1/test')
   await api('POST', '/api/ssh/hosts/lab/pve1/accept', {
     fingerprint: (host.offered ?? host.accepted).fingerprint,
   })
+}
+
+/** Leaves a generated key. The nodes do not have it, so only the node in the settings is used. */
+export async function setUpSsh() {
+  await api('PUT', '/api/ssh/clusters/lab', { port: SSH_PORT, addresses: { pve2: HOST, pve3: HOST } })
+}
+
+export async function discoverApps() {
+  const settings = { enabled: true, intervalMinutes: 60, selector: { pool: 'prod' }, checkImages: false }
+  await api('PUT', '/api/apps/settings', { cluster: 'lab', ...settings })
+  await until('the apps', async () =>
+    (await get('/api/apps?cluster=lab')).items.some(({ vmid }) => vmid === 100),
+  )
 }
 
 export async function recordConsoleSession() {

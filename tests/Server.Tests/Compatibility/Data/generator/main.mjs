@@ -1,34 +1,59 @@
 // Writes the data step by step, then saves it with what the release returns for it.
-import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { configureSingleSignOn, createAccounts, createApiKeys, createOAuthGrant } from './accounts.mjs'
 import { api, cookies, get, request, signIn, tool } from './api.mjs'
-import { createAssistantData } from './assistant.mjs'
-import { createSchedules, runUpdates } from './automation.mjs'
-import { addBackupServer, backUpHostConfiguration, failBackups, runRestoreDrill } from './backups.mjs'
+import { chatInTelegram, createAssistantData } from './assistant.mjs'
+import { createDisownedSchedule, createSchedules, runUpdates } from './automation.mjs'
+import {
+  addBackupServer,
+  backUpHostConfiguration,
+  deleteGuest,
+  failBackups,
+  runRestoreDrill,
+} from './backups.mjs'
 import { now, setClock, until } from './clock.mjs'
-import { addClusters, createConfigurationHistory, recordConsoleSession } from './clusters.mjs'
+import {
+  addClusters,
+  createConfigurationHistory,
+  discoverApps,
+  recordConsoleSession,
+  setUpSsh,
+} from './clusters.mjs'
 import { startMock } from './mock.mjs'
 import {
   acceptFinding,
+  acknowledgeAlert,
   addServiceChecks,
   createMonitoringData,
   investigateWithModel,
+  pairWatcher,
   waitForAlert,
   waitForIncident,
 } from './monitoring.mjs'
 import { configureNotifications } from './notifications.mjs'
-import { bin, data, simulatorData, startServer, startSimulator, stop } from './programs.mjs'
+import { armPowerPlan } from './power.mjs'
+import {
+  createDataFolder,
+  data,
+  saveBackup,
+  saveExpected,
+  saveFolders,
+  startServer,
+  startSimulator,
+  stop,
+} from './programs.mjs'
 import { readBack, readHistory, readOpenAlerts, readProposals } from './readBack.mjs'
 import { createSafetyData } from './safety.mjs'
 import { addSecondFactors, getTotpCode } from './secondFactors.mjs'
 import {
+  FORMAT,
   KEYWORD,
   MOCK,
   MQTT,
+  NUT_PORT,
   PBS_PORT,
   PROXMOX,
   PROXMOX_TOKEN,
@@ -39,16 +64,12 @@ import {
 import { createSmartHomeData } from './smartHome.mjs'
 import { startSshServer } from './sshServer.mjs'
 
-/** The data format; see docs/development/compatibility.md. */
-const FORMAT = 2
-
 const sha256 = (bytes) => createHash('sha256').update(bytes).digest('hex')
 
 const output = path.resolve(process.argv[3])
 const received = startMock()
-startSshServer()
-fs.mkdirSync(data, { mode: 0o700 })
-fs.writeFileSync(path.join(data, 'admin-password'), `${passwords.admin}\n`, { mode: 0o600 })
+const sshSettings = startSshServer()
+createDataFolder()
 
 // Listening beyond loopback makes the server create its certificate authority.
 setClock('2026-02-01T00:00:00Z', 10)
@@ -66,8 +87,8 @@ await stop(server)
 
 // This run passes midnight, so that metric history is rolled up.
 setClock('2026-06-01T23:55:00Z', 10)
-const simulator = await startSimulator()
-server = await startServer('127.0.0.1')
+const simulator = await startSimulator({ nutPort: NUT_PORT })
+server = await startServer('127.0.0.1', sshSettings)
 const wallToken = await createAccounts()
 await addClusters(simulator)
 await backUpHostConfiguration()
@@ -77,6 +98,12 @@ const outgoing = await configureNotifications()
 outgoing.push(await addBackupServer(simulator))
 const secondFactors = await addSecondFactors()
 const singleSignOn = await configureSingleSignOn()
+await setUpSsh()
+await armPowerPlan('lab')
+await discoverApps()
+await createDisownedSchedule()
+await deleteGuest()
+await chatInTelegram()
 await addServiceChecks()
 await createConfigurationHistory()
 await runRestoreDrill()
@@ -88,22 +115,24 @@ await createMonitoringData(simulator)
 await failBackups(simulator)
 await waitForIncident(101, 'proposed')
 await waitForAlert('service-down', 'guest/100')
-await waitForAlert('pbs-unavailable')
+await acknowledgeAlert()
 outgoing.push(await createAssistantData(received))
 await investigateWithModel()
 const proposals = await readProposals()
 const oauth = await createOAuthGrant()
 const picture = await createSmartHomeData()
 const finding = await acceptFinding()
+const watcherCredential = await pairWatcher()
 const safety = await createSafetyData(apiKeys)
 await api('PATCH', '/api/clusters/demo', { paused: true })
 await api('PUT', '/api/monitor/killswitch', { active: true })
 // Reading host configuration backups needs a recent sign-in.
 await signIn('admin')
+await api('PUT', '/api/auth/sign-in-policy', { requireRecentSignIn: false })
 await stop(server)
 
 // Read after a restart, so that every expected value comes from disk.
-server = await startServer('127.0.0.1')
+server = await startServer('127.0.0.1', sshSettings)
 await until('the cluster', async () => (await get('/api/clusters')).some(({ guests }) => guests > 0))
 // The kill switch blocks the open incidents. After that, they no longer change.
 await waitForIncident(101, 'diagnosing')
@@ -116,12 +145,10 @@ const eventRows = (await get('/api/events/verify')).rows
 const auditRows = (await get('/api/audit/verify')).rows
 const reminders = (await tool('list_reminders', {})).result
 
-fs.rmSync(output, { recursive: true, force: true })
 fs.mkdirSync(output, { recursive: true })
-execFileSync(path.join(bin, 'Jarvis.Server'), ['backup', path.join(output, 'backup.tar.gz'), '--data', data])
+saveBackup(output)
 await stop(server)
-execFileSync('tar', ['-czf', path.join(output, 'data-folder.tar.gz'), '-C', data, '.'])
-execFileSync('tar', ['-czf', path.join(output, 'simulator-certificates.tar.gz'), '-C', simulatorData, '.'])
+saveFolders(output)
 
 const keptFiles = [
   'tls/ca.pem',
@@ -136,6 +163,7 @@ const manifest = {
   smtpPort: SMTP_PORT,
   mqttPort: Number(new URL(MQTT).port),
   pbsPort: PBS_PORT,
+  nutPort: NUT_PORT,
   passwords,
   secondFactors: { ...secondFactors, totpCode: getTotpCode(secondFactors.totpSecret, writtenAt) },
   singleSignOn,
@@ -145,6 +173,7 @@ const manifest = {
   proposals,
   apiKeys,
   wallToken,
+  watcherCredential,
   refreshCookie: cookies.vik.find((cookie) => cookie.startsWith('jarvis_refresh_')),
   keyword: KEYWORD,
   ...safety,
@@ -159,5 +188,5 @@ const manifest = {
   finding,
   reads,
 }
-fs.writeFileSync(path.join(output, 'expected.json'), `${JSON.stringify(manifest, null, 2)}\n`)
+saveExpected(output, manifest)
 process.exit(0)

@@ -3,6 +3,7 @@ import { generateKeyPairSync, sign } from 'node:crypto'
 import http from 'node:http'
 import { now } from './clock.mjs'
 import { HOST, MOCK, MOCK_PORT } from './settings.mjs'
+import { answerAsTelegram } from './telegram.mjs'
 
 export const ISSUER = `${MOCK}/sso`
 export const SSO_CLIENT = 'jarvis'
@@ -71,6 +72,10 @@ export function startMock() {
       received.push(body)
       if (incoming.url === '/v1/chat/completions') {
         answerAsModel(body, response)
+      } else if (incoming.url.startsWith('/bot')) {
+        const result = await answerAsTelegram(incoming.url.split('/').at(-1), JSON.parse(body || '{}'))
+        response.setHeader('content-type', 'application/json')
+        response.end(JSON.stringify({ ok: true, result }))
       } else {
         response.setHeader('content-type', 'application/json')
         response.end(JSON.stringify(jsonRoutes[incoming.url]?.(body) ?? {}))

@@ -1,8 +1,8 @@
-// Incidents, runbooks, service checks, investigations and health check findings.
-import { api, get } from './api.mjs'
+// Incidents, runbooks, service checks, investigations, watchers and health check findings.
+import { api, get, signIn } from './api.mjs'
 import { now, until } from './clock.mjs'
 import { select } from './select.mjs'
-import { HOST, MOCK, MOCK_PORT } from './settings.mjs'
+import { HOST, MOCK, MOCK_PORT, SERVER } from './settings.mjs'
 import { addFault } from './simulator.mjs'
 
 const customRunbook = `name: restart-on-high-memory
@@ -100,6 +100,24 @@ export async function investigateWithModel() {
     'the report',
     async () => (await get(`/api/incidents/${id}/investigation`)).investigation?.report,
   )
+}
+
+export async function acknowledgeAlert() {
+  const { id } = await waitForAlert('pbs-unavailable')
+  await api('POST', `/api/alerts/${id}/acknowledge`, { reason: 'The power supply is on order' })
+  await api('POST', `/api/alerts/${id}/silence`, { minutes: 900, reason: 'Until the delivery' })
+}
+
+/** Returns the watcher's credential. */
+export async function pairWatcher() {
+  await signIn('admin')
+  const pairing = await api('POST', '/api/watchers', {
+    name: 'Attic',
+    address: `http://${SERVER}`,
+    tokens: {},
+  })
+  const { credential } = await api('POST', '/api/watchers/pair', { code: pairing.arguments.split(' ')[1] })
+  return credential
 }
 
 export async function acceptFinding() {

@@ -1,12 +1,12 @@
 // Starts the release's programs in a temporary folder, and ends them when the generator exits.
-import { spawn } from 'node:child_process'
+import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { clock, until } from './clock.mjs'
-import { HOST, PROXMOX, PROXMOX_TOKEN, SERVER, SERVER_PORT, SSH_PORT } from './settings.mjs'
+import { HOST, PROXMOX, PROXMOX_TOKEN, passwords, SERVER, SERVER_PORT } from './settings.mjs'
 
 export const bin = path.resolve(process.argv[2])
 export const work = fs.mkdtempSync(path.join(os.tmpdir(), 'jarvis-fixture-'))
@@ -28,12 +28,33 @@ export function start(program, args) {
   return child
 }
 
-export async function stop(child) {
-  child.kill('SIGTERM')
+export async function stop(child, signal = 'SIGTERM') {
+  child.kill(signal)
   await once(child, 'exit')
 }
 
-export async function startServer(address) {
+export function createDataFolder() {
+  fs.mkdirSync(data, { mode: 0o700 })
+  fs.writeFileSync(path.join(data, 'admin-password'), `${passwords.admin}\n`, { mode: 0o600 })
+}
+
+export function saveBackup(output) {
+  const archive = path.join(output, 'backup.tar.gz')
+  fs.rmSync(archive, { force: true })
+  execFileSync(path.join(bin, 'Jarvis.Server'), ['backup', archive, '--data', data])
+}
+
+export function saveFolders(output) {
+  const archive = path.join(output, 'data-folder.tar.gz')
+  execFileSync('tar', ['-czf', archive, '-C', data, '--exclude', '*.cache', '.'])
+  execFileSync('tar', ['-czf', path.join(output, 'simulator-certificates.tar.gz'), '-C', simulatorData, '.'])
+}
+
+export function saveExpected(output, expected) {
+  fs.writeFileSync(path.join(output, 'expected.json'), `${JSON.stringify(expected, null, 2)}\n`)
+}
+
+export async function startServer(address, otherSettings = {}) {
   const settings = {
     'Server:Address': address,
     'Server:Port': SERVER_PORT,
@@ -45,13 +66,9 @@ export async function startServer(address) {
     'Demo:ClockOrigin': new Date(clock.origin).toISOString(),
     'Safety:PlanSeconds': 120,
     'Terminal:Record': true,
-    'Ssh:Hosts:0:Cluster': 'lab',
-    'Ssh:Hosts:0:Node': 'pve1',
-    'Ssh:Hosts:0:Address': HOST,
-    'Ssh:Hosts:0:Port': SSH_PORT,
-    'Ssh:Hosts:0:KeyFile': path.join(work, 'client-key'),
     'Wake:Nodes:0:Address': HOST,
     'Logging:Console:LogLevel:Default': 'Error',
+    ...otherSettings,
   }
   const server = start(
     path.join(bin, 'Jarvis.Server'),
@@ -63,11 +80,13 @@ export async function startServer(address) {
   return server
 }
 
-export async function startSimulator() {
+export async function startSimulator({ address = PROXMOX, folder = '', nutPort = 0 } = {}) {
   const simulator = start(path.join(bin, 'Jarvis.Simulator'), [
-    ...['--scenario', 'three-nodes', '--listen', PROXMOX, '--single-endpoint', '--admin-port', '0'],
-    ...['--token', PROXMOX_TOKEN, '--data', simulatorData, '--pbs-port', '0'],
+    ...['--scenario', 'three-nodes', '--listen', address, '--single-endpoint', '--admin-port', '0'],
+    ...['--token', PROXMOX_TOKEN, '--data', path.join(simulatorData, folder)],
+    ...['--pbs-port', '0', '--nut-port', `${nutPort}`],
     ...['--speed', `${clock.speed}`, '--clock-origin', new Date(clock.origin).toISOString()],
   ])
-  return JSON.parse((await once(createInterface(simulator.stdout), 'line'))[0])
+  const [line] = await once(createInterface(simulator.stdout), 'line')
+  return { ...JSON.parse(line), process: simulator }
 }

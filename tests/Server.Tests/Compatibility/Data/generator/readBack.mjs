@@ -1,10 +1,14 @@
 import { get } from './api.mjs'
 import { until } from './clock.mjs'
 import { CHANGES } from './clusters.mjs'
+import { POWER_PLAN_FIELDS } from './power.mjs'
 import { select } from './select.mjs'
 
-/** What the release itself returns for the stored data. */
-export async function readBack(auditId, pastMoment) {
+export const APPROVAL_FIELDS =
+  'state tool tier actor person channel keywordRequired twoPersons plan. arguments summary~'
+
+/** `read` requests a path and adds the named fields of the response, or all of it, to `reads`. */
+export function createReader() {
   const reads = []
   async function read(url, fields, user = 'admin') {
     const body = await get(url, user)
@@ -15,12 +19,19 @@ export async function readBack(auditId, pastMoment) {
     reads.push({ user, path: url, expected })
     return body
   }
+  return { reads, read }
+}
+
+/** What the release itself returns for the stored data. */
+export async function readBack(auditId, pastMoment) {
+  const { reads, read } = createReader()
   await read('/api/users', 'name role scope createdAt passwordAt')
   await read('/api/auth/sessions?all=true', 'id user startedAt address agent wall')
   await read('/api/wall', 'id name createdAt expiresAt')
   await read('/api/keys', 'id name owner role ceiling grants scope createdAt expiresAt')
   await read('/api/auth/factors', undefined, 'olga')
   await read('/api/auth/factor-policy')
+  await read('/api/auth/sign-in-policy')
   await read('/api/oidc', 'settings hasClientSecret')
   await read('/api/oauth/clients')
   await read('/api/oauth/grants')
@@ -29,17 +40,26 @@ export async function readBack(auditId, pastMoment) {
   await read('/api/clusters/lab/settings', 'key name origin paused endpoints fingerprints tokenId')
   await read(`/api/clusters/lab/at?time=${pastMoment}`, 'cluster quorate nodes guestsByStatus guests')
   await read('/api/ssh/hosts', 'cluster node accepted acceptedBy acceptedAt')
+  await read('/api/ssh/clusters', 'cluster keySource port addresses user')
+  await read('/api/apps/settings', 'clusters. cluster enabled intervalMinutes selector checkImages')
+  await read('/api/apps?cluster=lab', 'items. id cluster vmid name kind image project ports')
+  await read('/api/ups/settings')
+  await read('/api/power?cluster=lab', POWER_PLAN_FIELDS)
+  await read('/api/power/readiness?cluster=lab', 'settings')
+  await read('/api/watchers', 'items. id name pairedAt')
+  await read('/api/messenger/settings', 'enabled channelId allowRedApprovals botName')
+  await read('/api/messenger/links')
+  await read('/api/backups/deleted-guests?cluster=lab')
   await read(
     '/api/events?limit=500',
     'items. id at type severity source actor cluster node target summary data correlation',
   )
   await read('/api/audit?limit=200', 'items')
-  await read(`/api/tools/runs/${auditId}`, 'outcome verdict auditId upid')
+  await read(`/api/tools/runs/${auditId}`, 'outcome verdict auditId upid verification. state')
   await read(
     '/api/approvals?all=true',
-    'id state tool tier actor person channel askedAt expiresAt decidedAt decidedBy reason auditId run why~ ' +
-      'keywordRequired twoPersons plan. arguments summary~ undo~ warnings~ changes. what~ before~ after~ ' +
-      'targets. text~ effect',
+    `${APPROVAL_FIELDS} id askedAt expiresAt decidedAt decidedBy reason auditId run why~ ` +
+      'undo~ warnings~ changes. what~ before~ after~ targets. text~ effect',
   )
   await read('/api/policy', 'policy by at')
   await read('/api/keyword', 'set')
@@ -49,7 +69,8 @@ export async function readBack(auditId, pastMoment) {
   await read('/api/monitor/windows', 'id cluster target from until reason by repeat')
   await read(
     '/api/alerts',
-    'items. id kind cluster target raisedAt acknowledgedBy clearedAt silencedUntil why. what~ seen~',
+    'items. id kind cluster target raisedAt acknowledgedBy clearedAt silencedUntil why. what~ seen~ ' +
+      'acknowledgeReason silencedBy silenceReason',
   )
   const incidentFields =
     'id state kind cluster target node name~ severity summary~ alerts openedAt resolvedAt acknowledgedBy ' +
@@ -71,7 +92,7 @@ export async function readBack(auditId, pastMoment) {
   }
   await read(
     '/api/schedules',
-    'items. id cluster tool args schedule timeZone paused nextRunAt createdAt createdBy approvedBy',
+    'items. id cluster tool args schedule timeZone paused pausedReason~ nextRunAt createdAt createdBy approvedBy',
   )
   await read('/api/schedules/runs')
   await read('/api/guest-updates?cluster=lab')
@@ -92,7 +113,12 @@ export async function readBack(auditId, pastMoment) {
       ({ state }) => !['waiting', 'sending'].includes(state),
     ),
   )
-  await read('/api/notifications/deliveries', 'id channel at state attempts dueAt path title~ said~')
+  // The list is one page, from which a later delivery would push the oldest.
+  const [newest] = await get('/api/notifications/deliveries')
+  await read(
+    `/api/notifications/deliveries?before=${newest.id + 1}`,
+    'id channel at state attempts dueAt path title~ said~',
+  )
   await read(
     '/api/models',
     'models. name kind address model contextTokens maxOutputTokens callsTools inputPerMillion outputPerMillion hasKey hideNames caps',

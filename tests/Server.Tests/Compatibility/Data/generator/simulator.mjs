@@ -4,11 +4,11 @@ import fs from 'node:fs'
 import https from 'node:https'
 import { PROXMOX, PROXMOX_TOKEN } from './settings.mjs'
 
-export async function addFault(simulator, kind, target) {
+export async function addFault(simulator, kind, target, params = {}) {
   const response = await fetch(`${simulator.admin}/faults`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
-    body: JSON.stringify({ kind, target }),
+    body: JSON.stringify({ kind, target, params }),
   })
   if (!response.ok) {
     throw new Error(`The simulator refused the fault ${kind}: ${await response.text()}`)

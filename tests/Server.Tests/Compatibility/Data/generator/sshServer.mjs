@@ -21,6 +21,7 @@ export function writeNodeFile(name, content) {
   fs.writeFileSync(file, content)
 }
 
+/** Returns the server's settings for this node. */
 export function startSshServer() {
   const file = (name) => path.join(work, name)
   for (const name of ['host-key', 'client-key']) {
@@ -50,4 +51,11 @@ export function startSshServer() {
     ],
     ...Object.entries(options).flatMap(([name, value]) => ['-o', `${name}=${value}`]),
   ])
+  return {
+    'Ssh:Hosts:0:Cluster': 'lab',
+    'Ssh:Hosts:0:Node': 'pve1',
+    'Ssh:Hosts:0:Address': HOST,
+    'Ssh:Hosts:0:Port': SSH_PORT,
+    'Ssh:Hosts:0:KeyFile': file('client-key'),
+  }
 }

@@ -1,0 +1,143 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Jarvis.Simulator;
+
+namespace Jarvis.Server.Tests.Compatibility.Data;
+
+/// <summary>The current server on the data of a release that was killed during several runs, with its clusters.</summary>
+internal sealed class InterruptedInstallation : IAsyncDisposable
+{
+    /// <summary>The cluster with the interrupted shutdown and the armed power plan.</summary>
+    private const string PoweredCluster = "rack";
+    private const string PowerPath = $"/api/power?cluster={PoweredCluster}";
+    private static readonly TimeSpan Step = TimeSpan.FromSeconds(5);
+
+    /// <summary>On the test clock, and shorter than the life of the stored approval.</summary>
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(20);
+
+    private readonly JsonNode _expected;
+    private readonly TestClock _time;
+    private readonly Dictionary<string, SimulatorHost> _clusters = [];
+    private TestServer? _server;
+    private JsonClient _admin = null!;
+
+    private InterruptedInstallation(JsonNode expected)
+    {
+        _expected = expected;
+        _time = new(expected["now"]!.GetValue<DateTimeOffset>());
+    }
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public static async Task<InterruptedInstallation> StartAsync(
+        ReleasedData data,
+        string dataFolder,
+        string simulatorFolder
+    )
+    {
+        data.ExtractSimulatorCertificates(simulatorFolder);
+        var installation = new InterruptedInstallation(data.ReadExpected());
+        try
+        {
+            await installation.StartProgramsAsync(dataFolder, simulatorFolder);
+            return installation;
+        }
+        catch
+        {
+            // Other tests need the same ports.
+            await installation.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>Waits until the API returns what the release returned after its own restart.</summary>
+    public async Task VerifyRecoveryAsync()
+    {
+        await AdvanceUntilFoundAsync([.. _expected["reads"]!.AsArray().Select(r => ($"{r!["path"]}", r["expected"]))]);
+
+        // Nothing that was interrupted or queued may continue unasked.
+        Assert.Empty((await _admin.GetAsync("/api/tools/runs")).AsArray());
+    }
+
+    /// <summary>The plan runs only with its stored approval, and must continue the stored shutdown, not start another.</summary>
+    public async Task VerifyPowerCutAsync()
+    {
+        var stored = (await _admin.GetAsync(PowerPath))["sequences"]![0]!;
+        var finished = new JsonObject
+        {
+            ["id"] = stored["id"]!.DeepClone(),
+            ["state"] = "off",
+            ["isAutomatic"] = true,
+            ["haStates"] = stored["haStates"]!.DeepClone(),
+        };
+
+        var lowBattery = new Dictionary<string, string> { ["charge"] = "44" };
+        await _clusters[PoweredCluster].AddFaultAsync("power-cut", "cluster", lowBattery, Cancellation);
+
+        await AdvanceUntilFoundAsync([(PowerPath, new JsonObject { ["sequences"] = new JsonArray(finished) })]);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_server is not null)
+        {
+            await _server.DisposeAsync();
+        }
+
+        foreach (var cluster in _clusters.Values)
+        {
+            await cluster.DisposeAsync();
+        }
+    }
+
+    private async Task StartProgramsAsync(string dataFolder, string simulatorFolder)
+    {
+        foreach (var simulator in _expected["simulators"]!.AsArray())
+        {
+            var name = $"{simulator!["folder"]}";
+            var options = new SimulatorOptions
+            {
+                Scenario = "three-nodes",
+                Listen = IPEndPoint.Parse($"{simulator["address"]}"),
+                Token = $"{_expected["token"]}",
+                SingleEndpoint = true,
+                NutPort = simulator["nutPort"]?.GetValue<int>(),
+                DataFolder = Path.Combine(simulatorFolder, name),
+            };
+            _clusters[name] = await SimulatorHost.StartAsync(options, _time, Cancellation);
+        }
+
+        _server = await TestServer.StartAsync(
+            [("Wake:Nodes:0:Address", "127.0.0.1"), ("Auth:AccessMinutes", "60"), ("RateLimits:UserBurst", "100000")],
+            dataFolder,
+            password: null,
+            time: _time
+        );
+        _admin = await new JsonClient(_server.Http).SignInAsync("admin", $"{_expected["password"]}");
+    }
+
+    private async Task AdvanceUntilFoundAsync(List<(string Path, JsonNode? Expected)> reads)
+    {
+        var deadline = _time.GetUtcNow() + MaxWait;
+        while (true)
+        {
+            await _time.WaitUntilIdleAsync();
+            List<string> missing = [];
+            foreach (var (path, expected) in reads)
+            {
+                missing.AddRange(JsonSubset.FindMissing(path, expected, await _admin.GetAsync(path)));
+            }
+
+            if (missing.Count == 0)
+            {
+                return;
+            }
+
+            Assert.True(
+                _time.GetUtcNow() < deadline,
+                $"Stored data was lost or changed:\n{string.Join('\n', missing)}"
+            );
+            _time.Advance(Step);
+        }
+    }
+}
