@@ -52,6 +52,9 @@ internal sealed class ChatRun(string id, string session, string userName, TimePr
     /// <summary>Whether the stored conversation may already contain the answer. The run is then about to end.</summary>
     public bool IsSavingAnswer { get; set; }
 
+    /// <summary>The provider that is answering.</summary>
+    public string? Provider { get; private set; }
+
     public bool HasEnded { get; private set; }
 
     /// <summary>When the run ended, as <see cref="Environment.TickCount64"/>.</summary>
@@ -107,6 +110,7 @@ internal sealed class ChatRun(string id, string session, string userName, TimePr
             else
             {
                 _parts.Add((_endCursor++, _text.Length, turnEvent));
+                Provider = (turnEvent as TurnEvent.Routed)?.Provider ?? Provider;
                 HasFinalEvent |= turnEvent is TurnEvent.Finished or TurnEvent.Failed;
             }
 

@@ -104,7 +104,7 @@ internal sealed record DialogueContext
                     ? last
                     : PreviousTarget,
             LastRead = calls.Action is null ? GetRepeatable(calls) : LastRead,
-            Previous = calls,
+            Previous = calls with { IgnoredWords = null },
             IncompleteTemplate = null,
             Proposal = null,
         };
@@ -115,6 +115,7 @@ internal sealed record DialogueContext
             ? read with
             {
                 Notice = null,
+                IgnoredWords = null,
                 ExtraFacets = [],
             }
             : null;

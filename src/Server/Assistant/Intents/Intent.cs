@@ -31,6 +31,9 @@ internal abstract record Intent
     /// <summary>A sentence that precedes the answer, such as the effect of a retraction.</summary>
     public string? Notice { get; init; }
 
+    /// <summary>The parts of the message that the answer does not honor, in quotation marks. The answer names them.</summary>
+    public string? IgnoredWords { get; init; }
+
     /// <summary>What "it" refers to after a message that led to no call.</summary>
     public Mention? Subject { get; init; }
 

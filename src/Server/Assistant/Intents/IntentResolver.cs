@@ -79,7 +79,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
         var coverage = WordCoverage.Check(message, intent, mentions, homeNames);
         if (coverage.IsComplete && intent is not Intent.Unrecognized)
         {
-            return FollowUpParser.AddTemplate(intent, message, coverage.Tokens);
+            return Accept(intent, message, coverage);
         }
 
         var miss = new MissReply(message, coverage);
@@ -91,7 +91,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
             var other = WordCoverage.Check(message, candidate, mentions, homeNames);
             if (other is { IsComplete: true, HasKeyWord: true })
             {
-                return FollowUpParser.AddTemplate(candidate, message, other.Tokens);
+                return Accept(candidate, message, other);
             }
 
             if (!coverage.IsAction && other.HasKeyWord && other.Unaccounted.Count < closest.Unaccounted.Count)
@@ -109,6 +109,12 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
             Subject = FindSubject(message, mentions, context),
         };
     }
+
+    private static Intent Accept(Intent intent, Utterance message, WordCoverage coverage) =>
+        FollowUpParser.AddTemplate(intent, message, coverage.Tokens) with
+        {
+            IgnoredWords = Quotation.Create(coverage.Tokens, coverage.Unanswered),
+        };
 
     private string DescribeMiss(
         Utterance message,

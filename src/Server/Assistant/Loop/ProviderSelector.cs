@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Providers;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Options;
@@ -12,8 +13,9 @@ namespace Jarvis.Server.Assistant.Loop;
 internal sealed record ProviderSelection(IReadOnlyList<ProviderCandidate> Candidates, IReadOnlyList<string> Reasons);
 
 /// <summary>
-/// Chooses the model for a turn: the one that the user selected, the built-in assistant for an exact match, or else the
-/// available models. The built-in assistant is always the last fallback.
+/// Chooses who answers a turn: the provider that the user selected, the model whose answer the message follows up on,
+/// the built-in assistant for an exact match, or else the strongest model. The built-in assistant is always the last
+/// fallback.
 /// </summary>
 internal sealed class ProviderSelector(ProviderList providerList, ProviderChain chain, IOptions<AgentOptions> options)
 {
@@ -30,7 +32,7 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
         CancellationToken cancellationToken
     )
     {
-        var (message, intent, _, homeNames) = parsed;
+        var (message, intent) = (parsed.Utterance, parsed.Intent);
         var builtInCandidate = new ProviderCandidate(RuleBasedChatClient.Name, chatClient, null);
         if (request.Provider == RuleBasedChatClient.Name)
         {
@@ -45,7 +47,8 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
             );
         }
 
-        if (request.Provider is null && options.Value.FastPath && IsExactMatch(message, intent))
+        var followed = FindFollowedModel(message, intent, history);
+        if (request.Provider is null && followed is null && options.Value.FastPath && IsExactMatch(message, intent))
         {
             return (
                 new([builtInCandidate], ["The built-in assistant matched the message exactly, so no model is needed."]),
@@ -54,28 +57,8 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
         }
 
         var all = await chain.GetOrderedAsync([], session, cancellationToken);
-        var previousTurnUsedTools =
-            history
-                .Lines.LastOrDefault(l => l.Role is "assistant")
-                ?.Messages.SelectMany(m => m.Contents)
-                .OfType<FunctionCallContent>()
-                .Any()
-            is true;
-        var routingDecision = MessageTopicClassifier.Decide(
-            message,
-            intent,
-            homeNames,
-            previousTurnUsedTools,
-            request.Provider,
-            [
-                .. all.Select(c => new RoutableProvider(
-                    c.Name,
-                    c.Card is null or { CallsTools: true },
-                    c.Card?.Price.IsFree is true
-                )),
-            ]
-        );
-        var candidates = routingDecision.Preference.Select(n => all.First(c => c.Name == n)).ToList();
+        var router = new ModelRouter(all, history.Lines.Select(line => line.Provider).OfType<string>());
+        var (candidates, reason) = router.Route(message, intent, request.Provider, followed);
         var available = candidates.Where(c => c is { Client: not null, Card: not null }).ToList();
         List<string> reasons =
         [
@@ -87,10 +70,27 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
         }
         else if (request.Provider is null || available[0].Name == request.Provider)
         {
-            reasons.AddRange(routingDecision.Reasons);
+            reasons.Add(reason);
         }
 
         return (new([.. available.Select(ToCandidate), builtInCandidate], reasons), FindCheapest(available));
+    }
+
+    /// <summary>Returns the strongest available model, or null if there is none.</summary>
+    /// <param name="session">The conversation or job to charge.</param>
+    /// <param name="requestedBy">The provider that asks for the work, if any. A free model gets no paid one.</param>
+    /// <param name="cancellationToken">Cancels reading the spending ledger.</param>
+    public async Task<ProviderCandidate?> GetStrongestAsync(
+        string session,
+        string? requestedBy,
+        CancellationToken cancellationToken
+    )
+    {
+        var all = await chain.GetOrderedAsync([], session, cancellationToken);
+        return new ModelRouter(all, requestedBy is null ? [] : [requestedBy])
+            .ByStrength.Where(c => c is { Client: not null, Card: not null })
+            .Select(ToCandidate)
+            .FirstOrDefault();
     }
 
     /// <summary>Returns the cheapest available model for summaries, or null if there is none.</summary>
@@ -135,11 +135,24 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
             ? ToCandidate(first)
             : null;
 
+    private static string? FindFollowedModel(Utterance message, Intent intent, ConversationHistory history)
+    {
+        var answer = history.Lines.LastOrDefault(line => line.Role is "assistant");
+        if (answer?.Provider is null or RuleBasedChatClient.Name)
+        {
+            return null;
+        }
+
+        var text = answer.Messages.LastOrDefault(m => m.Role == ChatRole.Assistant)?.Text ?? "";
+        return FollowUpDetector.IsFollowUp(message, intent, text) ? answer.Provider : null;
+    }
+
     // An exact action is always fully parsed. A question must have no unknown words, because one of them may be the
     // important one.
     private static bool IsExactMatch(Utterance message, Intent intent) =>
         intent switch
         {
+            { IgnoredWords: not null } => false,
             // A model can investigate a why-question further. Without a model, the built-in assistant still answers.
             Intent.ToolCalls { Symptom: not null } => false,
             Intent.ToolCalls { IsExact: true, Action: not null } or Intent.Help or Intent.Greeting => true,

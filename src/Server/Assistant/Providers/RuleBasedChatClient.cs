@@ -196,8 +196,14 @@ internal sealed class RuleBasedChatClient(
             FinishReason = ChatFinishReason.ToolCalls,
         };
 
-    private ChatResponseUpdate CreateText(string text) =>
-        new(ChatRole.Assistant, $"{_intent.Notice} {text}".TrimStart()) { FinishReason = ChatFinishReason.Stop };
+    private ChatResponseUpdate CreateText(string text)
+    {
+        var ignored = _intent.IgnoredWords is { } words ? $"\n\nI ignored {words}." : "";
+        return new(ChatRole.Assistant, $"{_intent.Notice} {text}{ignored}".TrimStart())
+        {
+            FinishReason = ChatFinishReason.Stop,
+        };
+    }
 
     private string FormatResults(IReadOnlyList<ToolAnswer> answers)
     {

@@ -12,7 +12,7 @@ public sealed class InvestigationOptions
     /// </summary>
     public bool Automatic { get; set; } = true;
 
-    /// <summary>The name of the model provider that investigates. Empty selects the cheapest available one.</summary>
+    /// <summary>The name of the model provider that investigates. Empty selects the strongest available one.</summary>
     public string? Provider { get; set; }
 
     /// <summary>The maximum number of tool calls in one investigation.</summary>

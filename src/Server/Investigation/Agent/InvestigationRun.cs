@@ -30,6 +30,9 @@ internal sealed class InvestigationRun(string id, DiagnosisRequest subject, Call
 
     public string? Question { get; init; }
 
+    /// <summary>The conversation in which the investigation was requested.</summary>
+    public string? Conversation { get; init; }
+
     public InvestigationResult Result => _result;
 
     /// <summary>Source ID => the text that the model receives. Quotations are checked against it.</summary>

@@ -1,4 +1,5 @@
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Monitoring.Incidents;
@@ -9,6 +10,7 @@ namespace Jarvis.Server.Investigation.Agent;
 /// <summary>Lets a model continue an investigation, and turns its answer into a verified report.</summary>
 internal sealed class ModelInvestigator(
     ProviderSelector providerSelector,
+    ChatRunRegistry chatRuns,
     InvestigationToolbox toolbox,
     IOptions<InvestigationOptions> options,
     TimeProvider time
@@ -19,8 +21,9 @@ internal sealed class ModelInvestigator(
     {
         var settings = options.Value;
         var chargeTo = $"{(run.Incident is null ? "investigation" : "incident")} {run.Id}";
+        var requestedBy = run.Conversation is { } conversation ? chatRuns.FindActive(conversation)?.Provider : null;
         var provider = string.IsNullOrEmpty(settings.Provider)
-            ? await providerSelector.GetCheapestAsync(chargeTo, cancellationToken)
+            ? await providerSelector.GetStrongestAsync(chargeTo, requestedBy, cancellationToken)
             : await providerSelector.FindAvailableAsync(settings.Provider, chargeTo, cancellationToken);
         if (provider is null)
         {

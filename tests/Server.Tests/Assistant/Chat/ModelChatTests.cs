@@ -62,19 +62,19 @@ public sealed class ModelChatTests
     public async Task A_failing_provider_falls_back_to_the_next_and_finally_to_the_built_in_assistant()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply { Status = 400 }, new LlmReply(new LlmBlock.Output("Claude speaks.")));
+        rig.Llm.Add(new LlmReply { Status = 400 }, new LlmReply(new LlmBlock.Output("Qwen speaks.")));
 
         var first = await rig.AskAsync("tell me a tale");
-        Assert.Equal("Claude", first.GetProperty("provider").GetString());
+        Assert.Equal("Qwen", first.GetProperty("provider").GetString());
         Assert.Contains(first.GetProperty("reasons").EnumerateArray(), r =>
-            r.GetString()!.StartsWith("The message is general conversation", StringComparison.Ordinal)
+            r.GetString() is "The strongest available model answers."
         );
         Assert.Contains(first.GetProperty("reasons").EnumerateArray(), r =>
-            r.GetString()!.Contains("Qwen", StringComparison.Ordinal)
+            r.GetString()!.Contains("Claude", StringComparison.Ordinal)
         );
 
         rig.Llm.Add(new LlmReply { Status = 400 }, new LlmReply { Status = 400 });
-        var second = await rig.AskAsync("tell me another tale", first);
+        var second = await rig.AskAsync("tell me another tale");
         Assert.Equal("built-in", second.GetProperty("provider").GetString());
         Assert.Contains("not a language model", second.GetProperty("text").GetString(), StringComparison.Ordinal);
     }

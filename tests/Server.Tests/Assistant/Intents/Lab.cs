@@ -1,6 +1,4 @@
-using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
@@ -80,25 +78,6 @@ internal static class Lab
                 new("scene.movie_night", "Movie night"),
             ]
         );
-
-    /// <summary>Routes a message that has no conversation context.</summary>
-    public static RoutingDecision Route(
-        string text,
-        bool toolsBefore,
-        string? chosen,
-        IReadOnlyList<RoutableProvider> available
-    )
-    {
-        var message = new Utterance(text, Clusters);
-        return MessageTopicClassifier.Decide(
-            message,
-            IntentParser.Parse(message, DialogueContext.Empty, Now, HomeNames),
-            HomeNames,
-            toolsBefore,
-            chosen,
-            available
-        );
-    }
 
     private static GuestView Guest(
         int vmid,

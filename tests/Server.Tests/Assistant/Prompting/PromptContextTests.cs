@@ -1,5 +1,4 @@
 using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Clusters.State;
@@ -143,15 +142,6 @@ public sealed class PromptContextTests
         var state = SystemPromptBuilder.Build([view], Lab.Now, null, null).CurrentState;
 
         Assert.Contains(expected, state, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void Choosing_a_free_model_never_falls_back_to_a_paid_one()
-    {
-        RoutableProvider[] all = [new("Claude", true, false), new("Qwen", true, true), new("Talker", false, true)];
-
-        Assert.DoesNotContain("Claude", Lab.Route("why is nas slow?", false, "Qwen", all).Preference);
-        Assert.Contains("Qwen", Lab.Route("why is nas slow?", false, "Claude", all).Preference);
     }
 
     [Fact]

@@ -1,6 +1,4 @@
-using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Responses;
 
 namespace Jarvis.Server.Assistant.Intents.Coverage;
 
@@ -18,11 +16,6 @@ internal enum MissKind
 internal sealed class MissReply
 {
     private const string HelpHint = "Say “help” for what I can do.";
-    private const int MaxQuotes = 3;
-    private const int MaxQuoteLength = 60;
-
-    /// <summary>Unaccounted words with at most this many words between them are quoted as one phrase.</summary>
-    private const int MaxQuoteGap = 2;
 
     private readonly Utterance _message;
     private readonly WordCoverage _coverage;
@@ -132,24 +125,5 @@ internal sealed class MissReply
     private IEnumerable<int> SelectWords() =>
         _coverage.IsComplete ? Enumerable.Range(0, _tokens.Count) : _coverage.Unaccounted.Concat(_qualifier);
 
-    private string Quote(IEnumerable<int> indexes)
-    {
-        var ranges = new List<(int First, int Last)>();
-        foreach (var index in indexes.Distinct().Order())
-        {
-            if (ranges is [.., var previous] && index - previous.Last <= MaxQuoteGap + 1)
-            {
-                ranges[^1] = (previous.First, index);
-            }
-            else
-            {
-                ranges.Add((index, index));
-            }
-        }
-
-        var quotes = ranges
-            .Select(r => Token.Join(_tokens.Skip(r.First).Take(r.Last - r.First + 1)))
-            .Select(text => $"“{PlainText.Shown(text, MaxQuoteLength)}”");
-        return ranges.Count == 0 ? "that" : DisplayFormat.List(quotes, MaxQuotes);
-    }
+    private string Quote(IEnumerable<int> indexes) => Quotation.Create(_tokens, indexes) ?? "that";
 }

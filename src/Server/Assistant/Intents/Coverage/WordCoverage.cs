@@ -20,6 +20,12 @@ internal sealed partial class WordCoverage
     /// <summary>The indexes of the tokens that the interpretation would drop.</summary>
     public IReadOnlyList<int> Unaccounted { get; }
 
+    /// <summary>
+    /// The indexes of the tokens of further questions that consist of general words only, and so add nothing to the
+    /// interpretation: "what happened last night? anything I need to do?".
+    /// </summary>
+    public IReadOnlyList<int> Unanswered { get; private init; } = [];
+
     /// <summary>Whether the message asks for this interpretation by one of its key words.</summary>
     public bool HasKeyWord { get; }
     public bool IsAction { get; }
@@ -79,7 +85,10 @@ internal sealed partial class WordCoverage
             .Range(0, tokens.Count)
             .Where(i => !accounted.Contains(i) && !IsUsed(tokens[i]))
             .ToList();
-        return new(tokens, unaccounted, hasKeyWord, isAction);
+        return new(tokens, unaccounted, hasKeyWord, isAction)
+        {
+            Unanswered = isAction || unaccounted.Count > 0 ? [] : FindUnanswered(tokens, lexicon, facets, reasons),
+        };
 
         bool IsUsed(Token token) =>
             token.Name is { } name
@@ -96,6 +105,31 @@ internal sealed partial class WordCoverage
                     || usage?.IsValue(c.Key) is true && calls is not { Action: null, Target: null }
                 )
             );
+    }
+
+    private static List<int> FindUnanswered(
+        List<Token> tokens,
+        Lexicon lexicon,
+        HashSet<string> facets,
+        IEnumerable<int> reasons
+    )
+    {
+        var general = lexicon.Mark(tokens, "any", "read");
+        general.ExceptWith(lexicon.Mark(tokens, facets.Except(["any", "read"])).Concat(reasons));
+        var courtesies = lexicon.Mark(tokens, "any", "thanks");
+        var starts = Enumerable
+            .Range(1, Math.Max(0, tokens.Count - 1))
+            .Where(i => tokens[i].Break is not ' ' || tokens[i].Text is "and")
+            .ToList();
+        return
+        [
+            .. starts
+                .Zip(starts.Skip(1).Append(tokens.Count), (start, end) => Enumerable.Range(start, end - start).ToList())
+                // General words before the question only lead up to it: "hey, can you check, is nas up?".
+                .Where(clause => !general.IsSupersetOf(Enumerable.Range(0, clause[0])))
+                .Where(clause => general.IsSupersetOf(clause) && !courtesies.IsSupersetOf(clause))
+                .SelectMany(clause => clause),
+        ];
     }
 
     private static HashSet<string> FindRepeatedTimeWords(IReadOnlyList<Token> tokens, Lexicon lexicon) =>

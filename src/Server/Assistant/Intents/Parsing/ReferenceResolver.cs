@@ -140,8 +140,8 @@ internal static partial class ReferenceResolver
 
     private static Mention AsImplicit(Mention mention) => mention with { At = 0, Length = 0 };
 
-    // These words are not always pronouns: "there is", "this week", "that which".
-    private static int FindPronoun(TokenizedText input)
+    /// <summary>Returns the index of the first pronoun, or -1. "There is" and "this week" have none.</summary>
+    public static int FindPronoun(TokenizedText input)
     {
         for (var i = 0; i < input.Words.Count; i++)
         {

@@ -150,7 +150,7 @@ internal sealed partial class TokenizedText
     /// <summary>Whether the text contained "please" or "kindly".</summary>
     public bool IsPolite { get; }
 
-    /// <summary>Whether the text starts like a follow-up: "and", "also", "what about".</summary>
+    /// <summary>Whether the text starts or ends like a follow-up: "and", "also", "what about", "too".</summary>
     public bool IsFollowUp { get; }
 
     /// <summary>Whether a misspelled word was replaced with its closest match.</summary>
@@ -184,7 +184,8 @@ internal sealed partial class TokenizedText
         var isPolite = words.Remove("please") | words.Remove("kindly");
         var isFollowUp =
             words.Count > 0 && words[0] is "and" or "also" or "but"
-            || words.Count > 2 && words[0] is "what" or "how" && words[1] is "about";
+            || words.Count > 2 && words[0] is "what" or "how" && words[1] is "about"
+            || words.Count > 1 && words[^1] is "too";
         var first = 0;
         while (first < words.Count - 1 && Openers.Contains(words[first]))
         {
