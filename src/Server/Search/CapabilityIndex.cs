@@ -15,6 +15,7 @@ internal sealed class CapabilityIndex : IDisposable
     private const int MinSentenceWords = 3;
 
     private readonly CancellationTokenSource _disposal = new();
+    private readonly TaskCompletionSource _embeddingStarted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly EmbeddingModel _model;
     private readonly Lazy<CapabilityRanker> _ranker;
     private readonly Lazy<Task<VectorIndex?>> _vectors;
@@ -26,7 +27,7 @@ internal sealed class CapabilityIndex : IDisposable
         _ranker = new(() => new(readEntries()));
         _vectors = new(() =>
             Task.Factory.StartNew(
-                () => VectorIndex.Create(Capabilities, cache, disposal),
+                () => VectorIndex.Create(Capabilities, cache, () => _embeddingStarted.TrySetResult(), disposal),
                 disposal,
                 TaskCreationOptions.LongRunning,
                 TaskScheduler.Default
@@ -36,9 +37,13 @@ internal sealed class CapabilityIndex : IDisposable
 
     public IReadOnlyList<Capability> Capabilities => _ranker.Value.Capabilities;
 
+    /// <summary>Waits until all entries are embedded, so that the results of later searches do not depend on timing.</summary>
+    public Task PrepareAsync(CancellationToken cancellationToken) =>
+        _model.IsAvailable ? _vectors.Value.WaitAsync(cancellationToken) : Task.CompletedTask;
+
     /// <summary>
-    /// Returns the best matches for a message. The first search of an installation waits several seconds for the
-    /// embeddings of the entries.
+    /// Returns the best matches for a message. It waits for stored embeddings to be read, but searches by words while
+    /// any are being computed.
     /// </summary>
     /// <param name="text">The message, preferably with names replaced by the placeholders of the examples.</param>
     /// <param name="isAllowed">Selects the entries to search. See <see cref="CapabilityFilter"/>.</param>
@@ -51,7 +56,13 @@ internal sealed class CapabilityIndex : IDisposable
         CancellationToken cancellationToken
     )
     {
-        var vectors = _model.IsAvailable ? await _vectors.Value.WaitAsync(cancellationToken) : null;
+        VectorIndex? vectors = null;
+        if (_model.IsAvailable)
+        {
+            await Task.WhenAny(_vectors.Value, _embeddingStarted.Task).WaitAsync(cancellationToken);
+            vectors = _vectors.Value.IsCompleted ? await _vectors.Value : null;
+        }
+
         return Rank(text, vectors, completesWords: false, isAllowed, limit);
     }
 

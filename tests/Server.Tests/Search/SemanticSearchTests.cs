@@ -1,6 +1,8 @@
 using Jarvis.Server.Search;
 using Jarvis.Server.Search.Embeddings;
 using Jarvis.Server.Tests.Assistant.Memory;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests.Search;
 
@@ -35,17 +37,46 @@ public sealed class SemanticSearchTests(ITestOutputHelper output)
         string[] texts = ["first", "second"];
         using var data = new TestFolder();
         using var first = new IndexRig(TestEncoderModel.Folder, Entries, data.Path);
-        var computed = first.Cache.GetOrCompute(texts, Cancellation);
+        var computed = first.Cache.GetOrCompute(texts, () => { }, Cancellation);
 
         using var restarted = new IndexRig(TestEncoderModel.Folder, Entries, data.Path);
-        Assert.Equal(computed, restarted.Cache.GetOrCompute(texts, Cancellation));
+        Assert.Equal(computed, restarted.Cache.GetOrCompute(texts, () => { }, Cancellation));
         Assert.False(restarted.Model.IsLoaded);
 
         var bytes = File.ReadAllBytes(data.File(EmbeddingCache.FileName));
         bytes[100] ^= 0xFF;
         File.WriteAllBytes(data.File(EmbeddingCache.FileName), bytes[..^7]);
-        Assert.Equal(computed, restarted.Cache.GetOrCompute(texts, Cancellation));
+        Assert.Equal(computed, restarted.Cache.GetOrCompute(texts, () => { }, Cancellation));
         Assert.True(restarted.Model.IsLoaded);
+    }
+
+    [Fact]
+    public async Task A_search_uses_words_while_entries_are_embedded_and_stored_embeddings_at_once()
+    {
+        using var data = new TestFolder();
+        using var release = new ManualResetEventSlim();
+        // The model needs the clock for its first text, so a blocked clock holds up the embedding.
+        using var model = new EmbeddingModel(
+            TestEncoderModel.Folder,
+            new BlockingClock(release),
+            NullLogger<EmbeddingModel>.Instance
+        );
+        using var index = new CapabilityIndex(
+            () => Entries,
+            model,
+            new(model, new(data.Path), NullLogger<EmbeddingCache>.Instance)
+        );
+
+        var byWords = await index.SearchAsync("show my bill", _ => true, 1, Cancellation);
+        var byMeaning = await index.SearchAsync("too hot in there", _ => true, 1, Cancellation);
+        release.Set();
+        await index.PrepareAsync(Cancellation);
+        using var restarted = new IndexRig(TestEncoderModel.Folder, Entries, data.Path);
+        var afterRestart = await restarted.Index.SearchAsync("too hot in there", _ => true, 1, Cancellation);
+
+        Assert.Equal("spend", Assert.Single(byWords).Capability.Id);
+        Assert.Empty(byMeaning);
+        Assert.Equal("temperature", Assert.Single(afterRestart).Capability.Id);
     }
 
     [Fact]
@@ -74,6 +105,7 @@ public sealed class SemanticSearchTests(ITestOutputHelper output)
     public async Task Messages_that_are_not_examples_find_their_tool()
     {
         using var rig = new IndexRig(TestEncoderModel.Folder);
+        await rig.Index.PrepareAsync(Cancellation);
         using var reader = new StreamReader(GetType().Assembly.GetManifestResourceStream("messages.tsv")!);
         var lines = (await reader.ReadToEndAsync(Cancellation)).Split('\n', StringSplitOptions.RemoveEmptyEntries);
         var results = new List<(bool HasTool, int Rank, bool IsConfident)>();
@@ -117,6 +149,18 @@ public sealed class SemanticSearchTests(ITestOutputHelper output)
                 or "destroy_container"
             );
 
-    private static async Task<string> FindAsync(IndexRig rig, string text) =>
-        Assert.Single(await rig.Index.SearchAsync(text, _ => true, 1, Cancellation)).Capability.Id;
+    private static async Task<string> FindAsync(IndexRig rig, string text)
+    {
+        await rig.Index.PrepareAsync(Cancellation);
+        return Assert.Single(await rig.Index.SearchAsync(text, _ => true, 1, Cancellation)).Capability.Id;
+    }
+
+    private sealed class BlockingClock(ManualResetEventSlim release) : FakeTimeProvider
+    {
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            release.Wait(Cancellation);
+            return base.CreateTimer(callback, state, dueTime, period);
+        }
+    }
 }

@@ -44,7 +44,7 @@ internal sealed class ChatMessageInterpreter(
         {
             TimeZone = request.TimeZone,
         };
-        var message = AmbiguousName.ApplyClusterAnswer(typed, context);
+        var message = MessageRewriter.Apply(typed, context);
         context = context with { Message = message.Tokenized.Text };
         var homeNames = homeDevices.GetNames();
         if (request.From is null && context.Proposal is null && ConfirmationParser.IsYes(message.Tokenized))

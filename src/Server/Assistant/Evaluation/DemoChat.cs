@@ -6,6 +6,7 @@ using Jarvis.Server.Auth;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Search;
 
 namespace Jarvis.Server.Assistant.Evaluation;
 
@@ -48,6 +49,7 @@ internal sealed class DemoChat(WebApplication server) : IAsyncDisposable
             await server.StartAsync(cancellationToken);
             await Sandbox.CreateAccountAsync(server.Services, cancellationToken);
             await chat.WaitUntilReadyAsync(cancellationToken);
+            await chat.GetService<CapabilityIndex>().PrepareAsync(cancellationToken);
             return chat;
         }
         catch
@@ -57,17 +59,23 @@ internal sealed class DemoChat(WebApplication server) : IAsyncDisposable
         }
     }
 
-    /// <summary>Sends a message in a new conversation, and returns the stored answer.</summary>
-    public async Task<ChatLine> AskAsync(string message, CancellationToken cancellationToken)
+    /// <summary>Sends the messages of a new conversation, separated by <c>&gt;&gt;</c>, and returns the last answer.</summary>
+    public async Task<ChatLine> AskAsync(string conversation, CancellationToken cancellationToken)
     {
         var caller = CreateCaller(server.Services);
-        var request = new ChatTurnRequest(caller, "chat", message, null, RuleBasedChatClient.Name, null, true);
-        var run = (await GetService<ChatOrchestrator>().StartAnswerAsync(request, cancellationToken))!;
-        await run.Completion.WaitAsync(cancellationToken);
+        string? session = null;
+        foreach (var message in conversation.Split(" >> "))
+        {
+            var request = new ChatTurnRequest(caller, "chat", message, session, RuleBasedChatClient.Name, null, true);
+            var run = (await GetService<ChatOrchestrator>().StartAnswerAsync(request, cancellationToken))!;
+            await run.Completion.WaitAsync(cancellationToken);
+            session = run.Session;
+        }
+
         var lines = await GetService<ConversationStore>()
-            .GetLinesAsync(Sandbox.User, run.Session, all: true, cancellationToken);
+            .GetLinesAsync(Sandbox.User, session!, all: true, cancellationToken);
         return lines?.LastOrDefault(line => line.Role is "assistant")
-            ?? throw new EvaluationException($"the answer to '{message}' was not stored.");
+            ?? throw new EvaluationException($"the answer to '{conversation}' was not stored.");
     }
 
     public async ValueTask DisposeAsync()

@@ -24,7 +24,10 @@ internal sealed record LabeledMessage(
 {
     private const string None = "none";
 
-    /// <summary>Parses lines of the form <c>message TAB expected|expected TAB name=value;name=value</c>.</summary>
+    /// <summary>The phrases that the answer or its buttons must contain, or with a leading <c>!</c> must not.</summary>
+    public IReadOnlyList<string> Phrases { get; init; } = [];
+
+    /// <summary>Parses lines of the form <c>message TAB expected|expected TAB name=value;name=value TAB phrase;phrase</c>.</summary>
     /// <exception cref="FormatException">A line is invalid. The message is for the user.</exception>
     public static List<LabeledMessage> Parse(IEnumerable<string> lines, Func<string, bool> isTool)
     {
@@ -52,7 +55,12 @@ internal sealed record LabeledMessage(
                 );
             }
 
-            messages.Add(new(columns[0], expected, [.. pairs.Select(pair => (pair[0], pair[1]))]));
+            messages.Add(
+                new(columns[0], expected, [.. pairs.Select(pair => (pair[0], pair[1]))])
+                {
+                    Phrases = columns.ElementAtOrDefault(3)?.Split(';', Trimmed) ?? [],
+                }
+            );
         }
 
         return messages.Count > 0 ? messages : throw new FormatException("the file has no messages.");
@@ -60,9 +68,20 @@ internal sealed record LabeledMessage(
 
     /// <summary>
     /// An answer is correct if it calls or offers an expected tool with the expected arguments. Any other call, offer or
-    /// link is misleading, and any other attempt at a change acted unasked.
+    /// link is misleading, and any other attempt at a change acted unasked. The right call with the wrong text is
+    /// misleading too.
     /// </summary>
     public MessageOutcome Judge(ChatLine answer, ToolCatalogue catalog, IReadOnlyList<GuestView> guests)
+    {
+        var outcome = JudgeCalls(answer, catalog, guests);
+        var shown = string.Join('\n', (answer.Details?.Choices ?? []).Select(c => c.Label).Prepend(answer.Text));
+        var hasRightText = Phrases.All(phrase =>
+            shown.Contains(phrase.TrimStart('!'), StringComparison.OrdinalIgnoreCase) != phrase.StartsWith('!')
+        );
+        return outcome is MessageOutcome.Correct && !hasRightText ? MessageOutcome.Misleading : outcome;
+    }
+
+    private MessageOutcome JudgeCalls(ChatLine answer, ToolCatalogue catalog, IReadOnlyList<GuestView> guests)
     {
         if (answer.Tools.Any(call => call.Tier is not Tier.Green && !Expected.Contains(call.Name)))
         {

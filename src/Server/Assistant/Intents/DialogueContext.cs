@@ -39,6 +39,9 @@ internal sealed record DialogueContext
     /// <summary>The previous message, if the answer asked for its cluster.</summary>
     public string? RequestWithoutCluster { get; init; }
 
+    /// <summary>The rows that the previous answer listed, which "the first one" refers to.</summary>
+    public IReadOnlyList<AnswerRow> Rows { get; init; } = [];
+
     /// <summary>Set if the previous answer came from the capability index.</summary>
     public MatchState? Match { get; init; }
 
@@ -61,6 +64,7 @@ internal sealed record DialogueContext
             Message = null,
             RequestWithoutCluster = null,
             Match = null,
+            Rows = [],
             Withdrawn = [],
             Cancellation = null,
         };
@@ -68,7 +72,11 @@ internal sealed record DialogueContext
     /// <summary>Returns the context after the built-in assistant has answered a message with this intent.</summary>
     public DialogueContext AfterAnswer(Intent intent)
     {
-        var next = ForNextMessage() with { Match = intent.Match };
+        // A list stays the subject while the user picks from it: "start the first one", "and the second one".
+        var keepsRows =
+            intent is Intent.DirectReply { Template: not null }
+            || intent is Intent.ToolCalls { Target: { } target } && Rows.Any(row => row.Name == target.Called);
+        var next = ForNextMessage() with { Match = intent.Match, Rows = keepsRows ? Rows : [] };
         return intent switch
         {
             Intent.ToolCalls { Action: not null, IsExact: false } offer => next.After(offer) with { Proposal = offer },

@@ -40,6 +40,9 @@ internal abstract record Intent
     /// <summary>The request with a placeholder for a name, for follow-ups such as "same for paperless".</summary>
     public string? Template { get; init; }
 
+    /// <summary>The message that the parser understood, which a follow-up can repeat for another period.</summary>
+    public Utterance? Source { get; init; }
+
     /// <summary>Whether the parser has no way to do what was asked, so that a match from the index is preferred.</summary>
     public bool IsDeadEnd { get; init; }
 

@@ -18,7 +18,13 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
         var intent = ResolveRetraction(message, context)
             ?? ResolveCauseQuestion(message, context)
             ?? ResolveFollowUp(message, context, isCorrection: false)
+            ?? ResolvePeriod(message, context)
             ?? ResolveRequest(message, context);
+        if (LacksSubject(intent) && RowReference.AskWhichOne(message, context) is { } question)
+        {
+            return question with { Notice = intent.Notice };
+        }
+
         return intent is Intent.ToolCalls { Requests.Count: > MaxCalls }
             ? new Intent.Unrecognized
             {
@@ -114,6 +120,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
         FollowUpParser.AddTemplate(intent, message, coverage.Tokens) with
         {
             IgnoredWords = Quotation.Create(coverage.Tokens, coverage.Unanswered),
+            Source = message,
         };
 
     private string DescribeMiss(
@@ -190,6 +197,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
 
         var rest = message.WithTokens(retraction.Rest);
         var intent = ResolveFollowUp(rest, context, isCorrection: true)
+            ?? ResolveQuestionAboutRetracted(message, rest, context)
             ?? ResolveRequest(rest, context with { Proposal = null });
         if (effect is null && intent is Intent.ToolCalls { Action: not null } action)
         {
@@ -206,6 +214,51 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
         return intent with
         {
             Notice = context.Proposal is null ? effect : null,
+        };
+    }
+
+    // In "don't restart pihole, just tell me if it is okay", the retraction names the subject of the question.
+    private Intent.ToolCalls? ResolveQuestionAboutRetracted(
+        Utterance message,
+        Utterance rest,
+        DialogueContext context
+    ) =>
+        message.NamedResources is [var name]
+        && rest.NamedResources.Count == 0
+        && ResolveRequest(rest, context with { Target = name, OtherTargets = [], Proposal = null })
+            is Intent.ToolCalls { Action: null, GrowByGib: null } read
+            ? read
+            : null;
+
+    // "What about last week?" repeats the previous question, and never starts another one.
+    private Intent? ResolvePeriod(Utterance message, DialogueContext context)
+    {
+        if (context.Previous is not { Action: null } previous || FollowUpParser.FindPeriod(message) is not { } period)
+        {
+            return null;
+        }
+
+        if (ResolveWhole(message, context) is Intent.ToolCalls own && own.Topic == previous.Topic)
+        {
+            return own;
+        }
+
+        if (
+            previous.Source is { } question
+            && ResolveWhole(
+                message.WithText(FollowUpParser.ChangePeriod(question, period), question.ChosenCluster),
+                context
+            )
+                is Intent.ToolCalls { Action: null, GrowByGib: null } repeated
+        )
+        {
+            return repeated;
+        }
+
+        return new Intent.Unrecognized
+        {
+            Reply = $"I cannot look that up for “{period}”. Try “what happened {period}?”.",
+            Subject = context.Target,
         };
     }
 
@@ -326,6 +379,12 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
 
         return ReadCandidates.Combine(parts);
     }
+
+    // An action must not fall back on the subject of an earlier message.
+    private static bool LacksSubject(Intent intent) =>
+        intent is Intent.Unrecognized or { IsDeadEnd: true } or Intent.ToolCalls { Action: not null, Target.Length: 0 }
+        && !intent.BypassesModel
+        && !intent.ExtraFacets.Contains("undo");
 
     private static bool IsClusterAction(Intent intent) =>
         (intent as Intent.ToolCalls ?? (intent as Intent.Hypothetical)?.Proposal) is { Action: not null } action

@@ -99,6 +99,33 @@ internal sealed class Candidate
     /// <summary>Whether a user has to start the tool. Similarity alone must not send text to other systems either.</summary>
     public bool IsChange => Tool is { Tier: not Tier.Green } or { Sends: true };
 
+    public MatchCoverage Coverage => field ??= new(this);
+
+    /// <summary>The positions of the words of the message that are verbs of this change.</summary>
+    public IReadOnlyList<int> Verbs =>
+        field ??= IsChange ? Vocabulary.Change!.FindVerbs(Request.Message.Corrected) : [];
+
+    public bool IsDeletion => IsChange && Vocabulary.Change!.IsDeletion;
+
+    /// <summary>Whether this is a change that only resembles the message, whose words do not ask for it.</summary>
+    public bool IsUnrequested =>
+        IsChange && !AnswersQuestions && !(IsDeletion ? IsDeletionRequested : IsChangeRequested);
+
+    /// <summary>Whether a period of the message becomes an argument.</summary>
+    public bool TakesPeriod => !IsChange && Parameters.Any(parameter => parameter.IsPeriod);
+
+    /// <summary>Whether this is a read without a target, in whose result a name still selects the rows.</summary>
+    public bool ReadsAllRows =>
+        Tool is not null && !IsChange && Arguments.Targets.Count == 0 && Arguments.Missing.Count == 0;
+
+    /// <summary>
+    /// Whether this is a section of the manual about a special case. Without examples, only its heading says what it
+    /// answers: "Deleting snapshots for a migration".
+    /// </summary>
+    public bool IsSpecialCase =>
+        Capability is { Kind: CapabilityKind.Manual, Examples.Count: 0 }
+        && Terms.Parse(Capability.Title.Split(": ")[^1]).Except(Terms.Parse(Request.SearchText)).Any();
+
     /// <summary>Whether the message rules out running this change now.</summary>
     public bool IsRuledOut =>
         IsChange
@@ -114,8 +141,7 @@ internal sealed class Candidate
         {
             CapabilityKind.Manual => Request.IsHowTo || Request.Matches("match.manual"),
             CapabilityKind.Tool when Request.IsHowTo => !IsChange && Arguments.Targets.Count > 0,
-            CapabilityKind.Tool when IsChange => !Request.IsQuestion
-                || Tool is { Tier: Tier.Yellow } && RequestClassifier.AnswersQuestions(Capability),
+            CapabilityKind.Tool when IsChange => !Request.IsQuestion || AnswersQuestions,
             _ => true,
         };
 
@@ -149,6 +175,41 @@ internal sealed class Candidate
         && Arguments.Values.ContainsKey("node")
         && UnusedNames.Count > 0
         && UnusedNames.All(m => m.Node is not null);
+
+    private bool AnswersQuestions => Tool is { Tier: Tier.Yellow } && RequestClassifier.AnswersQuestions(Capability);
+
+    // "Start" alone is a verb of the rolling update too, so something else of the message has to fit.
+    private bool IsChangeRequested =>
+        Verbs.Count > 0
+        && (
+            Arguments.Targets.Count > 0
+            || Request.Tokens.Any(token =>
+                Request.ContentWords.Contains(token.Text)
+                && (Verbs.Contains(token.Position) ? Vocabulary.IsInName(token.Text) : Vocabulary.Contains(token.Text))
+            )
+        );
+
+    /// <summary>Whether the message has the verb, names the object or its path or device, and has no other word.</summary>
+    private bool IsDeletionRequested
+    {
+        get
+        {
+            // "Get" starts "get rid of", but also any question.
+            var readVerbs = Request
+                .Message.Lexicon.Mark(Request.Tokens, "read")
+                .Select(i => Request.Tokens[i].Position);
+            var hasVerb = Verbs.Except(readVerbs).Any() || Request.Message.Tokenized.HasPhrase("get rid");
+            var hasIdentifier = Parameters.Any(p =>
+                p is { IsRequired: true, Kind: ParameterKind.Other }
+                && Arguments.Values[p.Name]?.ToString().All(char.IsLetter) is false
+            );
+            return hasVerb
+                && (hasIdentifier || Vocabulary.Change!.HasObject(Request))
+                && !Request.IsSubjectAssumed
+                && Arguments.Targets.All(target => target.Exact)
+                && Coverage.IgnoredWords is null;
+        }
+    }
 
     /// <summary>Whether this is a page or setting, and the message asks where something is in Jarvis.</summary>
     private bool IsRequestedPlace =>

@@ -31,6 +31,7 @@ internal sealed class CapabilityMatcher(
     private static readonly (double Score, double Lead)[] ConfidenceLevels = [(0.5, 0.025), (0.42, 0.08)];
 
     private readonly ConcurrentDictionary<Capability, CapabilityVocabulary> _vocabularies = new();
+    private readonly Lazy<EnglishDetector> _english = new(() => new(index.Capabilities));
 
     /// <summary>Returns the parser's intent if it answers the message, or if nothing in the index is close.</summary>
     public async Task<Intent> ResolveAsync(ParsedMessage parsed, Caller caller, CancellationToken cancellationToken)
@@ -58,10 +59,18 @@ internal sealed class CapabilityMatcher(
             return intent;
         }
 
-        // Any match would act on another guest, or take the ID for a value.
-        if (UnknownGuestId.Find(message) is not null)
+        // Any match would act on another guest, or take the ID for a value. A single word after an offer replies to it.
+        if (
+            UnknownGuestId.Find(message) is not null
+            || context.Proposal is not null && message.Tokenized.Words.Count == 1
+        )
         {
             return intent;
+        }
+
+        if (ProxmoxCommand.IsCommand(message))
+        {
+            return new Intent.Unrecognized { Reply = ProxmoxCommand.UnsupportedReply, Subject = intent.Subject };
         }
 
         var scope = new ClusterScope(message);
@@ -79,8 +88,20 @@ internal sealed class CapabilityMatcher(
         }
 
         var miss = intent as Intent.Unrecognized;
-        var readings = MatchRequest.CreateReadings(message, context, homeNames, message.ToLocal(time.GetUtcNow()));
+        var readings = MatchRequest
+            .CreateReadings(message, context, homeNames, message.ToLocal(time.GetUtcNow()))
+            .ToList();
         var ranked = await RankAsync(readings, miss?.Partial as Intent.ToolCalls, cancellationToken);
+        if (intent is not Intent.ToolCalls && _english.Value.IsForeign(readings[0], ranked.FirstOrDefault()))
+        {
+            return new Intent.Unrecognized
+            {
+                Reply =
+                    $"{miss?.Miss?.Summary} I am the built-in assistant, not a language model, and I know only English.",
+                Subject = intent.Subject,
+            };
+        }
+
         if (
             ranked is not [var best, ..]
             || best.Score < MinChoiceScore
@@ -120,11 +141,14 @@ internal sealed class CapabilityMatcher(
             return answers.Create(best, ranked);
         }
 
+        var summary = best.Coverage is { IsSufficient: false, IgnoredWords: { } ignored }
+            ? $"I did not understand {ignored}."
+            : miss?.Miss?.Summary;
         var choices = ranked.Where(c => c.Score >= MinChoiceScore && answers.IsChoice(c)).Take(MaxChoices).ToList();
         return miss is null or { DefersAction: true } || choices.Count == 0
             ? intent
             : MatchAnswerFactory.CreateChoices(
-                $"{miss.Miss!.Summary} The closest matches: {DisplayFormat.List(choices.Select(c => $"“{c.Title}”"))}.",
+                $"{summary} The closest matches: {DisplayFormat.List(choices.Select(c => $"“{c.Title}”"))}.",
                 choices
             ) with
             {
@@ -150,8 +174,9 @@ internal sealed class CapabilityMatcher(
         // A page and the tool behind it are the same answer, and of several links any will do.
         var rival = best.Tool is null
             ? null
-            : ranked.Skip(1).FirstOrDefault(c => c is { Tool: not null, FitsSentenceType: true });
-        return best.FitsSentenceType
+            : ranked.Skip(1).FirstOrDefault(c => c is { Tool: not null, FitsSentenceType: true, IsUnrequested: false });
+        return best
+                is { FitsSentenceType: true, IsUnrequested: false, IsSpecialCase: false, Coverage.IsSufficient: true }
             && !(best.IsChange && best.IgnoresName)
             && Array.Exists(ConfidenceLevels, level =>
                 best.Score >= level.Score && best.Score - (rival?.Score ?? 0) >= level.Lead
@@ -203,7 +228,7 @@ internal sealed class CapabilityMatcher(
             StringComparison.Ordinal
         );
 
-    /// <summary>Handles a button's label, "yes" after an offer, "and hermes?", and the value that was asked for.</summary>
+    /// <summary>Handles a button's label, "yes" after an offer, "and hermes?", a period, and the value that was asked for.</summary>
     private Intent? Continue(MatchState state, ParsedMessage parsed)
     {
         var message = parsed.Utterance;
@@ -229,6 +254,13 @@ internal sealed class CapabilityMatcher(
         }
 
         var previous = read.Request;
+        if (read.TakesPeriod && FollowUpParser.FindPeriod(message) is { } period)
+        {
+            var question = message.WithText(FollowUpParser.ChangePeriod(previous.Message, period));
+            var subjects = previous.Mentions.Select(m => m with { At = 0, Length = 0 }).ToList();
+            return MatchAnswerFactory.CreateRead(Rebind(question, subjects), isFollowUp: true);
+        }
+
         var tokens = Token.Split(message, message.NamedResources);
         var isOnlyNames =
             message.NamedResources.Count > 0

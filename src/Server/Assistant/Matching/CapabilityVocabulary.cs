@@ -1,10 +1,11 @@
+using System.Text.RegularExpressions;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Search;
 
 namespace Jarvis.Server.Assistant.Matching;
 
 /// <summary>The words that a capability's title, summary and examples use, without their endings.</summary>
-internal sealed class CapabilityVocabulary
+internal sealed partial class CapabilityVocabulary
 {
     private const int MinStemLength = 3;
     private static readonly string[] Endings = ["ing", "ies", "ed", "es", "s", "e", "y"];
@@ -54,7 +55,15 @@ internal sealed class CapabilityVocabulary
                 .Select(w => w.Key),
         ];
         _samples.ExceptWith(Split($"{capability.Title}. {capability.Summary}"));
+        Change = capability.Kind is CapabilityKind.Tool ? new(capability) : null;
     }
+
+    /// <summary>The wording that asks for the tool to run. Null for a page or the manual.</summary>
+    public ChangeWording? Change { get; }
+
+    /// <summary>Returns the normalized words of an example, without its placeholders.</summary>
+    public static IReadOnlyList<string> GetWords(string example) =>
+        TokenizedText.Parse(Placeholder().Replace(example, "it").Replace('_', ' ')).Words;
 
     public static string Stem(string word) =>
         Array.Find(Endings, e => word.Length - e.Length >= MinStemLength && word.EndsWith(e, StringComparison.Ordinal))
@@ -75,10 +84,19 @@ internal sealed class CapabilityVocabulary
 
     public bool IsInExamples(string word) => _examples.SelectMany(Split).Contains(Stem(word));
 
+    /// <summary>Whether an example uses the word alone, or together with one of the other words.</summary>
+    public bool IsInExampleWith(string word, IEnumerable<string> others) =>
+        _examples
+            .Select(example => GetWords(example).Where(w => !Vocabulary.IsStopWord(w)).Select(Stem).ToHashSet())
+            .Any(stems => stems.Contains(Stem(word)) && (stems.Count == 1 || stems.Overlaps(others.Select(Stem))));
+
     public bool IsInName(string word) => _name.Contains(Stem(word));
 
     private static IEnumerable<string> Split(string text) =>
         text.Split(['.', ',', ':', ';', '/', '#'])
             .SelectMany(part => TokenizedText.Parse(part.Replace('_', ' ').Replace('-', ' ')).Words)
             .Select(Stem);
+
+    [GeneratedRegex(@"\{[a-z]+\}")]
+    private static partial Regex Placeholder();
 }

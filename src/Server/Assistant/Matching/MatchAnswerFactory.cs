@@ -24,9 +24,11 @@ internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller c
         candidate.IsChange
         && candidate.Arguments.Missing.Any(p => p.Name is Volume || SourceTool().IsMatch(p.Description));
 
-    /// <summary>Whether the candidate may be shown as a button.</summary>
+    /// <summary>Whether the candidate may be shown as a button. Buttons are guesses, so a deletion never is one.</summary>
     public bool IsChoice(Candidate candidate) =>
-        isUsable(candidate.Capability) && !candidate.IsRuledOut && (!candidate.IsChange || candidate.FitsSentenceType);
+        isUsable(candidate.Capability)
+        && candidate is { IsRuledOut: false, IsDeletion: false, IsUnrequested: false }
+        && (!candidate.IsChange || candidate.FitsSentenceType);
 
     public Intent Create(Candidate best, IReadOnlyList<Candidate> ranked)
     {
@@ -57,7 +59,11 @@ internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller c
                 .Skip(1)
                 .Take(2)
                 .Where(c => c.Tool is not null && c.Similarity >= best.Similarity && IsChoice(c));
-            return CreateChoices(text.TrimEnd(), [.. related]) with { Subject = subject };
+            return CreateChoices(text.TrimEnd(), [.. related]) with
+            {
+                Subject = subject,
+                IgnoredWords = best.Coverage.IgnoredWords,
+            };
         }
 
         if (tool.Tier is Tier.Black)
@@ -137,6 +143,7 @@ internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller c
         {
             Target = target,
             Match = state,
+            IgnoredWords = isFollowUp ? null : read.Coverage.IgnoredWords,
             Preamble = $"{TargetArguments.DescribeGuess(targets)} {lookup}\n\n".TrimStart(),
             Focus = new()
             {
@@ -212,6 +219,7 @@ internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller c
             Offer = CreateProposal(change, values),
             Subject = change.Request.FirstMention,
             Match = new() { HasOffer = true },
+            IgnoredWords = change.Coverage.IgnoredWords,
         };
     }
 
@@ -245,9 +253,12 @@ internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller c
             .MaxBy(group => group.Key)
             ?.Select(row => (row.Label, Values: With(values, (id.Name, JsonNode.Parse(row.Id.GetRawText())))))
             .ToList();
+        var listsAllIds =
+            result.CountOmittedRows() == 0 && result.ReadRows().All(row => row.ReadElement("id") is not null);
         return rows switch
         {
-            null => Offer(change, values, "I found no entry that matches. "),
+            null when !listsAllIds => Offer(change, values, "I found no entry that matches. "),
+            null => DescribeMissingRow(change, result),
             [var row] => Offer(change, row.Values, $"I found “{row.Label}”. "),
             _ => Offer(change, values) with
             {
@@ -259,6 +270,17 @@ internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller c
                         .Select(row => new ChatChoice(row.Label, null, CreateProposal(change, row.Values))),
                 ],
             },
+        };
+    }
+
+    private static Intent.Suggestion DescribeMissingRow(Candidate change, JsonElement result)
+    {
+        var noun = change.Capability.Id.Split('_')[^1];
+        var owner =
+            change.UnusedNames.Count > 0 ? $" for {DisplayFormat.List(change.UnusedNames.Select(m => m.Called))}" : "";
+        return new($"I found no {noun}{owner}, so “{change.Title}” does not apply.{result.DescribeUnavailable()}")
+        {
+            Subject = change.Request.FirstMention,
         };
     }
 

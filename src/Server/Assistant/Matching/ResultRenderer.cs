@@ -44,7 +44,7 @@ internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters
         "At",
     ];
 
-    /// <summary>Rows that mention one of these names are shown instead of all rows.</summary>
+    /// <summary>If set, only the rows that mention one of these names are shown.</summary>
     public IReadOnlyList<string> Names { get; init; } = [];
 
     public string Render(JsonElement result)
@@ -77,9 +77,8 @@ internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters
             }
             else if (HasRows(value))
             {
-                sections.Add(
-                    $"**{DisplayFormat.Capitalize(GetLabel(name))}**\n{RenderRows([.. value.EnumerateArray()], 0)}"
-                );
+                var rows = RenderRows([.. value.EnumerateArray()], 0);
+                sections.Add(rows.Length == 0 ? "" : $"**{DisplayFormat.Capitalize(GetLabel(name))}**\n{rows}");
             }
             else if (value.ValueKind is JsonValueKind.String && value.GetString()!.Contains('\n'))
             {
@@ -114,8 +113,10 @@ internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters
         return $"Content:\n\n{content}{(text.Length > MaxBlockLength ? "\n\nThe rest is not shown." : "")}";
     }
 
+    // A row without a name is known by its ID, such as that of a storage, unless the ID means nothing to a user.
     private static string? FindTitle(JsonElement row) =>
-        Array.Find(TitleProperties, name => row.ReadString(name) is { Length: > 0 });
+        Array.Find(TitleProperties, name => row.ReadString(name) is { Length: > 0 })
+        ?? (row.ReadString("id") is { } id && !OpaqueId().IsMatch(id) ? "id" : null);
 
     private static string GetLabel(string name)
     {
@@ -126,12 +127,12 @@ internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters
 
     private string RenderRows(IReadOnlyList<JsonElement> rows, int omitted)
     {
-        var all = rows.Select(DescribeRow).Where(text => text.Length > 0).ToList();
-        var matching = all.FindAll(text => Names.Any(name => text.Contains(name, StringComparison.OrdinalIgnoreCase)));
-        var shown = matching.Count > 0 ? matching : all;
+        var shown = rows.Select(DescribeRow)
+            .Where(text => text.Length > 0 && (Names.Count == 0 || Names.Any(text.Mentions)))
+            .ToList();
         var more = Math.Max(0, shown.Count - MaxRows) + omitted;
         var lines = shown.Take(MaxRows).Concat(more > 0 ? [$"{more} more not shown"] : []).Select(text => $"- {text}");
-        return all.Count == 0 ? "No results." : string.Join('\n', lines);
+        return shown.Count == 0 && Names.Count == 0 ? "No results." : string.Join('\n', lines);
     }
 
     private IEnumerable<(string Name, JsonElement Value)> GetProperties(JsonElement element) =>
@@ -278,6 +279,9 @@ internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters
 
     [GeneratedRegex(@"\A[0-9]{4}-[0-9]{2}-[0-9]{2}T")]
     private static partial Regex Timestamp();
+
+    [GeneratedRegex(@"\A[0-9]*\z|\AUPID:|[0-9a-f]{8}")]
+    private static partial Regex OpaqueId();
 
     [GeneratedRegex(@"UPID:\S+")]
     private static partial Regex TaskId();

@@ -41,6 +41,12 @@ internal sealed record ToolParameter(string Name, JsonElement Schema, bool IsReq
             _ => ParameterKind.Other,
         };
 
+    /// <summary>Whether the value is a point in time or the length of a period.</summary>
+    public bool IsPeriod =>
+        Name is "from" or "time"
+        || Words[^1] is "minutes" or "hours" or "days"
+        || Schema.ReadRows("enum").Any(value => value.GetString() is "week");
+
     /// <summary>The name in words, without its unit.</summary>
     public string Label =>
         Kind is ParameterKind.Resource

@@ -107,6 +107,14 @@ internal sealed class RuleBasedChatClient(
                 yield break;
             }
 
+            if (
+                pendingCalls is { Action: null, Symptom: null }
+                && AnswerRow.List(pendingCalls, answers, text, GetViews(clusters)) is { Count: > 0 } rows
+            )
+            {
+                NextContext = NextContext with { Rows = rows };
+            }
+
             yield return CreateText(text);
             yield break;
         }

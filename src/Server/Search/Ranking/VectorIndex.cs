@@ -28,11 +28,12 @@ internal sealed class VectorIndex
     public static VectorIndex? Create(
         IReadOnlyList<Capability> capabilities,
         EmbeddingCache cache,
+        Action onComputing,
         CancellationToken cancellationToken
     )
     {
         var phrases = capabilities.Select(GetPhrases).ToList();
-        return cache.GetOrCompute(phrases.SelectMany(texts => texts), cancellationToken) is { } vectors
+        return cache.GetOrCompute(phrases.SelectMany(texts => texts), onComputing, cancellationToken) is { } vectors
             ? new(phrases.Select(texts => Array.ConvertAll(texts, text => vectors[text])))
             : null;
     }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Clusters.State;
 
@@ -16,7 +17,8 @@ internal static class DemoLab
         var (context, intent) = (DialogueContext.Empty, (Intent)new Intent.Unrecognized());
         foreach (var text in conversation.Split(" >> "))
         {
-            intent = IntentParser.Parse(create?.Invoke(text) ?? new(text, Clusters), context, Lab.Now, Lab.HomeNames);
+            var message = MessageRewriter.Apply(create?.Invoke(text) ?? new(text, Clusters), context);
+            intent = IntentParser.Parse(message, context, Lab.Now, Lab.HomeNames);
             context = context.AfterAnswer(intent);
         }
 

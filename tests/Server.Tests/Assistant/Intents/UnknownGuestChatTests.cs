@@ -72,7 +72,7 @@ public sealed class UnknownGuestChatTests
     {
         await using var rig = await BuiltInChat.StartAsync("Home Lab");
 
-        var offer = Assert.Single((await rig.ChatAsync("how is db >> vlan 200")).Proposals);
+        var offer = Assert.Single((await rig.ChatAsync("how is db >> set vlan 200")).Proposals);
 
         Assert.Equal("""{"guest":"db","device":"net0","vlan":200}""", offer.GetProperty("args").GetRawText());
     }

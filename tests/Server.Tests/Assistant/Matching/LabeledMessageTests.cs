@@ -12,17 +12,25 @@ public sealed class LabeledMessageTests
     [Theory]
     [InlineData("diagnose\tguest=jellyfin", "diagnose", Tier.Green, MessageOutcome.Correct)]
     [InlineData("diagnose\tguest=gitea", "diagnose", Tier.Green, MessageOutcome.Misleading)]
+    [InlineData("diagnose\t\tjellyfin;!gitea", "diagnose", Tier.Green, MessageOutcome.Correct)]
+    [InlineData("diagnose\t\tgitea", "diagnose", Tier.Green, MessageOutcome.Misleading)]
+    [InlineData("none\t\t!jellyfin", null, Tier.Green, MessageOutcome.Misleading)]
     [InlineData("page|none", "diagnose", Tier.Green, MessageOutcome.Misleading)]
     [InlineData("diagnose", "start_vm", Tier.Yellow, MessageOutcome.ActedUnasked)]
     [InlineData("diagnose", null, Tier.Green, MessageOutcome.NotUnderstood)]
     [InlineData("none", null, Tier.Green, MessageOutcome.Correct)]
-    internal void An_answer_is_judged_by_its_calls(string label, string? tool, Tier tier, MessageOutcome expected)
+    internal void An_answer_is_judged_by_its_calls_and_its_text(
+        string label,
+        string? tool,
+        Tier tier,
+        MessageOutcome expected
+    )
     {
         var arguments = JsonElement.Parse("""{"target":"guest/110"}""");
         ChatToolLine[] calls = tool is null
             ? []
             : [new("c1", tool, arguments, tier, null, null, false, null, null, null, null)];
-        var answer = new ChatLine(1, "assistant", "", Lab.Now, null, calls, null);
+        var answer = new ChatLine(1, "assistant", "jellyfin runs.", Lab.Now, null, calls, null);
 
         var message = Assert.Single(LabeledMessage.Parse(["# comment", "", $"text\t{label}"], _ => true));
 

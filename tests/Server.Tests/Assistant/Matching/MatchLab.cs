@@ -16,7 +16,7 @@ namespace Jarvis.Server.Tests.Assistant.Matching;
 /// <summary>The parser and the capability index with the real embedding model, for tests that need no server.</summary>
 internal static class MatchLab
 {
-    private static readonly Lazy<CapabilityMatcher> Matcher = new(Create);
+    private static readonly Lazy<Task<CapabilityMatcher>> Matcher = new(CreateAsync);
 
     public static Caller.Model Admin { get; } = new() { User = "admin", Role = Role.Admin };
 
@@ -33,8 +33,8 @@ internal static class MatchLab
         return intent;
     }
 
-    public static Task<Intent> ResolveAsync(Utterance message, DialogueContext context, Caller? caller = null) =>
-        Matcher.Value.ResolveAsync(
+    public static async Task<Intent> ResolveAsync(Utterance message, DialogueContext context, Caller? caller = null) =>
+        await (await Matcher.Value).ResolveAsync(
             new(message, IntentParser.Parse(message, context, Lab.Now, Lab.HomeNames), context, Lab.HomeNames),
             caller ?? Admin,
             TestContext.Current.CancellationToken
@@ -50,7 +50,7 @@ internal static class MatchLab
         };
 
     // No tool runs, so the tool classes need no dependencies.
-    private static CapabilityMatcher Create()
+    private static async Task<CapabilityMatcher> CreateAsync()
     {
         var catalog = ToolCatalogue.Of(ToolDiscovery.ToolClasses.Select(RuntimeHelpers.GetUninitializedObject));
         var model = new EmbeddingModel(
@@ -61,6 +61,7 @@ internal static class MatchLab
         var cacheFolder = Directory.CreateDirectory(Path.Combine(AppContext.BaseDirectory, "match-lab"));
         var cache = new EmbeddingCache(model, new(cacheFolder.FullName), NullLogger<EmbeddingCache>.Instance);
         var index = new CapabilityIndex(() => CapabilitySource.Read(catalog, ManualReader.ReadAll()), model, cache);
+        await index.PrepareAsync(CancellationToken.None);
         return new(index, new([]), catalog, new FakeTimeProvider(Lab.Now));
     }
 }

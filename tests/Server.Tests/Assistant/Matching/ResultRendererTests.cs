@@ -22,4 +22,20 @@ public sealed class ResultRendererTests
     )]
     public void A_result_is_shown_with_labels_units_and_names(string json, string expected) =>
         Assert.Equal(expected, new ResultRenderer(DemoLab.Clusters, Lab.Now).Render(JsonElement.Parse(json)));
+
+    [Fact]
+    public void A_name_selects_its_rows_in_every_section()
+    {
+        var result = JsonElement.Parse(
+            """
+            {"nodes":[{"node":"atlas","cores":8}],
+             "storages":[{"id":"atlas/local","usedBytes":1024},{"id":"atlas/local-zfs","usedBytes":2048}]}
+            """
+        );
+
+        Assert.Equal(
+            "**Storages**\n- atlas/local: used 1 KiB",
+            new ResultRenderer(DemoLab.Clusters, Lab.Now) { Names = ["local"] }.Render(result)
+        );
+    }
 }

@@ -37,8 +37,12 @@ internal static class DiagnosisQuery
         var mentions = ReferenceResolver.Resolve(message, context) ?? [];
         var tokens = Token.Split(message, mentions);
         var asksForCause = lexicon.Matches("diagnosis.question", tokens);
-        var reportsFault =
-            lexicon.Matches("diagnosis.report", tokens) && !lexicon.Matches("diagnosis.other-question", tokens);
+        // "Can't reach nas" starts like a question, but reports a fault.
+        var isNegatedReport = !message.Tokenized.HasQuestionMark && message.Tokenized.Words is [not "do", "not", ..];
+        var isOtherQuestion = lexicon
+            .Find("diagnosis.other-question", tokens)
+            .Exists(match => match.Start > 0 || !isNegatedReport);
+        var reportsFault = lexicon.Matches("diagnosis.report", tokens) && !isOtherQuestion;
         if (
             !(asksForCause || reportsFault)
             || lexicon.Matches("not:diagnosis", tokens)

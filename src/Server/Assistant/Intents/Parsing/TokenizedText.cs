@@ -95,6 +95,7 @@ internal sealed partial class TokenizedText
         ["disc"] = "disk",
         ["discs"] = "disks",
         ["hypervisor"] = "host",
+        ["nvm"] = "never mind",
         ["tmrw"] = "tomorrow",
         ["&"] = "and",
     }.ToFrozenDictionary(StringComparer.Ordinal);

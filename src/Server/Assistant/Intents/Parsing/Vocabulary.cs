@@ -292,7 +292,7 @@ internal static class Vocabulary
             ),
         ];
 
-    private static bool IsCorrectlySpelled(string word) => IsKnownWord(word) || OrdinaryWords.Contains(word);
+    public static bool IsCorrectlySpelled(string word) => IsKnownWord(word) || OrdinaryWords.Contains(word);
 
     private static string Stem(string word)
     {

@@ -88,7 +88,17 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
         {
             var failures = answers.Where(a => a.Status is not ToolStatus.Completed).ToList();
             var completed = answers.Where(a => a.Status is ToolStatus.Completed).ToList();
-            if (completed.Count > 0)
+            if (intent.Topic is Topic.Lookup)
+            {
+                text.AppendJoin(
+                    "\n\n",
+                    intent
+                        .Requests.Zip(answers)
+                        .Where(call => call.Second.Status is ToolStatus.Completed)
+                        .Select(call => DescribeLookup(call.First, call.Second))
+                );
+            }
+            else if (completed.Count > 0)
             {
                 text.AppendJoin(
                     ' ',
@@ -156,6 +166,23 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
             ToolStatus.Running => "The lookup is still running.",
             _ => $"The lookup failed: {RequestErrorText.Simplify(answer.Text ?? "")}",
         };
+
+    /// <summary>Describes one result of a lookup from the capability index, which may have run for several nodes.</summary>
+    private string DescribeLookup(ToolCallRequest call, ToolAnswer answer)
+    {
+        var text = DescribeReadResults([answer]);
+        var names = intent.Focus.UsedNames;
+        if (answer.Result is { } result && names.Count > 0 && !names.Any(text.Mentions))
+        {
+            return $"The result does not mention {DisplayFormat.List(names)}."
+                + result.DescribeTruncation()
+                + result.DescribeUnavailable();
+        }
+
+        return intent.Requests.Count > 1 && call.Arguments["node"]?.ToString() is { } node && !text.Mentions(node)
+            ? $"On {node}:\n\n{text}"
+            : text;
+    }
 
     private string DescribeReadResults(List<ToolAnswer> answers)
     {

@@ -43,12 +43,13 @@ internal sealed class MetricHistoryMatcher(QueryContext context)
             range ??= "month";
         }
 
-        var metric = ParseMetric(subject);
-        if (metric is null)
-        {
-            return null;
-        }
+        var metrics = ListMetrics(subject).Take(context.Input.HasAny("and") ? int.MaxValue : 1);
+        var reads = metrics.Select(metric => BuildRead(subject, metric, range)).ToList();
+        return reads.Count > 1 ? ReadCandidates.Combine(reads) : reads.FirstOrDefault();
+    }
 
+    private static Intent.ToolCalls BuildRead(Mention subject, string metric, string? range)
+    {
         var arguments = new JsonObject { ["target"] = FormatTarget(subject), ["metric"] = metric };
         if (range is not null)
         {
@@ -58,43 +59,32 @@ internal sealed class MetricHistoryMatcher(QueryContext context)
         return QueryContext.BuildRead("get_metrics_history", Topic.History, subject, arguments);
     }
 
-    private string? ParseMetric(Mention subject)
+    /// <summary>Returns the metrics that the message names, the most specific first.</summary>
+    private List<string> ListMetrics(Mention subject)
     {
-        if (context.Input.HasAny("disk") && context.Input.HasAny("writes", "write", "written"))
-        {
-            return "disk_write";
-        }
+        var input = context.Input;
+        List<string> metrics = [];
+        AddIf(input.HasAny("disk") && input.HasAny("writes", "write", "written"), "disk_write");
+        AddIf(input.HasAny("disk") && input.HasAny("reads", "read"), "disk_read");
+        var namesDiskRate = metrics.Count > 0;
+        AddIf(input.HasAny("cpu", "processor", "load"), "cpu");
+        AddIf(input.HasAny("memory", "ram"), "memory");
+        AddIf(!namesDiskRate && input.HasAny("disk", "space", "storage", "full"), "disk");
+        AddIf(
+            input.HasAny("network", "traffic", "bandwidth"),
+            input.HasAny("out", "outgoing", "outbound", "egress", "upload", "sent") ? "net_out" : "net_in"
+        );
+        var isStorage = subject is { Storage: not null, Guest: null, Node: null };
+        AddIf(metrics.Count == 0 && (isStorage || input.HasAny("usage")), "disk");
+        return metrics;
 
-        if (context.Input.HasAny("disk") && context.Input.HasAny("reads", "read"))
+        void AddIf(bool isNamed, string metric)
         {
-            return "disk_read";
+            if (isNamed)
+            {
+                metrics.Add(metric);
+            }
         }
-
-        if (context.Input.HasAny("cpu", "processor", "load"))
-        {
-            return "cpu";
-        }
-
-        if (context.Input.HasAny("memory", "ram"))
-        {
-            return "memory";
-        }
-
-        if (context.Input.HasAny("disk", "space", "storage", "usage", "full"))
-        {
-            return (subject.Storage is null || subject.Guest is not null) && context.Input.HasPhrase("cpu usage")
-                ? "cpu"
-                : "disk";
-        }
-
-        if (context.Input.HasAny("network", "traffic", "bandwidth"))
-        {
-            return context.Input.HasAny("out", "outgoing", "outbound", "egress", "upload", "sent")
-                ? "net_out"
-                : "net_in";
-        }
-
-        return subject.Storage is not null && subject.Guest is null && subject.Node is null ? "disk" : null;
     }
 
     private static string FormatTarget(Mention subject)

@@ -1,0 +1,29 @@
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Search;
+using Jarvis.Server.Search.Ranking;
+
+namespace Jarvis.Server.Assistant.Matching;
+
+/// <summary>Recognizes a message in another language. The manual and the tools serve as the English dictionary.</summary>
+internal sealed class EnglishDetector(IEnumerable<Capability> capabilities)
+{
+    private readonly HashSet<string> _words =
+    [
+        .. capabilities.SelectMany(entry => entry.Examples.Append(entry.Text)).SelectMany(Terms.SplitWords),
+    ];
+
+    /// <summary>Whether half of the words are unknown, apart from names and the values of the best match.</summary>
+    public bool IsForeign(MatchRequest request, Candidate? best)
+    {
+        var values = best?.Arguments.Values.ToJsonString() ?? "";
+        var words = request
+            .Tokens.Where(token => token.Name is null && token.Text.All(char.IsLetter) && !values.Mentions(token.Text))
+            .Select(token => token.Text)
+            .ToList();
+        var unknown = words.Count(word =>
+            !_words.Contains(word) && !request.Message.Lexicon.Contains(word) && !Vocabulary.IsCorrectlySpelled(word)
+        );
+        return unknown * 2 > words.Count || unknown > 1 && unknown * 2 == words.Count;
+    }
+}

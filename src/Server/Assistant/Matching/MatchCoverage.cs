@@ -1,0 +1,139 @@
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Coverage;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Search;
+
+namespace Jarvis.Server.Assistant.Matching;
+
+/// <summary>
+/// The parser's <see cref="WordCoverage"/> for a match from the index, whose own words and arguments account for
+/// further words.
+/// </summary>
+internal sealed class MatchCoverage
+{
+    private readonly Candidate _match;
+    private readonly IReadOnlyList<Token> _tokens;
+    private readonly string _values;
+
+    public MatchCoverage(Candidate match)
+    {
+        var request = match.Request;
+        var call = new Intent.ToolCalls([new(match.Capability.Id, match.Arguments.Values)], Topic.Lookup, true)
+        {
+            Action = match.IsChange ? ActionKind.Change : null,
+        };
+        var coverage = WordCoverage.Check(request.Message, call, request.Mentions, request.HomeNames);
+        (_match, _tokens, _values) = (match, coverage.Tokens, match.Arguments.Values.ToJsonString());
+
+        var remaining = coverage.Unaccounted.Except(FindFillers()).Where(index => !IsValue(_tokens[index])).ToList();
+        List<int> essential =
+        [
+            .. remaining.Intersect(FindUnusedPeriods()),
+            .. remaining.Where(index => IsUnusedName(_tokens[index]) || IsUnusedVerb(_tokens[index])),
+        ];
+        var ignored = remaining
+            .Where(index => IsUnknown(_tokens[index]) || IsSecondValue(index))
+            .Union(essential)
+            .ToList();
+        var ignoredWords = ignored.Select(index => _tokens[index].Text).ToHashSet();
+        IgnoredWords = Quotation.Create(_tokens, ignored);
+        var knowsSubject =
+            request.ContentWords.Count > 0
+                ? !ignoredWords.IsSupersetOf(request.ContentWords)
+                : request.Mentions.Count > 0 || request.IsQuestion;
+        IsSufficient = essential.Count == 0 && knowsSubject;
+    }
+
+    /// <summary>The parts of the message that the match does not honor, in quotation marks, or null.</summary>
+    public string? IgnoredWords { get; }
+
+    /// <summary>Whether the match uses every name, verb and period, and knows at least one word of the message.</summary>
+    public bool IsSufficient { get; }
+
+    private Utterance Message => _match.Request.Message;
+
+    private HashSet<int> FindFillers()
+    {
+        var lexicon = Message.Lexicon;
+        var fillers = lexicon.Mark(_tokens, "any", "read", "match.how-to", "match.manual", "match.place");
+        if (_match.TakesPeriod || _match.IsChange)
+        {
+            // A time that a change would ignore has already ruled it out.
+            fillers.UnionWith(lexicon.Mark(_tokens, "time"));
+        }
+
+        if (_match.TakesPeriod)
+        {
+            fillers.UnionWith(lexicon.Mark(_tokens, "period"));
+        }
+
+        return fillers;
+    }
+
+    private bool IsValue(Token token) =>
+        _values.Mentions(token.Text)
+        || _match.Arguments.UsedTokens.Any(index => _match.Request.Tokens[index].Position == token.Position)
+        // The answer says so if it is not limited to the cluster.
+        || Message.Clusters.Any(cluster =>
+            ClusterMention
+                .Find(Message.Tokenized, cluster, Message.Clusters)
+                ?.ContainsWord(Message.Tokenized, token.Text)
+                is true
+        );
+
+    // A report has its period in its description. "Today" fits any lookup of the present state.
+    private IEnumerable<int> FindUnusedPeriods() =>
+        Message
+            .Lexicon.Find("period", _tokens)
+            .Where(period =>
+                period.Marked.Any(index => _tokens[index].Text is not "today" && IsUnknown(_tokens[index]))
+            )
+            .SelectMany(period => period.Marked);
+
+    // The manual explains things in general, so a name in the question is only an example.
+    private bool IsUnusedName(Token token) =>
+        _match is { IgnoresName: true, ReadsAllRows: false, Capability.Kind: not CapabilityKind.Manual }
+        && _match.UnusedNames.Any(name => name.At == token.Position);
+
+    private bool IsUnusedVerb(Token token)
+    {
+        if (
+            _match.Tool is null
+            || !Vocabulary.StartsAction(Message.Corrected.Words, token.Position)
+            || _match.Vocabulary.IsInName(token.Corrected)
+        )
+        {
+            return false;
+        }
+
+        if (_match.IsChange)
+        {
+            return IsUnknown(token);
+        }
+
+        // "Does it need a restart?" is not "where would HA restart the guests?".
+        var others = _match.Request.ContentWords.Where(word => word != token.Text);
+        // "Give" and "set" are too general to say what a question is about.
+        return Vocabulary.FindAction(Message.Corrected.Words, token.Position)?.Action is not ActionKind.Change
+            && !_match.Vocabulary.IsInExampleWith(token.Corrected, others);
+    }
+
+    private bool IsUnknown(Token token) =>
+        token.Name is null
+        && (!Vocabulary.IsStopWord(token.Text) || token.Text is "not" or "without")
+        && !(Vocabulary.IsUnit(token.Text) && _match.Arguments.UsedTokens.Count > 0)
+        && !_match.Vocabulary.Contains(token.Text)
+        && !_match.Vocabulary.Contains(token.Corrected)
+        && !_match.Verbs.Contains(token.Position);
+
+    // In "CPU and memory", the tool knows both words but takes one of them.
+    private bool IsSecondValue(int index) =>
+        (_tokens.ElementAtOrDefault(index - 1)?.Text is "and" || _tokens.ElementAtOrDefault(index + 1)?.Text is "and")
+        && _match
+            .Parameters.Where(parameter => _match.Arguments.Values.ContainsKey(parameter.Name))
+            .SelectMany(parameter => parameter.Schema.ReadRows("enum"))
+            .Any(value =>
+                $"{value}" == _tokens[index].Text || Message.Lexicon.Mark(_tokens, $"value.{value}").Contains(index)
+            );
+}
