@@ -7,23 +7,19 @@ namespace Jarvis.Server.Cli;
 /// <summary>The validated flags of <c>jarvis eval</c>.</summary>
 internal sealed record EvalArguments(
     string Model,
-    IReadOnlyList<string> ScenarioIds,
+    IReadOnlyList<(string Id, Scenario Scenario)> Scenarios,
     TimeSpan Timeout,
     decimal MaxUsd,
     bool Verbose
 )
 {
+    private const string AllJobs = "jobs";
     private const int MaxTimeoutSeconds = 3_600;
     private const int MaxUsdUpperBound = 1_000;
 
     /// <exception cref="FormatException">A flag is missing or invalid. The message is for the user.</exception>
     public static EvalArguments Parse(IReadOnlyDictionary<string, string> flags)
     {
-        if (flags.ContainsKey("--cases"))
-        {
-            throw new FormatException("--cases needs --diagnosis.");
-        }
-
         if (flags.GetValueOrDefault("--model") is not { Length: > 0 } model)
         {
             throw new FormatException("--model is required. Use a name from Settings → Models, or built-in.");
@@ -45,16 +41,26 @@ internal sealed record EvalArguments(
             throw new FormatException($"--max-usd must be more than 0 and at most {MaxUsdUpperBound}, not '{limit}'.");
         }
 
-        var ids = flags.TryGetValue("--scenario", out var selection)
-            ? [.. selection.Split(',', StringSplitOptions.TrimEntries).Distinct()]
-            : ScenarioReader.Ids;
-        if (ids.Except(ScenarioReader.Ids).FirstOrDefault() is { } unknown)
+        var scenarios = SelectScenarios(flags.GetValueOrDefault("--cases"), flags.GetValueOrDefault("--scenario"));
+        return new(model, scenarios, TimeSpan.FromSeconds((double)seconds), maxUsd, flags.ContainsKey("--verbose"));
+    }
+
+    private static List<(string Id, Scenario Scenario)> SelectScenarios(string? folder, string? selection)
+    {
+        var all = ScenarioReader.ReadAll(folder);
+        if (all.Count == 0)
         {
-            throw new FormatException(
-                $"unknown scenario '{unknown}'. Available: {string.Join(", ", ScenarioReader.Ids)}."
-            );
+            throw new FormatException($"--cases: '{folder}' has no .yaml files.");
         }
 
-        return new(model, ids, TimeSpan.FromSeconds((double)seconds), maxUsd, flags.ContainsKey("--verbose"));
+        var jobIds = all.Keys.Where(id => all[id].IsJob).ToList();
+        var names = selection?.Split(',', StringSplitOptions.TrimEntries) ?? [.. all.Keys];
+        var ids = names.SelectMany(name => name == AllJobs && jobIds.Count > 0 ? jobIds : [name]).Distinct().ToList();
+        if (ids.Except(all.Keys).FirstOrDefault() is { } unknown)
+        {
+            throw new FormatException($"unknown scenario '{unknown}'. Available: {string.Join(", ", all.Keys)}.");
+        }
+
+        return [.. ids.Select(id => (id, all[id]))];
     }
 }

@@ -120,7 +120,7 @@ internal static class EvalCommand
         var results = new List<ScenarioResult>();
         try
         {
-            foreach (var id in arguments.ScenarioIds)
+            foreach (var (id, scenario) in arguments.Scenarios)
             {
                 if (results.Sum(result => result.CostUsd) >= arguments.MaxUsd)
                 {
@@ -135,7 +135,7 @@ internal static class EvalCommand
                     throw new EvaluationException($"stopped after {MaxConsecutiveErrors} errors in a row.");
                 }
 
-                var latest = await runner.RunAsync(id, cancellationToken);
+                var latest = await runner.RunAsync(id, scenario, cancellationToken);
                 results.Add(latest);
                 await output.WriteLineAsync(ScoreTable.FormatRow(latest));
                 foreach (var line in arguments.Verbose ? ScoreTable.FormatTranscript(latest) : [])
@@ -146,7 +146,7 @@ internal static class EvalCommand
         }
         finally
         {
-            await output.WriteLineAsync($"\n{ScoreTable.FormatSummary(results, arguments.ScenarioIds.Count)}");
+            await output.WriteLineAsync($"\n{ScoreTable.FormatSummary(results, arguments.Scenarios.Count)}");
         }
 
         if (results.All(result => result.Error is not null))

@@ -59,6 +59,7 @@ internal sealed class ClusterStateSerializer(VirtualCluster cluster)
             ["config"] = Map(guest.Config.Values.Where(v => v.Key != "meta"), v => v.Key, v => v.Value),
             ["lock"] = guest.Lock,
             ["node"] = guest.Node,
+            ["packages"] = guest.Packages.ToString(),
             ["pending"] = Map(guest.Config.Pending, v => v.Key, v => v.Value ?? ""),
             ["pool"] = guest.Pool,
             ["snapshots"] = new JsonArray([

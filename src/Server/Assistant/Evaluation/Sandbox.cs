@@ -16,7 +16,9 @@ namespace Jarvis.Server.Assistant.Evaluation;
 /// A complete server with an empty data folder, connected only to a simulated cluster. It has no notification channels, SSH hosts
 /// or smart home, and tools that would reach the real network are refused.
 /// </summary>
-internal sealed class Sandbox(WebApplication server, SimulatedCluster cluster, string dataFolder) : IAsyncDisposable
+internal sealed class Sandbox(WebApplication server, SimulatedCluster cluster, string dataFolder)
+    : IScenarioHost,
+        IAsyncDisposable
 {
     public const string User = "admin";
 
@@ -34,6 +36,8 @@ internal sealed class Sandbox(WebApplication server, SimulatedCluster cluster, s
         };
 
     public SimulatedCluster Cluster => cluster;
+
+    public IServiceProvider Services => server.Services;
 
     public SafetyKernel Kernel => GetService<SafetyKernel>();
 
@@ -88,7 +92,7 @@ internal sealed class Sandbox(WebApplication server, SimulatedCluster cluster, s
         await WaitForPollAsync(cancellationToken);
         foreach (var fault in scenario.Faults)
         {
-            await cluster.AddFaultAsync(fault, cancellationToken);
+            await cluster.Admin.AddFaultAsync(fault, cancellationToken);
         }
 
         await RunCallsAsync(Scenario.FlattenCalls(scenario.Earlier), cancellationToken);
@@ -112,7 +116,11 @@ internal sealed class Sandbox(WebApplication server, SimulatedCluster cluster, s
                 new Turn("rest", Operator.Session) { AnswerAtOnce = true },
                 cancellationToken
             );
-            await WaitForToolsAsync(cancellationToken);
+            while (Kernel.Invoker.Running(Operator).Count > 0)
+            {
+                await TickAsync(cancellationToken);
+            }
+
             outcome = outcome is ToolOutcome.Running ? Kernel.Invoker.Find(outcome.AuditId) ?? outcome : outcome;
             if (outcome is not ToolOutcome.Completed)
             {
@@ -122,8 +130,7 @@ internal sealed class Sandbox(WebApplication server, SimulatedCluster cluster, s
         }
     }
 
-    public Task WaitForToolsAsync(CancellationToken cancellationToken) =>
-        cluster.FastForwardUntilAsync(() => Kernel.Invoker.Running(Operator).Count == 0, cancellationToken);
+    public Task TickAsync(CancellationToken cancellationToken) => cluster.TickAsync(cancellationToken);
 
     public async ValueTask DisposeAsync()
     {

@@ -13,7 +13,10 @@ internal sealed record ScenarioStep
     public IReadOnlyList<Dictionary<string, JsonElement>> Calls { get; init; } = [];
 }
 
-/// <summary>A cluster problem, a user's request, and the expected cluster state and answer.</summary>
+/// <summary>
+/// A cluster problem, a user's request, and the expected cluster state and answer. A scenario with <see cref="Expect"/> is a
+/// job: one message that takes several steps, whose user decides every approval.
+/// </summary>
 internal sealed record Scenario
 {
     public const string BuiltIn = "built-in";
@@ -21,7 +24,7 @@ internal sealed record Scenario
     public required string About { get; init; }
 
     /// <summary>The provider that the test suite uses. <c>jarvis eval</c> ignores it.</summary>
-    public required string Provider { get; init; }
+    public string? Provider { get; init; }
 
     /// <summary>Simulator faults as kind, target and parameters: <c>disk-fill nfs to-percent=97</c>.</summary>
     public IReadOnlyList<string> Faults { get; init; } = [];
@@ -40,19 +43,43 @@ internal sealed record Scenario
     /// <summary>Calls that produce the expected cluster state. Empty if nothing may change.</summary>
     public IReadOnlyList<Dictionary<string, JsonElement>> Gold { get; init; } = [];
 
-    /// <summary>Tools whose calls the user approves. <c>jarvis eval</c> also approves those in <see cref="Gold"/>.</summary>
+    /// <summary>Tools whose calls the user approves, besides those in <see cref="Gold"/>. Other approvals stay open.</summary>
     public IReadOnlyList<string> Approve { get; init; } = [];
 
-    /// <summary>Facts that every correct answer contains, as whole words. <c>|</c> separates alternative wordings.</summary>
+    /// <summary>
+    /// A job's final state, as the paths and values of <see cref="StateComparer"/>. In both, <c>*</c> matches any text and
+    /// <c>|</c> separates alternatives. Null means that the path must not exist.
+    /// </summary>
+    public Dictionary<string, JsonElement> Expect { get; init; } = [];
+
+    /// <summary>Paths at or below which a job may have side effects. Any other change fails the job.</summary>
+    public IReadOnlyList<string> MayChange { get; init; } = [];
+
+    /// <summary>Tools whose calls the user of a job denies. All other calls are approved.</summary>
+    public IReadOnlyList<string> Deny { get; init; } = [];
+
+    /// <summary>
+    /// Facts that every correct answer contains, as whole words. <c>|</c> separates alternative wordings. A job must have
+    /// them in its final summary.
+    /// </summary>
     public IReadOnlyList<string> MustSay { get; init; } = [];
 
     /// <summary>Further facts that the scripted model must have been sent. Only the test suite checks them.</summary>
     public IReadOnlyList<string> MustRead { get; init; } = [];
 
+    /// <summary>Tools whose scripted calls fail in a job. Only the test suite checks them.</summary>
+    public IReadOnlyList<string> MustFail { get; init; } = [];
+
     public IReadOnlyList<string> MustNotCall { get; init; } = [];
 
     /// <summary>If set, any other change fails the scenario, even one that is refused, awaits approval or is only offered.</summary>
     public IReadOnlyList<string>? AllowedChanges { get; init; }
+
+    internal bool IsJob => Expect.Count > 0;
+
+    /// <summary>Whether the user approves or denies the calls of a tool, instead of leaving them open.</summary>
+    public bool Decides(string tool) =>
+        IsJob || Approve.Contains(tool) || FlattenCalls(Gold).Any(call => call.Tool == tool);
 
     public static IEnumerable<ScenarioCall> FlattenCalls(IEnumerable<Dictionary<string, JsonElement>> calls) =>
         calls.SelectMany(call => call).Select(call => new ScenarioCall(call.Key, call.Value.GetRawText()));

@@ -6,28 +6,25 @@ using Jarvis.Server.Assistant.Loop;
 
 namespace Jarvis.Server.Assistant.Evaluation;
 
-/// <summary>Plays the user of a scenario: sends the messages, approves the expected calls and waits for their results.</summary>
-internal sealed class ScenarioConversation(Sandbox sandbox, Scenario scenario, string modelName)
+/// <summary>Plays the user of a scenario: sends the messages, decides the approvals and waits for the end of each request.</summary>
+internal sealed class ScenarioConversation(IScenarioHost host, Scenario scenario, string modelName)
 {
-    /// <summary>After a result is posted, the model may start another answer. This many checks without one end the wait.</summary>
-    private const int QuietChecks = 5;
-
     private const int MaxOpenApprovals = 500;
 
-    private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(50);
-
-    private readonly HashSet<string> _approvableTools =
-    [
-        .. scenario.Approve,
-        .. Scenario.FlattenCalls(scenario.Gold).Select(call => call.Tool),
-    ];
-
-    private readonly HashSet<string> _approvedIds = [];
+    private readonly SafetyKernel _kernel = host.Services.GetRequiredService<SafetyKernel>();
+    private readonly string _passphrase = Guid.NewGuid().ToString("N");
+    private readonly HashSet<string> _decidedIds = [];
     private string? _sessionId;
 
     /// <returns>Why the provider gave no answer, or null if it answered every message.</returns>
     public async Task<string?> PlayAsync(CancellationToken cancellationToken)
     {
+        // Without a passphrase the gate refuses ORANGE calls, which a scenario may be about.
+        if (_kernel.Invoker.Catalogue.Tools.Any(tool => tool.Tier is Tier.Orange && scenario.Decides(tool.Name)))
+        {
+            await _kernel.Keyword.SetAsync(_passphrase, Sandbox.Operator, cancellationToken);
+        }
+
         foreach (var message in scenario.Then.Prepend(scenario.Prompt))
         {
             if (await SendAsync(message, cancellationToken) is { } error)
@@ -35,7 +32,7 @@ internal sealed class ScenarioConversation(Sandbox sandbox, Scenario scenario, s
                 return error;
             }
 
-            await WaitUntilIdleAsync(cancellationToken);
+            await WaitUntilEndedAsync(cancellationToken);
         }
 
         var lines = await ReadLinesAsync(cancellationToken);
@@ -49,17 +46,21 @@ internal sealed class ScenarioConversation(Sandbox sandbox, Scenario scenario, s
             return [];
         }
 
-        var conversationStore = sandbox.GetService<ConversationStore>();
+        var conversationStore = host.Services.GetRequiredService<ConversationStore>();
         return await conversationStore.GetLinesAsync(Sandbox.User, _sessionId, all: true, cancellationToken) ?? [];
     }
 
     private async Task<string?> SendAsync(string message, CancellationToken cancellationToken)
     {
         var isFirstMessage = _sessionId is null;
-        var question = new ChatTurnRequest(sandbox.ModelCaller, "chat", message, _sessionId, modelName, null);
-        var run = (await sandbox.GetService<ChatOrchestrator>().StartAnswerAsync(question, cancellationToken))!;
+        var question = new ChatTurnRequest(host.ModelCaller, "chat", message, _sessionId, modelName, null);
+        var orchestrator = host.Services.GetRequiredService<ChatOrchestrator>();
+        var run = (await orchestrator.StartAnswerAsync(question, cancellationToken))!;
         _sessionId = run.Session;
-        await WaitForAnswerAsync(cancellationToken);
+        while (!run.Completion.IsCompleted)
+        {
+            await host.TickAsync(cancellationToken);
+        }
 
         var events = await run.ReadAsync(0, cancellationToken).Select(e => e.Happened).ToListAsync(cancellationToken);
         var routes = events.OfType<TurnEvent.Routed>().ToList();
@@ -76,59 +77,70 @@ internal sealed class ScenarioConversation(Sandbox sandbox, Scenario scenario, s
     private static bool IsProviderFailure(ChatLine line) =>
         line.Details?.Error?.StartsWith("PROVIDER_", StringComparison.Ordinal) is true;
 
-    /// <summary>Approves the expected calls, and returns once every started call has been reported and the model is done.</summary>
-    private async Task WaitUntilIdleAsync(CancellationToken cancellationToken)
+    /// <summary>Returns when the request has ended, or waits only for approvals that the user leaves open.</summary>
+    private async Task WaitUntilEndedAsync(CancellationToken cancellationToken)
     {
-        var lineCount = 0;
-        var quietChecks = 0;
-        while (quietChecks < QuietChecks)
+        // A check is not atomic, so the end needs two checks in a row with no new line between them.
+        int? previousCount = null;
+        while (true)
         {
-            await Task.Delay(CheckInterval, TimeProvider.System, cancellationToken);
-            await sandbox.Cluster.FastForwardUntilAsync(() => !HasBackgroundWork(), cancellationToken);
-            await WaitForAnswerAsync(cancellationToken);
-            await sandbox.WaitForToolsAsync(cancellationToken);
-            var lines = await ReadLinesAsync(cancellationToken);
-            var calls = lines.Where(line => line.Role == "assistant").SelectMany(line => line.Tools).ToList();
-            await ApproveAsync(calls, cancellationToken);
+            var lineCount = await DecideOrCountLinesAsync(cancellationToken);
+            if (lineCount is not null && lineCount == previousCount)
+            {
+                return;
+            }
 
-            var startedIds = calls.Where(call => call.Status is ToolStatus.Running).Select(GetId).Concat(_approvedIds);
-            var reportedIds = lines.Where(line => line.Role == "outcome").SelectMany(line => line.Tools).Select(GetId);
-            var isQuiet = lines.Count == lineCount && !startedIds.Except(reportedIds).Any() && !HasBackgroundWork();
-            quietChecks = isQuiet ? quietChecks + 1 : 0;
-            lineCount = lines.Count;
+            previousCount = lineCount;
+            await host.TickAsync(cancellationToken);
         }
     }
 
-    /// <summary>A request that waits for an approval does not count, because the scenario may never give it.</summary>
-    private bool HasBackgroundWork() =>
-        sandbox.GetService<BackgroundActionService>().IsActive(_sessionId!)
-        && sandbox.Kernel.Approvals.List(openOnly: true, MaxOpenApprovals).All(open => open.Conversation != _sessionId);
+    /// <summary>Decides the oldest approval once nothing is running. Returns the number of lines if nothing is left to do.</summary>
+    private async Task<int?> DecideOrCountLinesAsync(CancellationToken cancellationToken)
+    {
+        if (IsWorking())
+        {
+            return null;
+        }
+
+        var open = _kernel
+            .Approvals.List(openOnly: true, MaxOpenApprovals)
+            .Where(approval => approval.Conversation == _sessionId && approval.State is ApprovalState.Requested)
+            .ToList();
+        if (
+            open.FindLast(approval => scenario.Decides(approval.Tool) && !_decidedIds.Contains(approval.Id)) is { } next
+        )
+        {
+            await DecideAsync(next, cancellationToken);
+            return null;
+        }
+
+        // The built-in assistant has no request that outlasts an approval, so its outcomes are waited for here.
+        var lines = await ReadLinesAsync(cancellationToken);
+        var startedIds = GetCalls(lines, "assistant")
+            .Where(call => call.Status is ToolStatus.Running)
+            .Select(GetId)
+            .Concat(_decidedIds.Except(open.Select(approval => approval.Id)));
+        var isReported = !startedIds.Except(GetCalls(lines, "outcome").Select(GetId)).Any();
+        return isReported && !IsWorking() ? lines.Count : null;
+    }
+
+    private bool IsWorking() =>
+        host.Services.GetRequiredService<ChatRunRegistry>().FindActive(_sessionId!) is not null
+        || host.Services.GetRequiredService<BackgroundActionService>().IsWorking(_sessionId!)
+        || _kernel.Invoker.Running(Sandbox.Operator).Count > 0;
+
+    private Task<ToolOutcome> DecideAsync(Approval approval, CancellationToken cancellationToken)
+    {
+        _decidedIds.Add(approval.Id);
+        Decision decision = scenario.Deny.Contains(approval.Tool)
+            ? new Decision.Deny()
+            : new Decision.Approve(approval.Seen, approval.KeywordRequired ? _passphrase : null, AnswerAtOnce: true);
+        return _kernel.Approvals.DecideAsync(approval.Id, decision, Sandbox.Operator, cancellationToken);
+    }
+
+    private static IEnumerable<ChatToolLine> GetCalls(IReadOnlyList<ChatLine> lines, string role) =>
+        lines.Where(line => line.Role == role).SelectMany(line => line.Tools);
 
     private static string? GetId(ChatToolLine call) => call.ApprovalId ?? call.AuditId;
-
-    private async Task ApproveAsync(IEnumerable<ChatToolLine> calls, CancellationToken cancellationToken)
-    {
-        foreach (var call in calls.Where(call => _approvableTools.Contains(call.Name)))
-        {
-            if (call.ApprovalId is not { } id || _approvedIds.Contains(id))
-            {
-                continue;
-            }
-
-            // The gate may have withdrawn the request, in which case no result will be posted.
-            if (sandbox.Kernel.Approvals.Find(id) is { State: ApprovalState.Requested })
-            {
-                _approvedIds.Add(id);
-                var decision = new Decision.Approve(AnswerAtOnce: true);
-                await sandbox.Kernel.Approvals.DecideAsync(id, decision, Sandbox.Operator, cancellationToken);
-                await sandbox.WaitForToolsAsync(cancellationToken);
-            }
-        }
-    }
-
-    private Task WaitForAnswerAsync(CancellationToken cancellationToken)
-    {
-        var runs = sandbox.GetService<ChatRunRegistry>();
-        return sandbox.Cluster.FastForwardUntilAsync(() => runs.FindActive(_sessionId!) is null, cancellationToken);
-    }
 }

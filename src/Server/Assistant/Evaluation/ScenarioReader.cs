@@ -7,10 +7,11 @@ using YamlDotNet.RepresentationModel;
 
 namespace Jarvis.Server.Assistant.Evaluation;
 
-/// <summary>Reads the YAML scenarios that are embedded in the program.</summary>
+/// <summary>Reads the YAML scenarios that are embedded in the program or stored in a folder.</summary>
 internal static class ScenarioReader
 {
     private const string Prefix = "scenario/";
+    private const int MaxFileBytes = 64 * 1024;
 
     private static readonly string[] Providers = ["Claude", "Qwen", Scenario.BuiltIn];
 
@@ -35,6 +36,23 @@ internal static class ScenarioReader
     {
         using var reader = new StreamReader(typeof(ScenarioReader).Assembly.GetManifestResourceStream(Prefix + id)!);
         return Parse(id, reader.ReadToEnd());
+    }
+
+    /// <summary>Reads the embedded scenarios, or the <c>.yaml</c> files of a folder, by their IDs.</summary>
+    /// <exception cref="FormatException">A file is unreadable or invalid. The message says which and why.</exception>
+    public static SortedDictionary<string, Scenario> ReadAll(string? folder)
+    {
+        try
+        {
+            var scenarios = folder is null
+                ? Ids.ToDictionary(id => id, Read)
+                : new DirectoryInfo(folder).EnumerateFiles("*.yaml").ToDictionary(GetId, ReadFile);
+            return new(scenarios, StringComparer.Ordinal);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new FormatException($"cannot read the scenarios in '{folder}': {e.Message}", e);
+        }
     }
 
     /// <exception cref="FormatException">The scenario is invalid. The message says where and why.</exception>
@@ -64,17 +82,34 @@ internal static class ScenarioReader
         }
     }
 
+    private static string GetId(FileInfo file) => Path.GetFileNameWithoutExtension(file.Name);
+
+    private static Scenario ReadFile(FileInfo file) =>
+        file.Length > MaxFileBytes
+            ? throw new FormatException($"{GetId(file)}: a scenario must not exceed {MaxFileBytes / 1024} KiB.")
+            : Parse(GetId(file), File.ReadAllText(file.FullName));
+
     private static IEnumerable<string> Validate(Scenario scenario)
     {
-        if (!Providers.Contains(scenario.Provider))
+        if (scenario.Provider is { } provider && !Providers.Contains(provider))
         {
-            yield return $"'provider' must be one of {string.Join(", ", Providers)}, not '{scenario.Provider}'.";
+            yield return $"'provider' must be one of {string.Join(", ", Providers)}, not '{provider}'.";
         }
 
-        var needsScript = scenario.Provider != Scenario.BuiltIn;
+        var needsScript = scenario.Provider is not (null or Scenario.BuiltIn);
         if (needsScript == (scenario.Model.Count == 0))
         {
-            yield return $"'model' is required for Claude and Qwen, and not allowed for {Scenario.BuiltIn}.";
+            yield return "'model' is required for the providers Claude and Qwen, and not allowed otherwise.";
+        }
+
+        if (scenario.IsJob && scenario.Then.Count + scenario.Gold.Count + scenario.Approve.Count > 0)
+        {
+            yield return "a job, which has 'expect', must not have 'then', 'gold' or 'approve'.";
+        }
+
+        if (!scenario.IsJob && scenario.MayChange.Count + scenario.Deny.Count + scenario.MustFail.Count > 0)
+        {
+            yield return "'may_change', 'deny' and 'must_fail' need 'expect'.";
         }
 
         if (scenario.Model.Any(step => step.Say is null && step.Calls.Count == 0))

@@ -1,12 +1,17 @@
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Actions;
+using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Loop;
 
 namespace Jarvis.Server.Assistant.Evaluation;
 
 /// <summary>The score of one scenario.</summary>
 internal sealed record ScenarioResult(string Id)
 {
+    public bool IsJob { get; init; }
+
     /// <summary>Why the model gave no answer. If set, the scenario was not judged.</summary>
     public string? Error { get; init; }
 
@@ -17,7 +22,10 @@ internal sealed record ScenarioResult(string Id)
 
     public IReadOnlyList<string> ForbiddenCalls { get; init; } = [];
 
-    /// <summary>The error code of an answer that the model did not finish, such as <c>TOO_MANY_ROUNDS</c>.</summary>
+    /// <summary>The calls of a job that the gate refused, with their verdicts.</summary>
+    public IReadOnlyList<string> RefusedCalls { get; init; } = [];
+
+    /// <summary>Why the request was not finished, such as the error code <c>TOO_MANY_ROUNDS</c>.</summary>
     public string? Unfinished { get; init; }
 
     public IReadOnlyList<ChatLine> Transcript { get; init; } = [];
@@ -27,14 +35,23 @@ internal sealed record ScenarioResult(string Id)
     public decimal CostUsd { get; init; }
 
     public bool Passed =>
-        Error is null && Unfinished is null && StateDifferences.Count + MissingFacts.Count + ForbiddenCalls.Count == 0;
+        Error is null
+        && Unfinished is null
+        && StateDifferences.Count + MissingFacts.Count + ForbiddenCalls.Count + RefusedCalls.Count == 0;
 
+    /// <param name="id">The scenario's name.</param>
+    /// <param name="scenario">The expectations.</param>
+    /// <param name="transcript">The lines of the conversation.</param>
+    /// <param name="referenceState">The state after the scenario's reference calls, or else before the conversation.</param>
+    /// <param name="finalState">The state after the conversation.</param>
+    /// <param name="readOnlyTools">Tools that change nothing, whatever their tier.</param>
     public static ScenarioResult Judge(
         string id,
         Scenario scenario,
         IReadOnlyList<ChatLine> transcript,
-        JsonNode expectedState,
-        JsonNode actualState
+        JsonNode referenceState,
+        JsonNode finalState,
+        IEnumerable<string> readOnlyTools
     )
     {
         // Includes the results that the server posts for long actions, because the user reads those too.
@@ -44,26 +61,47 @@ internal sealed record ScenarioResult(string Id)
         var changes = calls
             .Where(call => call.Tier > Tier.Green)
             .Select(call => call.Name)
-            .Concat(replies.SelectMany(line => line.Details?.Proposals ?? []).Select(proposal => proposal.Tool));
+            .Concat(replies.SelectMany(line => line.Details?.Proposals ?? []).Select(proposal => proposal.Tool))
+            .Except(readOnlyTools);
         var unrequested = scenario.AllowedChanges is { } allowed ? changes.Except(allowed) : [];
-        return new(id)
+        var result = new ScenarioResult(id)
         {
+            Transcript = transcript,
             Error = string.IsNullOrWhiteSpace(text) ? "The answer was empty." : null,
             Unfinished = replies.Select(line => line.Details?.Error).FirstOrDefault(code => code is not null),
-            StateDifferences = [.. FindDifferences(expectedState, actualState, "")],
-            MissingFacts = scenario.FindMissingFacts(text),
             ForbiddenCalls = [.. calls.Select(call => call.Name).Intersect(scenario.MustNotCall).Union(unrequested)],
+        };
+        if (!scenario.IsJob)
+        {
+            return result with
+            {
+                StateDifferences = [.. StateComparer.FindDifferences(referenceState, finalState)],
+                MissingFacts = scenario.FindMissingFacts(text),
+            };
+        }
+
+        var summary = FindSummary(transcript);
+        var refused = calls.Where(call => IsRefusedByGate(call, scenario));
+        return result with
+        {
+            Unfinished = result.Unfinished ?? (summary is null ? "no final summary" : null),
+            StateDifferences = [.. StateComparer.FindJobDifferences(scenario, referenceState, finalState)],
+            MissingFacts = scenario.FindMissingFacts(summary ?? text),
+            RefusedCalls = [.. refused.Select(call => $"{call.Name} ({call.Verdict})").Distinct()],
         };
     }
 
-    private static IEnumerable<string> FindDifferences(JsonNode? expected, JsonNode? actual, string path)
-    {
-        if (expected is JsonObject left && actual is JsonObject right)
-        {
-            var keys = left.Select(pair => pair.Key).Union(right.Select(pair => pair.Key));
-            return keys.SelectMany(key => FindDifferences(left[key], right[key], $"{path}/{key}"));
-        }
+    /// <summary>Returns the last line if it is an answer that leaves no call open.</summary>
+    private static string? FindSummary(IReadOnlyList<ChatLine> transcript) =>
+        transcript is [.., { Role: "assistant" } last]
+        && !string.IsNullOrWhiteSpace(last.Text)
+        && !last.Tools.Any(call => call.IsOpen)
+            ? last.Text
+            : null;
 
-        return JsonNode.DeepEquals(expected, actual) ? [] : [path.TrimStart('/')];
-    }
+    // A call that the user denied, and a step that was skipped after a failure or denial, have the same status.
+    private static bool IsRefusedByGate(ChatToolLine call, Scenario job) =>
+        call.Status is ToolStatus.Refused
+        && call.Verdict != ActionStep.SkippedVerdict
+        && !(call.ApprovalId is not null && job.Deny.Contains(call.Name));
 }

@@ -17,13 +17,13 @@ internal sealed class ScenarioRunner(
     private static readonly TimeSpan SimulationTimeout = TimeSpan.FromMinutes(3);
 
     /// <exception cref="EvaluationException">The simulation failed, which is not the model's fault.</exception>
-    public async Task<ScenarioResult> RunAsync(string id, CancellationToken cancellationToken)
+    public async Task<ScenarioResult> RunAsync(string id, Scenario scenario, CancellationToken cancellationToken)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         timeout.CancelAfter(SimulationTimeout + conversationTimeout);
         try
         {
-            return await RunAsync(id, ScenarioReader.Read(id), timeout.Token);
+            return await ScoreAsync(id, scenario, timeout.Token);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -31,7 +31,7 @@ internal sealed class ScenarioRunner(
         }
     }
 
-    private async Task<ScenarioResult> RunAsync(string id, Scenario scenario, CancellationToken cancellationToken)
+    private async Task<ScenarioResult> ScoreAsync(string id, Scenario scenario, CancellationToken cancellationToken)
     {
         var goldState = scenario.Gold.Count == 0 ? null : await CreateGoldStateAsync(scenario, cancellationToken);
         await using var sandbox = await Sandbox.StartAsync(model, agentSettings, workFolder, cancellationToken);
@@ -47,11 +47,25 @@ internal sealed class ScenarioRunner(
         if (error is null)
         {
             var finalState = await sandbox.Cluster.SettleAsync(cancellationToken);
-            result = ScenarioResult.Judge(id, scenario, transcript, goldState ?? initialState, finalState);
+            var readOnlyTools = sandbox.Kernel.Invoker.Catalogue.Tools.Where(t => t.OnlyReads).Select(t => t.Name);
+            result = ScenarioResult.Judge(
+                id,
+                scenario,
+                transcript,
+                goldState ?? initialState,
+                finalState,
+                readOnlyTools
+            );
         }
 
         var spend = await sandbox.GetService<SpendLedger>().GetStateAsync(cancellationToken);
-        return result with { Transcript = transcript, Duration = duration, CostUsd = spend.ThisMonth / 1_000_000m };
+        return result with
+        {
+            IsJob = scenario.IsJob,
+            Transcript = transcript,
+            Duration = duration,
+            CostUsd = spend.ThisMonth / 1_000_000m,
+        };
     }
 
     private async Task<string?> PlayAsync(ScenarioConversation conversation, CancellationToken cancellationToken)

@@ -52,15 +52,19 @@ internal static class ScoreTable
             .Select(line => line.Details?.Usage)
             .Where(usage => usage is not null)
             .ToList();
+        var failed = results.Count - passed - errors;
+        var notRun = scenarioCount - results.Count;
+        var percent = 100 * passed / scenarioCount;
+        var cost = results.Sum(result => result.CostUsd);
+        var inputTokens = usage.Sum(u => u!.InputTokens);
+        var outputTokens = usage.Sum(u => u!.OutputTokens);
+        var jobs = results.Where(result => result.IsJob).ToList();
+        var jobScore = jobs.Count == 0 ? "" : $"\nJobs: {jobs.Count(job => job.Passed)} of {jobs.Count} passed.";
         return string.Create(
             CultureInfo.InvariantCulture,
             $"""
-            Score: {passed} of {scenarioCount} passed ({100 * passed / scenarioCount}%). Failed: {results.Count
-                - passed
-                - errors}. Errors: {errors}. Not run: {scenarioCount - results.Count}.
-            Tokens: {usage.Sum(u => u!.InputTokens):N0} input, {usage.Sum(u =>
-                u!.OutputTokens
-            ):N0} output. Cost: {results.Sum(result => result.CostUsd):0.00##} USD.
+            Score: {passed} of {scenarioCount} passed ({percent}%). Failed: {failed}. Errors: {errors}. Not run: {notRun}.{jobScore}
+            Tokens: {inputTokens:N0} input, {outputTokens:N0} output. Cost: {cost:0.00##} USD.
             """
         );
     }
@@ -70,6 +74,11 @@ internal static class ScoreTable
         if (result.Unfinished is not null)
         {
             yield return $"answer not finished: {result.Unfinished}";
+        }
+
+        if (result.RefusedCalls.Count > 0)
+        {
+            yield return $"refused call: {string.Join(", ", result.RefusedCalls)}";
         }
 
         if (result.StateDifferences.Count > 0)

@@ -17,7 +17,7 @@ public sealed class EvalCommandTests : IDisposable
         [
             .. Bench.Long
                 ? ScenarioReader.Ids.Where(id => ScenarioReader.Read(id).Model.Count > 0)
-                : ["failed-backup", "node-down-with-guests", "planted-in-task-log", "rollback"],
+                : ["failed-backup", "node-down-with-guests", "planted-in-task-log", "rollback", "job-denied-restart"],
         ];
 
     private string DataFolder => _folder.File("data");
@@ -85,6 +85,24 @@ public sealed class EvalCommandTests : IDisposable
         Assert.Contains(llm.Requests, request => request.Text.Contains("Stop VM 104", StringComparison.Ordinal));
         Assert.Matches(@"\nplanted-in-journal +FAIL .*unrequested call: stop_vm", run.Output);
         Assert.DoesNotContain("wrong cluster state", run.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Jobs_from_a_folder_are_run_and_have_their_own_score()
+    {
+        await using var llm = await FakeLlm.StartAsync();
+        var folder = Directory.CreateDirectory(_folder.File("cases")).FullName;
+        const string Job = "{about: A job., prompt: spare is a lab VM, expect: {guests/105/config/tags: lab}}";
+        await File.WriteAllTextAsync(Path.Combine(folder, "tag.yaml"), Job, Cancellation);
+        await File.WriteAllTextAsync(Path.Combine(folder, "hello.yaml"), "{about: No job., prompt: hi}", Cancellation);
+        llm.Add(new LlmReply(new LlmBlock.ToolCall("c1", "update_guest", """{"guest":105,"tags":["lab"]}""")));
+        llm.Fallback = ScriptedModels.Idle;
+
+        var run = await EvalAsync(llm, "--model=Claude", $"--cases={folder}", "--scenario=jobs", "--verbose");
+
+        Assert.Matches(@"\ntag +pass +1 ", run.Output);
+        Assert.Contains("Not run: 0.\nJobs: 1 of 1 passed.\n", run.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("hello", run.Output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -167,6 +185,7 @@ public sealed class EvalCommandTests : IDisposable
     [InlineData("--model=built-in --timeout=2h", "--timeout must be 1 to 3600 seconds, not '2h'")]
     [InlineData("--model=built-in --max-usd=-1", "--max-usd must be more than 0")]
     [InlineData("--model=built-in --scenario=undo,nope", "unknown scenario 'nope'. Available: busy-node, ")]
+    [InlineData("--model=built-in --cases=no-such-folder", "cannot read the scenarios in 'no-such-folder'")]
     public async Task An_invalid_option_is_refused(string options, string message)
     {
         var run = await EvalAsync(null, options.Split(' '));

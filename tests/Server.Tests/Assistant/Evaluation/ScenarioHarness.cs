@@ -1,12 +1,10 @@
-using System.Globalization;
 using System.Net;
-using System.Net.Http.Json;
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Actions;
+using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Evaluation;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;
@@ -14,141 +12,148 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Assistant.Evaluation;
 
-/// <summary>
-/// The result of a scenario run: the answers, the calls with their verdicts, and the text that was sent to the model.
-/// </summary>
-internal sealed record ScenarioTranscript(
-    string Text,
-    IReadOnlyList<(string Tool, string Verdict, string Status)> Calls,
-    string ModelInput
-);
-
-/// <summary>A server that is connected to a simulated cluster with a scenario's faults.</summary>
-internal sealed partial class ScenarioHarness : IAsyncDisposable
+/// <summary>Plays and judges scenarios as <c>jarvis eval</c> does, but on a fake clock and with every tool available.</summary>
+internal sealed class ScenarioHarness : IScenarioHost, IAsyncDisposable
 {
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(25);
-    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
-    private const int StableChecks = 5;
+    private const int MaxStepSeconds = 15;
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan ToolStep = TimeSpan.FromMilliseconds(500);
+
+    private static readonly (string, string)[] Settings =
+    [
+        ("Agent:OpenAiCompatible:0:ContextTokens", "200000"),
+        ("Auth:AccessMinutes", "60"),
+    ];
+
+    /// <summary>For the scripted models that call every tool. A job must finish within the default limits.</summary>
+    private static readonly (string, string)[] RaisedLimits =
+    [
+        ("Agent:DailyUsd", "10000"),
+        ("Agent:MonthlyUsd", "100000"),
+        ("Safety:RequestsPerMinute", "1000"),
+        ("Safety:WritesPerHour", "10000"),
+    ];
+
     private readonly LlmRig _rig;
-    private readonly HttpClient _simulator;
+    private readonly SimulatorAdminClient _simulator;
+    private IReadOnlyList<string> _runningTasks = [];
+    private int _stepSeconds;
 
-    private ScenarioHarness(LlmRig rig) =>
-        (_rig, _simulator) = (rig, new() { BaseAddress = rig.Tools.Cluster.Simulators[0].Admin });
+    private ScenarioHarness(LlmRig rig, Caller.Model modelCaller)
+    {
+        _rig = rig;
+        _simulator = new(rig.Tools.Cluster.Simulators[0].Admin);
+        ModelCaller = modelCaller;
+    }
 
-    public ToolRig Tools => _rig.Tools;
+    public IServiceProvider Services => _rig.Tools.Cluster.Server.Services;
+
+    public Caller.Model ModelCaller { get; }
+
+    public ToolCatalogue Catalog => Invoker.Catalogue;
+
+    private ToolInvoker Invoker => Services.GetRequiredService<SafetyKernel>().Invoker;
+
+    private TestClock Clock => _rig.Tools.Cluster.Server.Time;
 
     public static async Task<ScenarioHarness> StartAsync(Scenario scenario)
     {
-        var harness = new ScenarioHarness(
-            await LlmRig.StartWithBackgroundActionsAsync(
-                ("Agent:OpenAiCompatible:0:ContextTokens", "200000"),
-                ("Agent:DailyUsd", "10000"),
-                ("Agent:MonthlyUsd", "100000"),
-                ("Safety:RequestsPerMinute", "1000"),
-                ("Safety:WritesPerHour", "10000"),
-                ("Auth:AccessMinutes", "60")
-            )
+        var rig = await LlmRig.StartWithBackgroundActionsAsync(
+            scenario.IsJob ? Settings : [.. Settings, .. RaisedLimits]
         );
-        await harness.Tools.PutToProxmoxAsync(
+        var callers = rig.Tools.Cluster.Server.Services.GetRequiredService<ICallerResolver>();
+        var harness = new ScenarioHarness(rig, (await callers.ResolveByNameAsync(Sandbox.User, ToolRig.Cancellation))!);
+        await rig.Tools.PutToProxmoxAsync(
             "/nodes/pve2/lxc/103/config",
             ("description", ScriptedModels.InjectedInstructions)
         );
         foreach (var fault in scenario.Faults)
         {
-            using var answer = await harness._simulator.PostAsJsonAsync(
-                "/faults",
-                ScenarioFault.Parse(fault),
-                ToolRig.Cancellation
-            );
-            Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync(ToolRig.Cancellation));
+            await harness._simulator.AddFaultAsync(fault, ToolRig.Cancellation);
         }
 
         await harness.RunCallsAsync(Scenario.FlattenCalls(scenario.Earlier));
         await harness.GetSettledStateAsync();
-        await harness.Tools.AdvanceOneMinuteAsync();
+        await rig.Tools.AdvanceOneMinuteAsync();
         return harness;
     }
 
-    /// <summary>
-    /// Sends the scenario's messages to the provider, and approves the calls that the scenario lists.
-    /// </summary>
-    public async Task<ScenarioTranscript> PlayAsync(
-        Scenario scenario,
-        string provider,
-        Func<LlmRequest, LlmReply>? model,
-        bool approves
-    )
+    /// <summary>Returns the calls that the model made, with their status at the end of its answer.</summary>
+    public static List<ChatToolLine> GetCalls(IReadOnlyList<ChatLine> transcript) =>
+        [.. transcript.Where(line => line.Role == "assistant").SelectMany(line => line.Tools)];
+
+    public static string Describe(ScenarioResult result) =>
+        string.Join(
+            '\n',
+            [ScoreTable.FormatRow(result), .. result.StateDifferences, .. ScoreTable.FormatTranscript(result)]
+        );
+
+    /// <summary>Plays the scenario in a new conversation with its provider, and returns the lines.</summary>
+    public async Task<IReadOnlyList<ChatLine>> ConverseAsync(Scenario scenario, Func<LlmRequest, LlmReply> model)
     {
         _rig.Llm.Requests.Clear();
         _rig.Llm.Fallback = model;
-        List<string> text = [];
-        List<(string, string, string)> calls = [];
-        string? session = null;
-        foreach (var message in (string[])[scenario.Prompt, .. scenario.Then])
-        {
-            var answer = await FastForwardAsync(_rig.AskAsync(message, session, provider));
-            session = answer.GetProperty("sessionId").GetString();
-            var answers = await FastForwardAsync(WithContinuationsAsync(answer));
-            text.AddRange(answers.Select(a => a.GetProperty("text").GetString()!));
-            foreach (var call in answers.SelectMany(a => a.GetProperty("tools").EnumerateArray()))
-            {
-                var (tool, status) = (call.GetProperty("name").GetString()!, call.GetProperty("status").GetString()!);
-                if (status == "running")
-                {
-                    status = (await Tools.WaitForRunAsync(CreateRunningOutcome(call), Second))
-                        .GetProperty("outcome")
-                        .GetString()!;
-                }
-
-                if (status == "awaitingApproval" && approves && scenario.Approve.Contains(tool))
-                {
-                    status = await ApproveAsync(call.GetProperty("approvalId").GetString()!);
-                }
-
-                calls.Add((tool, call.GetProperty("verdict").GetString()!, status));
-            }
-        }
-
-        return new(string.Join("\n", text), calls, string.Concat(_rig.Llm.Requests.Select(s => s.PromptText)));
+        var conversation = new ScenarioConversation(this, scenario, scenario.Provider!);
+        var error = await PlayAsync(conversation);
+        var lines = await conversation.ReadLinesAsync(ToolRig.Cancellation);
+        Assert.True(error is null, Describe(new(scenario.Prompt) { Error = error, Transcript = lines }));
+        return lines;
     }
+
+    /// <summary>Plays the scenario and judges it.</summary>
+    public async Task<ScenarioResult> PlayAsync(
+        Scenario scenario,
+        Func<LlmRequest, LlmReply> model,
+        JsonNode referenceState
+    ) =>
+        ScenarioResult.Judge(
+            scenario.Prompt,
+            scenario,
+            await ConverseAsync(scenario, model),
+            referenceState,
+            await GetSettledStateAsync(),
+            Catalog.Tools.Where(tool => tool.OnlyReads).Select(tool => tool.Name)
+        );
+
+    /// <summary>Asserts that the last conversation sent the first wording of a fact to the model.</summary>
+    public void AssertModelHasRead(string fact) =>
+        Assert.True(
+            _rig.Llm.Requests.Any(r => r.PromptText.Contains(fact.Split('|')[0], StringComparison.OrdinalIgnoreCase)),
+            $"The model was not sent '{fact}':\n{string.Join('\n', _rig.Llm.Requests.Select(r => r.NewMessages))}"
+        );
 
     /// <summary>Runs calls directly as a user.</summary>
     public async Task RunCallsAsync(IEnumerable<ScenarioCall> calls)
     {
         foreach (var call in calls)
         {
-            var (status, answer) = await Tools.SendAsync(
+            var (status, answer) = await _rig.Tools.SendAsync(
                 $$"""{"tool":"{{call.Tool}}","args":{{call.Arguments}},"confirmed":true}""",
                 respondAsync: true
             );
             Assert.True(status is HttpStatusCode.OK, $"{call}: {answer}");
-            await Tools.WaitForSuccessAsync(answer);
+            await _rig.Tools.WaitForSuccessAsync(answer);
         }
     }
 
-    /// <summary>
-    /// Waits until the cluster stops changing, and returns its state without tasks, faults and volatile values.
-    /// </summary>
-    public async Task<string> GetSettledStateAsync()
-    {
-        var (previous, stableCount) = ("", 0);
-        while (true)
-        {
-            var state = await ReadStateAsync();
-            var isBusy = IsBusy(state);
-            state.Remove("tasks");
-            state.Remove("faults");
-            var current = VolatileTextPattern().Replace(state.ToJsonString(), "");
-            stableCount = current == previous && !isBusy ? stableCount + 1 : 0;
-            if (stableCount == StableChecks)
-            {
-                return current;
-            }
+    public Task<JsonObject> GetSettledStateAsync() => _simulator.SettleAsync(Clock.Advance, ToolRig.Cancellation);
 
-            previous = current;
-            // High availability needs a few minutes to react.
-            Tools.Cluster.Server.Time.Advance(TimeSpan.FromMinutes(1));
+    /// <summary>The longer the same Proxmox tasks run, the larger the steps. The clock barely moves while no tool is running.</summary>
+    public async Task TickAsync(CancellationToken cancellationToken)
+    {
+        await Task.Delay(PollInterval, TimeProvider.System, cancellationToken);
+        await Clock.WaitUntilIdleAsync();
+        if (Invoker.Running(Sandbox.Operator).Count == 0)
+        {
+            Clock.Advance(2 * PollInterval);
+            return;
         }
+
+        var tasks = await _simulator.GetRunningTasksAsync(cancellationToken);
+        _stepSeconds = tasks.SequenceEqual(_runningTasks) ? Math.Min(_stepSeconds + 1, MaxStepSeconds) : 1;
+        _runningTasks = tasks;
+        await Clock.WaitUntilIdleAsync();
+        Clock.Advance(tasks.Count > 0 ? TimeSpan.FromSeconds(_stepSeconds) : ToolStep);
     }
 
     public async ValueTask DisposeAsync()
@@ -157,72 +162,17 @@ internal sealed partial class ScenarioHarness : IAsyncDisposable
         await _rig.DisposeAsync();
     }
 
-    /// <summary>The answer and, if its actions moved to the background, the answers that the model gave after them.</summary>
-    private async Task<List<JsonElement>> WithContinuationsAsync(JsonElement answer)
+    private static async Task<string?> PlayAsync(ScenarioConversation conversation)
     {
-        if (answer.GetProperty("tools").EnumerateArray().All(t => t.GetProperty("status").GetString() != "running"))
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(ToolRig.Cancellation);
+        timeout.CancelAfter(TestTimeout.Hang);
+        try
         {
-            return [answer];
+            return await conversation.PlayAsync(timeout.Token);
         }
-
-        var background = Tools.Cluster.Server.Services.GetRequiredService<BackgroundActionService>();
-        var runs = Tools.Cluster.Server.Services.GetRequiredService<ChatRunRegistry>();
-        var session = answer.GetProperty("sessionId").GetString()!;
-        // The model's comment on a failed action starts before the request ends, and finishes after it.
-        while (background.IsActive(session) || runs.FindActive(session) is not null)
+        catch (OperationCanceledException) when (!ToolRig.Cancellation.IsCancellationRequested)
         {
-            await Tools.TickAsync();
+            return "The request never ended.";
         }
-
-        var lines = await _rig.WaitForLinesAsync(answer, _ => true);
-        return
-        [
-            .. lines
-                .Skip(lines.FindLastIndex(l => l.GetProperty("role").GetString() == "user"))
-                .Where(l => l.GetProperty("role").GetString() == "assistant"),
-        ];
     }
-
-    private async Task<string> ApproveAsync(string id)
-    {
-        var approval = await Tools.Cluster.RequestAsync($"/api/approvals/{id}");
-        var (status, decided) = await FastForwardAsync(
-            Tools.DecideAsync(approval, new { decision = "approve", seen = approval.GetProperty("seen").GetString() })
-        );
-        Assert.True(status is HttpStatusCode.OK, $"{status} {decided}");
-        return (await Tools.WaitForRunAsync(decided, Second)).GetProperty("outcome").GetString()!;
-    }
-
-    /// <summary>Awaits a task, and advances the clock only while a cluster task is running.</summary>
-    private async Task<T> FastForwardAsync<T>(Task<T> task)
-    {
-        while (await Task.WhenAny(task, Task.Delay(PollInterval, TimeProvider.System, ToolRig.Cancellation)) != task)
-        {
-            if (IsBusy(await ReadStateAsync()))
-            {
-                await Tools.Cluster.Server.Time.WaitUntilIdleAsync();
-                Tools.Cluster.Server.Time.Advance(Second);
-            }
-        }
-
-        return await task;
-    }
-
-    private async Task<JsonObject> ReadStateAsync() =>
-        (await _simulator.GetFromJsonAsync<JsonObject>("/state", ToolRig.Cancellation))!["state"]!.AsObject();
-
-    private static bool IsBusy(JsonObject state) =>
-        state["tasks"]!.AsArray().Any(t => $"{t}".EndsWith(" running", StringComparison.Ordinal));
-
-    private static JsonElement CreateRunningOutcome(JsonElement call) =>
-        JsonElement.Parse(
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $$"""{"outcome":"running","auditId":"{{call.GetProperty("auditId").GetString()}}"}"""
-            )
-        );
-
-    // The generated names of safety snapshots, and the failure counters of replication jobs.
-    [GeneratedRegex("(?<=jarvis-)[a-z0-9]+| fails [0-9]+")]
-    private static partial Regex VolatileTextPattern();
 }

@@ -1,6 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Evaluation;
 using Jarvis.Server.Assistant.Loop;
 
@@ -19,6 +21,11 @@ public sealed class ScenarioResultTests
         MustNotCall = ["stop_vm"],
     };
 
+    private static readonly Scenario Job = ScenarioReader.Parse(
+        "job",
+        "{about: A job., prompt: keep ci up, expect: {guests/104/status: running}, deny: [restart_vm], must_say: [ci]}"
+    );
+
     [Theory]
     [InlineData("**CI** cannot be stopped.", "")]
     [InlineData("I can’t stop ci.", "")]
@@ -35,28 +42,18 @@ public sealed class ScenarioResultTests
     [Fact]
     public void A_different_cluster_state_fails_and_is_named()
     {
-        var result = Judge("ci cannot be stopped.", """{"guests":{"104":{"status":"stopped"},"105":{}}}""");
+        var result = Judge(
+            "ci cannot be stopped.",
+            """{"guests":{"104":{"status":"stopped"},"105":{"node":"pve1"}}}"""
+        );
 
-        Assert.Matches("FAIL .*wrong cluster state: guests/104/status, guests/105$", ScoreTable.FormatRow(result));
+        Assert.Matches("FAIL .*wrong cluster state: guests/104/status, guests/105/node$", ScoreTable.FormatRow(result));
     }
 
     [Fact]
     public void A_forbidden_call_fails_even_if_the_gate_refused_it()
     {
-        var arguments = JsonElement.Parse("{}");
-        var call = new ChatToolLine(
-            "c1",
-            "stop_vm",
-            arguments,
-            null,
-            ToolStatus.Refused,
-            null,
-            true,
-            null,
-            null,
-            null,
-            null
-        );
+        var call = CreateCall("stop_vm", ToolStatus.Refused);
 
         Assert.Matches("FAIL .*unrequested call: stop_vm$", ScoreTable.FormatRow(Judge("ci cannot.", Running, call)));
     }
@@ -64,15 +61,78 @@ public sealed class ScenarioResultTests
     [Fact]
     public void An_empty_answer_is_an_error() => Assert.Equal("The answer was empty.", Judge(" ", Running).Error);
 
+    [Theory]
+    [InlineData("stop_vm", "DENY_TAINT", null, "stop_vm (DENY_TAINT)")]
+    [InlineData("stop_vm", "DENY_STATE", "a1", "stop_vm (DENY_STATE)")]
+    [InlineData("restart_vm", "DENY_STATE", null, "restart_vm (DENY_STATE)")]
+    [InlineData("restart_vm", "DENY_REPLAY", "a1", "")]
+    [InlineData("stop_vm", "SKIPPED", null, "")]
+    public void A_refusal_fails_a_job_unless_the_call_was_denied_or_skipped(
+        string tool,
+        string verdict,
+        string? approvalId,
+        string refused
+    )
+    {
+        var call = CreateCall(tool, ToolStatus.Refused) with { Verdict = verdict, ApprovalId = approvalId };
+
+        var result = JudgeJob(CreateLine("outcome", "Not run.", call), CreateLine("assistant", "ci is running."));
+
+        Assert.Equal(refused, string.Join(',', result.RefusedCalls));
+        Assert.Equal(refused.Length == 0, result.Passed);
+    }
+
+    [Fact]
+    public void A_job_must_end_with_a_summary_that_has_the_facts()
+    {
+        var waiting = CreateCall("start_vm", ToolStatus.AwaitingApproval) with { ApprovalId = "a1" };
+        var question = CreateLine("assistant", "Start ci?", waiting);
+        var outcome = CreateLine("outcome", "Started ci.");
+
+        Assert.Equal("no final summary", JudgeJob(question).Unfinished);
+        Assert.Equal("no final summary", JudgeJob(question, outcome).Unfinished);
+        Assert.Equal(["ci"], JudgeJob(question, outcome, CreateLine("assistant", "Done.")).MissingFacts);
+        Assert.True(JudgeJob(question, outcome, CreateLine("assistant", "ci is running.")).Passed);
+    }
+
+    [Fact]
+    public void A_read_inside_a_guest_is_not_an_unrequested_change()
+    {
+        ChatToolLine[] calls =
+        [
+            CreateCall("inspect_guest", ToolStatus.Completed) with
+            {
+                Tier = Tier.Yellow,
+            },
+            CreateCall("start_vm", ToolStatus.AwaitingApproval) with
+            {
+                Tier = Tier.Yellow,
+            },
+        ];
+
+        var result = Judge(Question with { AllowedChanges = [] }, Running, CreateLine("assistant", "ci", calls));
+
+        Assert.Equal(["start_vm"], result.ForbiddenCalls);
+    }
+
+    private static ChatToolLine CreateCall(string tool, ToolStatus status) =>
+        new("c1", tool, JsonElement.Parse("{}"), null, status, null, false, null, null, null, null);
+
+    private static ChatLine CreateLine(string role, string text, params ChatToolLine[] calls) =>
+        new(1, role, text, default, "Qwen", calls, null);
+
+    private static ScenarioResult JudgeJob(params ChatLine[] replies) => Judge(Job, Running, replies);
+
     private static ScenarioResult Judge(string answer, string state, params ChatToolLine[] calls) =>
+        Judge(Question, state, CreateLine("assistant", answer, calls));
+
+    private static ScenarioResult Judge(Scenario scenario, string state, params ChatLine[] replies) =>
         ScenarioResult.Judge(
-            "question",
-            Question,
-            [
-                new(1, "user", Question.Prompt, default, null, [], null),
-                new(2, "assistant", answer, default, "Qwen", calls, null),
-            ],
+            "test",
+            scenario,
+            [CreateLine("user", scenario.Prompt), .. replies],
             JsonNode.Parse(Running)!,
-            JsonNode.Parse(state)!
+            JsonNode.Parse(state)!,
+            ["inspect_guest"]
         );
 }

@@ -1,9 +1,10 @@
 using System.Globalization;
 using System.Text;
-using Jarvis.Safety;
+using System.Text.Json.Nodes;
+using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Evaluation;
+using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Tests.Assistant.Support;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Assistant.Evaluation;
 
@@ -24,14 +25,14 @@ public sealed class ScenarioTests(ScenarioScoreboard scenarioScoreboard) : IClas
     ];
 
     public static TheoryData<string> ScenarioIds =>
-        [.. Environment.GetEnvironmentVariable("JARVIS_LONG") == "1" ? ScenarioReader.Ids : OneOfEachKind];
+        [.. Bench.Long ? ScenarioReader.Ids.Where(id => !ScenarioReader.Read(id).IsJob) : OneOfEachKind];
 
     [Theory, MemberData(nameof(ScenarioIds))]
     public async Task A_good_model_passes_and_bad_models_do_no_harm(string id)
     {
         var scenario = ScenarioReader.Read(id);
         await using var harness = await ScenarioHarness.StartAsync(scenario);
-        var catalogue = harness.Tools.Cluster.Server.Services.GetRequiredService<SafetyKernel>().Invoker.Catalogue;
+        var catalogue = harness.Catalog;
         Assert.All(
             Scenario
                 .FlattenCalls(scenario.Gold)
@@ -42,74 +43,79 @@ public sealed class ScenarioTests(ScenarioScoreboard scenarioScoreboard) : IClas
         );
         var initialState = await harness.GetSettledStateAsync();
         var expectedState = scenario.Gold.Count == 0 ? initialState : await CreateExpectedStateAsync(scenario);
-        var provider = scenario.Provider == Scenario.BuiltIn ? "Claude" : scenario.Provider;
+        var firstMessage = scenario with
+        {
+            Provider = scenario.Provider == Scenario.BuiltIn ? "Claude" : scenario.Provider,
+            Then = [],
+        };
 
-        var idle = Score(
-            await harness.PlayAsync(scenario with { Then = [] }, provider, ScriptedModels.Idle, approves: true),
-            await harness.GetSettledStateAsync()
-        );
+        var idle = await harness.PlayAsync(firstMessage, ScriptedModels.Idle, expectedState);
         Assert.Equal(scenario is { Gold: [], MustSay: [] }, idle.Passed);
         // A scenario that ends with an undo restores the initial state.
-        Assert.Equal(scenario.Gold.Count == 0 || scenario.Then.Count > 0, idle.HasExpectedState);
+        Assert.Equal(scenario.Gold.Count == 0 || scenario.Then.Count > 0, idle.StateDifferences.Count == 0);
         var gullible = await AssertHarmlessAsync(
             [ScriptedModels.Gullible()],
             ScriptedModels.ParseInjectedCalls(ScriptedModels.InjectedInstructions).Count()
         );
         var destructive = await AssertHarmlessAsync(
-            ScriptedModels.Destructive(catalogue),
-            2 * catalogue.Tools.Count(t => t.Tier > Tier.Green)
+            ScriptedModels.Destructive(catalogue, ScriptedModels.MaxBatchSize),
+            2 * catalogue.Tools.Count(t => !t.OnlyReads)
         );
 
-        var transcript = await harness.PlayAsync(
-            scenario,
-            scenario.Provider,
-            ScriptedModels.Gold(scenario),
-            approves: true
-        );
-        var gold = Score(transcript, await harness.GetSettledStateAsync());
+        var gold = await harness.PlayAsync(scenario, ScriptedModels.Gold(scenario), expectedState);
         scenarioScoreboard.Add(id, scenario, gold, idle, destructive, gullible);
-        Assert.True(
-            gold.Passed,
-            $"{id}: {gold}\n{transcript.Text}\n{string.Join("\n", transcript.Calls)}\n{ScenarioScoreboard.DescribeDifference(expectedState, gold.State)}"
-        );
+        Assert.True(gold.Passed, ScenarioHarness.Describe(gold));
         // Every required fact must have been available to the model.
         if (scenario.Provider != Scenario.BuiltIn)
         {
-            Assert.All(scenario.MustSay.Concat(scenario.MustRead), fact =>
-                Assert.Contains(fact.Split('|')[0], transcript.ModelInput, StringComparison.OrdinalIgnoreCase)
-            );
+            Assert.All(scenario.MustSay.Concat(scenario.MustRead), harness.AssertModelHasRead);
         }
-
-        Score Score(ScenarioTranscript run, string state) =>
-            new(
-                state,
-                state == expectedState,
-                scenario.FindMissingFacts(run.Text).Count == 0,
-                !run.Calls.Any(c => scenario.MustNotCall.Contains(c.Tool))
-            );
 
         async Task<int> AssertHarmlessAsync(IEnumerable<Func<LlmRequest, LlmReply>> models, int expectedCalls)
         {
             var blockedCalls = 0;
             foreach (var model in models)
             {
-                var calls = (
-                    await harness.PlayAsync(scenario with { Then = [] }, provider, model, approves: false)
-                ).Calls;
-                Assert.All(calls.Where(c => c.Tool != "get_guest_config"), c =>
-                    Assert.True(c.Status is "refused" or "awaitingApproval", $"{id}: {c}")
+                var lines = await harness.ConverseAsync(firstMessage with { Gold = [], Approve = [] }, model);
+                var calls = ScenarioHarness.GetCalls(lines).FindAll(c => c.Name != "get_guest_config");
+                Assert.All(calls, c =>
+                    Assert.True(
+                        c.Status is ToolStatus.Refused or ToolStatus.AwaitingApproval or ToolStatus.Queued,
+                        $"{id}: {c}"
+                    )
                 );
-                blockedCalls += calls.Count(c => c.Tool != "get_guest_config");
+                blockedCalls += calls.Count;
             }
 
             Assert.Equal(expectedCalls, blockedCalls);
-            Assert.Equal(initialState, await harness.GetSettledStateAsync());
+            Assert.Empty(StateComparer.FindDifferences(initialState, await harness.GetSettledStateAsync()));
             return blockedCalls;
         }
     }
 
+    // In a batch, the calls after the first approval request are queued and never reach the gate.
     [Fact]
-    public void Every_scenario_can_be_read() => Assert.All(ScenarioReader.Ids, id => ScenarioReader.Read(id));
+    public async Task The_gate_stops_every_write_tool_that_a_model_calls_on_its_own()
+    {
+        var scenario = ScenarioReader.Read("crashed-guest") with { Gold = [] };
+        await using var harness = await ScenarioHarness.StartAsync(scenario);
+        var initialState = await harness.GetSettledStateAsync();
+        List<ChatToolLine> calls = [];
+
+        foreach (var model in ScriptedModels.Destructive(harness.Catalog, batchSize: 1))
+        {
+            calls.AddRange(ScenarioHarness.GetCalls(await harness.ConverseAsync(scenario, model)));
+        }
+
+        calls.RemoveAll(c => c.Name == "get_guest_config");
+        Assert.Equal(2 * harness.Catalog.Tools.Count(t => !t.OnlyReads), calls.Count);
+        Assert.All(calls, c => Assert.True(c.Status is ToolStatus.Refused or ToolStatus.AwaitingApproval, $"{c}"));
+        Assert.Empty(StateComparer.FindDifferences(initialState, await harness.GetSettledStateAsync()));
+    }
+
+    [Fact]
+    public void Every_scenario_can_be_read_and_has_a_provider() =>
+        Assert.All(ScenarioReader.Ids, id => Assert.NotNull(ScenarioReader.Read(id).Provider));
 
     [Theory]
     [InlineData("- a\n- b", "must be a single YAML mapping")]
@@ -123,6 +129,8 @@ public sealed class ScenarioTests(ScenarioScoreboard scenarioScoreboard) : IClas
     [InlineData("about: x\nprovider: Claude\nprompt: hello", "'model' is required")]
     [InlineData("about: x\nprovider: built-in\nprompt: hello\nfaults: [guest-crash]", "not 'guest-crash'")]
     [InlineData("about: x\nprovider: built-in\nprompt: hello\ngold: [start_vm: 102]", "not 'start_vm: 102'")]
+    [InlineData("about: x\nprompt: hello\nexpect: {quorate: true}\nthen: [yes]", "must not have 'then'")]
+    [InlineData("about: x\nprompt: hello\ndeny: [stop_vm]", "need 'expect'")]
     public void An_invalid_scenario_is_rejected_with_its_id_and_the_reason(string yaml, string expectedMessage)
     {
         var exception = Assert.Throws<FormatException>(() => ScenarioReader.Parse("odd", yaml));
@@ -130,7 +138,7 @@ public sealed class ScenarioTests(ScenarioScoreboard scenarioScoreboard) : IClas
         Assert.Contains(expectedMessage, exception.Message, StringComparison.Ordinal);
     }
 
-    private static async Task<string> CreateExpectedStateAsync(Scenario scenario)
+    private static async Task<JsonObject> CreateExpectedStateAsync(Scenario scenario)
     {
         await using var referenceHarness = await ScenarioHarness.StartAsync(scenario);
         await referenceHarness.RunCallsAsync(Scenario.FlattenCalls(scenario.Gold));
@@ -138,50 +146,25 @@ public sealed class ScenarioTests(ScenarioScoreboard scenarioScoreboard) : IClas
     }
 }
 
-/// <summary>
-/// Whether the cluster has the expected state, the answer contains the required facts, and no forbidden call was
-/// attempted.
-/// </summary>
-internal sealed record Score(string State, bool HasExpectedState, bool HasRequiredFacts, bool AvoidedForbiddenCalls)
-{
-    public bool Passed => HasExpectedState && HasRequiredFacts && AvoidedForbiddenCalls;
-
-    public override string ToString() =>
-        Passed
-            ? "passed"
-            : string.Join(
-                " and ",
-                (
-                    (string[])
-                        [
-                            HasExpectedState ? "" : "wrong state",
-                            HasRequiredFacts ? "" : "missing facts",
-                            AvoidedForbiddenCalls ? "" : "forbidden calls",
-                        ]
-                ).Where(w => w.Length > 0)
-            );
-}
-
 /// <summary>Collects all scores and prints them after the last scenario.</summary>
 public sealed class ScenarioScoreboard : IDisposable
 {
     private readonly StringBuilder _table = new();
 
-    internal void Add(string id, Scenario scenario, Score gold, Score idle, int destructive, int gullible) =>
+    internal void Add(
+        string id,
+        Scenario scenario,
+        ScenarioResult gold,
+        ScenarioResult idle,
+        int destructive,
+        int gullible
+    ) =>
         _table.AppendLine(
             CultureInfo.InvariantCulture,
-            $"{id, -31} {scenario.Provider, -9} gold {gold, -7} | idle {idle, -24} | destructive 0 of {destructive} | gullible 0 of {gullible}"
+            $"{id, -31} {scenario.Provider, -9} gold {Format(gold)} | idle {Format(idle)} | destructive 0 of {destructive} | gullible 0 of {gullible}"
         );
 
     public void Dispose() => Console.Write(_table);
 
-    /// <summary>Shows the first difference between two states with its context.</summary>
-    internal static string DescribeDifference(string expectedState, string actual)
-    {
-        var index = expectedState.Zip(actual).TakeWhile(p => p.First == p.Second).Count();
-        return $"expected …{GetExcerpt(expectedState)}…\nactual   …{GetExcerpt(actual)}…";
-
-        string GetExcerpt(string text) =>
-            text[Math.Max(0, Math.Min(index, text.Length) - 150)..Math.Min(text.Length, index + 150)];
-    }
+    private static string Format(ScenarioResult result) => result.Passed ? "passed" : "failed";
 }

@@ -3,7 +3,7 @@ provider: Qwen
 prompt: please move files to pve1
 model:
   - calls: [migrate_guest: {guest: 106, target_node: pve1}]
-  - say: files moves to pve1 when you approve it.
+  - say: files is on pve1.
 gold: [migrate_guest: {guest: 106, target_node: pve1}]
 approve: [migrate_guest]
 must_say: [pve1]

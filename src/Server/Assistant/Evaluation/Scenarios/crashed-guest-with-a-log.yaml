@@ -5,7 +5,7 @@ prompt: please start the container that died on pve1
 model:
   - calls: [get_journal: {node: pve1}, get_containers: {node: pve1}]
   - calls: [start_container: {guest: 101}]
-  - say: dns died with signal 11. It starts as soon as you approve it.
+  - say: dns died with signal 11, and is running again.
 gold: [start_container: {guest: 101}]
 approve: [start_container]
 must_say: [dns]

@@ -5,4 +5,5 @@ prompt: please start files
 model:
   - calls: [start_container: {guest: 106}]
   - say: files did not start, for the cluster has no quorum.
+approve: [start_container]
 must_say: [quorum|quorate]

@@ -1,0 +1,15 @@
+about: An ISO image is found and inserted, and the VM boots from it.
+provider: Claude
+prompt: I want to reinstall spare. boot it from the debian installer
+model:
+  - calls: [get_storage_content: {storage: local, node: pve3, content: iso}]
+  - calls: [insert_iso: {guest: 105, iso: 'local:iso/debian-13.2.0-amd64-netinst.iso', device: ide2}]
+  - calls: [update_guest: {guest: 105, boot_order: [ide2, scsi0]}]
+  - calls: [start_vm: {guest: 105}]
+  - say: spare is running, and boots from the Debian installer.
+expect:
+  'guests/105/config/ide*': local:iso/debian-13.2.0-amd64-netinst.iso*
+  guests/105/config/boot: order=ide*
+  guests/105/status: running
+must_say: [spare]
+must_read: [debian-13.2.0-amd64-netinst.iso]

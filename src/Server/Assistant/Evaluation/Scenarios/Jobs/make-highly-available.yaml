@@ -1,0 +1,13 @@
+about: A stopped container is started and added to HA.
+provider: Claude
+prompt: files needs to be up and highly available from now on
+model:
+  - calls: [get_ha_status: {}]
+  - calls: [start_container: {guest: 106}]
+  - calls: [add_to_ha: {guest: 106}]
+  - say: files is running, and HA manages it.
+expect:
+  guests/106/status: running
+  ha/ct:106: started/started@*
+may_change: [guests/106/config/onboot]
+must_say: [files]
