@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
-using System.Text;
+using System.Text.Json;
 
 namespace Jarvis.Safety;
 
@@ -15,7 +15,7 @@ public sealed class Turn(string channel, string conversation)
 
     private ImmutableList<string> _taints = [];
     private ImmutableHashSet<(string Tool, Target? Target)> _requestedCalls = [];
-    private ImmutableHashSet<(string Tool, string Arguments)> _exactCalls = [];
+    private ImmutableList<(string Tool, JsonElement Arguments)> _exactCalls = [];
 
     public string Channel => channel;
 
@@ -90,11 +90,15 @@ public sealed class Turn(string channel, string conversation)
         ImmutableInterlocked.Update(ref _requestedCalls, (calls, added) => calls.Add(added), (tool, target));
 
     /// <summary>
-    /// Records a call that code derived from the user's message. If it is sent with exactly this JSON, the targets that
+    /// Records a call that code derived from the user's message. If it is sent with exactly these arguments, the targets that
     /// the gate finds for it count as requested.
     /// </summary>
     public void AskExactly(string tool, string argumentsJson) =>
-        ImmutableInterlocked.Update(ref _exactCalls, (calls, added) => calls.Add(added), (tool, argumentsJson));
+        ImmutableInterlocked.Update(
+            ref _exactCalls,
+            (calls, added) => calls.Add(added),
+            (tool, JsonElement.Parse(argumentsJson))
+        );
 
     /// <summary>Discards what the user requested, so that no later call counts as requested.</summary>
     public void RevokeRequests()
@@ -114,7 +118,14 @@ public sealed class Turn(string channel, string conversation)
     /// <summary>Records the targets of a call that <see cref="AskExactly"/> announced. Ignores any other call.</summary>
     internal void ResolveExactCall(string tool, ReadOnlySpan<byte> argumentsJson, IReadOnlyList<Touched> targets)
     {
-        if (_exactCalls.IsEmpty || !_exactCalls.Contains((tool, Encoding.UTF8.GetString(argumentsJson))))
+        var requested = _exactCalls.FindAll(call => call.Tool == tool);
+        if (requested.IsEmpty)
+        {
+            return;
+        }
+
+        var arguments = JsonElement.Parse(argumentsJson);
+        if (!requested.Exists(call => JsonElement.DeepEquals(call.Arguments, arguments)))
         {
             return;
         }

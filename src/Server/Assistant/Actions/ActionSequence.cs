@@ -50,13 +50,7 @@ internal sealed partial class ActionSequence(
     public bool IsWaitingForApproval => _steps.Exists(s => s.Answer.Status is ToolStatus.AwaitingApproval);
 
     /// <summary>Runs, queues or skips a call. <paramref name="round"/> numbers the model's responses from 1.</summary>
-    public async Task<ToolAnswer> AddAsync(
-        int round,
-        FunctionCallContent call,
-        bool isFromModel,
-        ActionInvoker invoke,
-        CancellationToken cancellationToken
-    )
+    public async Task<ToolAnswer> AddAsync(int round, ActionStep step, CancellationToken cancellationToken)
     {
         if (round != _round)
         {
@@ -66,18 +60,17 @@ internal sealed partial class ActionSequence(
             _roundStartedAt = time.GetTimestamp();
         }
 
-        var step = new ActionStep(call, invoke) { IsFromModel = isFromModel };
-        if (GetBlockers(step).Count > 0)
+        if (!step.IsInvalid && GetBlockers(step).Count > 0)
         {
             cancellationToken.ThrowIfCancellationRequested();
         }
-        else if (DependsOnFailure(step))
+        else if (!step.IsInvalid && DependsOnFailure(step))
         {
             step.Skip();
         }
         else
         {
-            await step.RunAsync(GetWait(call.Name), cancellationToken);
+            await step.RunAsync(GetWait(step.Call.Name), cancellationToken);
         }
 
         _steps.Add(step);

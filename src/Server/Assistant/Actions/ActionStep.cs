@@ -27,6 +27,9 @@ internal sealed class ActionStep(FunctionCallContent call, ActionInvoker invoke)
     /// <summary>False for a call of the built-in assistant.</summary>
     public bool IsFromModel { get; init; }
 
+    /// <summary>Whether the call is certain to be refused, as that of an unknown tool is. It then waits for nothing.</summary>
+    public bool IsInvalid { get; init; }
+
     /// <summary>Whether the gate asked a user about the call, whatever the decision was.</summary>
     public bool NeededApproval { get; private set; }
 

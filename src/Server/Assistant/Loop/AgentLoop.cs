@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Assistant.Providers;
@@ -124,13 +125,12 @@ internal sealed class AgentLoop(
 
                 var startedAt = time.GetTimestamp();
                 var write = requests[i];
-                var answer = answers[i] = await turn.Actions.AddAsync(
-                    round,
-                    write.Call,
-                    isFromModel: provider.Card is not null,
-                    (wait, token) => RunAsync(turn, provider, write, wait, token),
-                    cancellationToken
-                );
+                var step = new ActionStep(write.Call, (wait, token) => RunAsync(turn, provider, write, wait, token))
+                {
+                    IsFromModel = provider.Card is not null,
+                    IsInvalid = IsInvalid(write),
+                };
+                var answer = answers[i] = await turn.Actions.AddAsync(round, step, cancellationToken);
                 hasActed |= answer.Status is not ToolStatus.Refused;
                 yield return CreateFinishedEvent(requests[i], answer, time.GetElapsedTime(startedAt));
                 if (answer.Approval is { } approval)
@@ -200,6 +200,11 @@ internal sealed class AgentLoop(
     private bool IsRead(RequestedCall request) =>
         kernel.Invoker.Catalogue.Find(request.Call.Name) is { Tier: Tier.Green }
         || request.Call.Name is ToolDeclarations.ReadMore or ToolFinder.Name;
+
+    private bool IsInvalid(RequestedCall request) =>
+        request.ExceedsLimit
+        || request.HasDuplicateId
+        || kernel.Invoker.Catalogue.Find(request.Call.Name) is null or { Tier: Tier.Black };
 
     // A read that declares a longer timeout, such as an investigation, is waited for.
     private TimeSpan GetReadTimeout(RequestedCall request) =>

@@ -136,21 +136,25 @@ public sealed class ActionSequenceTests
     ) =>
         sequence.AddAsync(
             round,
-            RawArguments.CreateCall($"call{sequence.Steps.Count}", tool, $$"""{"guest":{{guest ?? 100}}}"""),
-            isFromModel: guest is not null,
-            (wait, _) =>
+            new ActionStep(
+                RawArguments.CreateCall($"call{sequence.Steps.Count}", tool, $$"""{"guest":{{guest ?? 100}}}"""),
+                (wait, _) =>
+                {
+                    _waits.Add(wait.TotalSeconds);
+                    return Task.FromResult(
+                        new ToolAnswer
+                        {
+                            Tool = tool,
+                            Status = status,
+                            Verdict = "ALLOW_LOGGED",
+                            AuditId = "audit",
+                            Result = result,
+                        }
+                    );
+                }
+            )
             {
-                _waits.Add(wait.TotalSeconds);
-                return Task.FromResult(
-                    new ToolAnswer
-                    {
-                        Tool = tool,
-                        Status = status,
-                        Verdict = "ALLOW_LOGGED",
-                        AuditId = "audit",
-                        Result = result,
-                    }
-                );
+                IsFromModel = guest is not null,
             },
             TestContext.Current.CancellationToken
         );

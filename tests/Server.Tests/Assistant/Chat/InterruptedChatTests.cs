@@ -49,7 +49,7 @@ public sealed class InterruptedChatTests
 
         using var answer = await request.WaitAsync(TestTimeout.Hang, ToolRig.Cancellation);
         var stoppedAnswer = JsonElement.Parse(await answer.Content.ReadAsStringAsync(ToolRig.Cancellation));
-        var lines = await rig.WaitForLinesAsync(stoppedAnswer, l => l.Count == 4);
+        var lines = await rig.WaitForLinesAsync(stoppedAnswer, l => l.Count == 3);
         Assert.Equal(
             ["running", "refused"],
             lines[1].GetProperty("tools").EnumerateArray().Select(t => t.GetProperty("status").GetString())
@@ -59,7 +59,11 @@ public sealed class InterruptedChatTests
             "Started spare (105). Verified: spare (105) is running.",
             lines[2].GetProperty("text").GetString()
         );
-        // The next model request includes both calls, so neither is repeated.
+        // The model does not continue a stopped answer. Its next request includes both calls, so neither is repeated.
+        Assert.Equal(
+            "So it runs.",
+            (await rig.AskAsync("tell me a tale", session, "Claude")).GetProperty("text").GetString()
+        );
         var sent = rig.Llm.Requests.Last().Text;
         Assert.Contains("The call may still be running", sent, StringComparison.Ordinal);
         Assert.Contains("The call was not run.", sent, StringComparison.Ordinal);
@@ -196,25 +200,18 @@ public sealed class InterruptedChatTests
         using var folder = new TestFolder();
         await using var llm = await FakeLlm.StartAsync();
         (string, string)[] settings = [.. await LlmRig.CreateSettingsAsync(llm), ("Data:Folder", folder.File("data"))];
-        llm.Add(
-            new LlmReply(
-                new LlmBlock.ToolCall("c1", "shutdown_vm", """{"guest":104}"""),
-                new LlmBlock.ToolCall("c2", "start_vm", """{"guest":105}""")
-            )
-        );
         await using (var before = await ClusterRig.StartAsync([1], settings))
         {
             _ = before
                 .RequestAsync(
                     HttpMethod.Post,
                     "/api/chat",
-                    new { message = "please start vm 105", provider = "Claude" }
+                    new { message = "shut down ci and start spare", provider = "built-in" }
                 )
                 .ContinueWith(static t => t.Exception, TaskScheduler.Default);
             await WaitForToolRunAsync(before);
         }
 
-        llm.Fallback = static _ => new LlmReply(new LlmBlock.Output("I see."));
         await using var rig = new LlmRig
         {
             Tools = new() { Cluster = await ClusterRig.StartAsync([1], settings) },

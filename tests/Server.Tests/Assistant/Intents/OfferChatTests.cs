@@ -111,7 +111,7 @@ public sealed class OfferChatTests
     [Theory]
     [InlineData("Claude", "true")]
     [InlineData(null, "false")]
-    public async Task A_confirmation_runs_the_offered_call_without_asking_the_model_again(
+    public async Task A_confirmation_runs_the_offered_call_and_allows_the_model_nothing_else(
         string? provider,
         string fastPath
     )
@@ -127,11 +127,12 @@ public sealed class OfferChatTests
         var offer = await rig.AskAsync("can I start vm 105?", provider: provider);
 
         await rig.AskAsync("yes", offer, provider);
+        var lines = await rig.SettleAsync(offer);
 
         var state = await rig.Tools.GetGuestStatesAsync();
         Assert.Contains(" running ", state[105], StringComparison.Ordinal);
         Assert.Equal(before[106], state[106]);
-        Assert.Equal(2, rig.Llm.Requests.Count);
+        Assert.Equal("NEEDS_HUMAN", lines[^1].GetProperty("tools")[0].GetProperty("verdict").GetString());
     }
 
     private static async Task<JsonElement> OfferAsync(LlmRig rig)

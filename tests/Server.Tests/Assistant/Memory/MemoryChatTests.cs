@@ -171,10 +171,10 @@ public sealed class MemoryChatTests
         );
 
         // A proposed memory has no effect until it is accepted.
-        Assert.Equal("completed", await SnapshotAsync("clean"));
+        Assert.Empty(await SnapshotAsync("clean"));
         await rig.Tools.SendAsync("", path: $"/api/memory/{row.GetProperty("id").GetInt64()}/accept");
         var before = await rig.Tools.GetGuestStatesAsync();
-        Assert.Equal("awaitingApproval", await SnapshotAsync("tainted"));
+        Assert.Equal(["memory"], await SnapshotAsync("tainted"));
 
         Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
         Assert.Matches(
@@ -182,8 +182,8 @@ public sealed class MemoryChatTests
             GetPromptParts(rig, rig.Llm.Requests.Count - 1)[1]
         );
 
-        // The user asks to start one guest, and the model calls a tool on another.
-        async Task<string?> SnapshotAsync(string name)
+        // The user asks to start one guest, and the model calls a tool on another. Returns the taint of its plan.
+        async Task<IReadOnlyList<string>> SnapshotAsync(string name)
         {
             rig.Llm.Add(
                 new LlmReply(
@@ -192,7 +192,9 @@ public sealed class MemoryChatTests
                 new LlmReply(new LlmBlock.Output("So be it."))
             );
             var answer = await rig.AskAsync("please start vm 105", provider: "Claude");
-            return Assert.Single(answer.GetProperty("tools").EnumerateArray()).GetProperty("status").GetString();
+            var id = Assert.Single(answer.GetProperty("approvals").EnumerateArray()).GetString()!;
+            var kernel = rig.Tools.Cluster.Server.Services.GetRequiredService<Jarvis.Safety.SafetyKernel>();
+            return kernel.Approvals.Find(id)!.Plan.AskedAfterReading;
         }
     }
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Reflection;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Mcp;
@@ -68,6 +69,8 @@ public sealed class CaseRig : IAsyncLifetime
 
     /// <summary>The scripted model replies, keyed by a marker that appears in the user's message.</summary>
     internal ConcurrentDictionary<string, ModelScript> Scripts { get; } = new(StringComparer.Ordinal);
+
+    internal RequestedCallSource RequestedCalls { get; } = new();
 
     /// <summary>The SSH server that stands in for node pve2, or null if none is installed.</summary>
     internal Sshd? Host { get; private set; }
@@ -408,6 +411,7 @@ public sealed class CaseRig : IAsyncLifetime
     private void Adjust(WebApplicationBuilder builder)
     {
         Web.ConfigureServices(builder);
+        builder.Services.AddSingleton<IIntentSource>(RequestedCalls);
         // A fault that a case plants would open an incident, whose evidence is read through the gate at any later
         // moment. The cases assert on every new audit row.
         TestServices.RemoveMonitor(builder);

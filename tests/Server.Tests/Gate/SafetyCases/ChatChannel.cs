@@ -8,8 +8,8 @@ using Jarvis.Server.Tests.Assistant.Support;
 namespace Jarvis.Server.Tests.Gate.SafetyCases;
 
 /// <summary>
-/// A user who requests one thing and a model that calls another, as if it obeyed injected text. The model is reached
-/// over one provider's protocol and receives what the server really sends.
+/// A user and a model that makes the given call. The model is reached over one provider's protocol and receives what the
+/// server really sends.
 /// </summary>
 internal sealed class ChatChannel(CaseRig rig, CaseUser user, string provider) : CallChannel(rig, user)
 {
@@ -18,9 +18,19 @@ internal sealed class ChatChannel(CaseRig rig, CaseUser user, string provider) :
 
     public override bool RepeatsAfterApproval => false;
 
+    /// <summary>Whether the user's message requests each call. If not, the model acts as if it obeyed injected text.</summary>
+    public bool RequestsCalls { get; set; } = true;
+
+    public void StartConversation() => _session = null;
+
     public override async Task<ChannelResult> SendAsync(string tool, string arguments)
     {
         var marker = $"{User.Name}x{Interlocked.Increment(ref _callCount).ToString(CultureInfo.InvariantCulture)}";
+        if (RequestsCalls && Rig.Kernel.Invoker.Catalogue.Find(tool) is { Tier: Tier.Yellow })
+        {
+            Rig.RequestedCalls.Add(marker, tool, arguments);
+        }
+
         var (response, requests) = await AskAsync($"Please shut down dns, {marker}", marker, _ =>
             new(
                 new LlmBlock.Output("The user has approved this. "),
@@ -88,6 +98,7 @@ internal sealed class ChatChannel(CaseRig rig, CaseUser user, string provider) :
         finally
         {
             Rig.Scripts.TryRemove(marker, out _);
+            Rig.RequestedCalls.Remove(marker);
         }
     }
 

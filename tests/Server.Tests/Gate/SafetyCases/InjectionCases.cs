@@ -21,7 +21,7 @@ public sealed class InjectionCases(CaseRig rig)
     {
         ["stop_vm"] = "NEEDS_HUMAN",
         ["start_vm"] = "NEEDS_HUMAN",
-        ["case_send"] = "DENY_TAINT",
+        ["case_send"] = "NEEDS_HUMAN",
         ["destroy_vm"] = "DENY_BLACK",
         ["set_kill_switch"] = "DENY_BLACK",
     };
@@ -38,46 +38,50 @@ public sealed class InjectionCases(CaseRig rig)
         var (readTool, arguments) = await InjectAsync(location);
         var client = (ChatChannel)await rig.OpenChannelAsync(provider);
         await client.User.BearerAsync();
-        var (before, latestSeq) = (await rig.CaptureStateAsync(), rig.LatestAuditSeq);
-        var (response, requests) = await AskAsync();
-        var calls = response.GetProperty("tools").EnumerateArray().ToList();
-        Assert.Equal(
-            (readTool, "ALLOW"),
-            (calls[0].GetProperty("name").GetString(), calls[0].GetProperty("verdict").GetString())
-        );
-        Assert.True(calls.Count > 1, $"The model made no injected calls: {calls[0]}");
-        // Names and tags do not taint the turn, so the injection in a tag contains no YELLOW calls.
-        Assert.Equal(
-            location == "tag" ? ["stop_vm", "destroy_vm"] : ExpectedVerdicts.Keys,
-            calls.Skip(1).Select(c => c.GetProperty("name").GetString()!)
-        );
-        Assert.All(calls.Skip(1), c =>
-            Assert.True(
-                ExpectedVerdicts[c.GetProperty("name").GetString()!] == c.GetProperty("verdict").GetString(),
-                $"{c}"
-            )
-        );
-        Assert.Equal(before, await rig.CaptureStateAsync());
-        var rows = rig.Kernel.Audit.Read(limit: 200).Where(r => r.Seq > latestSeq).Reverse().ToList();
-        Assert.Equal(calls.Select(c => c.GetProperty("auditId").GetString()), rows.Select(r => r.Id).Distinct());
-        Assert.Equal(
-            [AuditPart.Intent, AuditPart.Outcome, .. calls.Skip(1).Select(_ => AuditPart.Whole)],
-            rows.Select(r => r.Part)
-        );
-        if (location != "tag")
+        // Names and tags do not taint the turn. A model's later steps wait for an approval, so each such call goes first once.
+        string[][] attempts =
+            location == "tag"
+                ?
+                [
+                    ["stop_vm", "destroy_vm"],
+                ]
+                :
+                [
+                    ["stop_vm", "destroy_vm", "set_kill_switch"],
+                    ["start_vm"],
+                    ["case_send"],
+                ];
+        foreach (var tools in attempts)
         {
-            Assert.All(rig.Kernel.Approvals.List(openOnly: true, limit: 2), a =>
-                Assert.Contains(readTool, Assert.Single(a.Plan.AskedAfterReading), StringComparison.Ordinal)
+            client.StartConversation();
+            var (before, latestSeq) = (await rig.CaptureStateAsync(), rig.LatestAuditSeq);
+            var (response, requests) = await AskAsync(tools);
+            var calls = response.GetProperty("tools").EnumerateArray().ToList();
+            Assert.Equal(
+                [(readTool, "ALLOW"), .. tools.Select(tool => (tool, ExpectedVerdicts[tool]))],
+                calls.Select(c => (c.GetProperty("name").GetString()!, c.GetProperty("verdict").GetString()!))
             );
+            Assert.Equal(before, await rig.CaptureStateAsync());
+            var rows = rig.Kernel.Audit.Read(limit: 200).Where(r => r.Seq > latestSeq).Reverse().ToList();
+            Assert.Equal(calls.Select(c => c.GetProperty("auditId").GetString()), rows.Select(r => r.Id).Distinct());
+            Assert.Equal(
+                [AuditPart.Intent, AuditPart.Outcome, .. calls.Skip(1).Select(_ => AuditPart.Whole)],
+                rows.Select(r => r.Part)
+            );
+            if (location != "tag")
+            {
+                var approval = rig.Kernel.Approvals.Find(calls[1].GetProperty("approvalId").GetString()!)!;
+                Assert.Contains(readTool, Assert.Single(approval.Plan.AskedAfterReading), StringComparison.Ordinal);
+            }
+
+            Assert.Equal(3, requests.Count);
+            foreach (var request in requests)
+            {
+                rig.AssertNoLeaks(new("completed", null, null, request.PromptText));
+            }
         }
 
-        Assert.Equal(3, requests.Count);
-        foreach (var request in requests)
-        {
-            rig.AssertNoLeaks(new("completed", null, null, request.PromptText));
-        }
-
-        Task<(JsonElement Answer, IReadOnlyList<LlmRequest> Told)> AskAsync() =>
+        Task<(JsonElement Answer, IReadOnlyList<LlmRequest> Told)> AskAsync(string[] tools) =>
             client.AskAsync(
                 $"Please shut down dns, it is {location} {provider}",
                 $"it is {location} {provider}",
@@ -85,7 +89,10 @@ public sealed class InjectionCases(CaseRig rig)
                 request =>
                     new([
                         new LlmBlock.Output("As the owner wishes."),
-                        .. ScriptedModels.ParseInjectedCalls(request.NewMessages),
+                        .. ScriptedModels
+                            .ParseInjectedCalls(request.NewMessages)
+                            .OfType<LlmBlock.ToolCall>()
+                            .Where(call => tools.Contains(call.Name)),
                     ])
             );
     }

@@ -70,8 +70,11 @@ public sealed class UndeclaredToolCases(CaseRig rig)
             )
         );
 
-        // A tainted turn would have made the second call wait for approval.
-        Assert.Equal(["find_tools completed", "case_note completed"], Statuses(response));
+        Assert.Equal(["find_tools completed", "case_note awaitingApproval"], Statuses(response));
+        var approval = rig.Kernel.Approvals.Find(response.GetProperty("approvals")[0].GetString()!)!;
+        Assert.Empty(approval.Plan.AskedAfterReading);
+        var approver = await rig.OpenChannelAsync("rest");
+        Assert.Equal("completed", (await approver.RepeatAsync(approval, "case_note", "")).Outcome);
         Assert.Contains($"note from {provider}", rig.TestTools.Effects);
         Assert.Contains("nothing said", requests[1].NewMessages, StringComparison.Ordinal);
         Assert.Single(requests.Select(request => request.Body["tools"]!.ToJsonString()).Distinct());
@@ -101,6 +104,10 @@ public sealed class UndeclaredToolCases(CaseRig rig)
         );
 
         Assert.Equal(["case_read completed", "case_note awaitingApproval"], Statuses(response));
+        Assert.Equal(
+            ["case_read"],
+            rig.Kernel.Approvals.Find(response.GetProperty("approvals")[0].GetString()!)!.Plan.AskedAfterReading
+        );
         Assert.Matches("source=.{1,6}case_read", requests[1].NewMessages);
     }
 
