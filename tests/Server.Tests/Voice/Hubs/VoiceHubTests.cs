@@ -1,5 +1,7 @@
 using System.Net;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Tests.Assistant.Chat;
+using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.Voice.Recognition;
@@ -106,6 +108,38 @@ public sealed class VoiceHubTests
         Assert.NotEqual(words, await GetChallengeAsync(rig));
         Assert.Equal(words, await device.SayAsync(rig, words));
         Assert.Equal(after, await rig.GetGuestStatesAsync());
+    }
+
+    [Fact]
+    public async Task A_models_request_goes_on_by_voice()
+    {
+        await using var llm = await FakeLlm.StartAsync();
+        await using var rig = await TestVoiceDevice.StartRigAsync([
+            .. await LlmRig.CreateSettingsAsync(llm),
+            ("Agent:FastPath", "false"),
+        ]);
+        await using var device = await TestVoiceDevice.ConnectAsync(rig);
+        llm.Add(
+            new LlmReply(new LlmBlock.ToolCall("c1", "start_vm", """{"guest":105}""")),
+            new LlmReply(new LlmBlock.Output("First the spare.")),
+            new LlmReply(new LlmBlock.ToolCall("c2", "stop_vm", """{"guest":104}""")),
+            new LlmReply(new LlmBlock.Output("Now the other."))
+        );
+        await device.SayAsync(rig, "shut down v m one oh four");
+
+        Assert.Equal("yes please", await device.SayAsync(rig, "yes please"));
+
+        // The challenge is created when the next step's plan is read aloud.
+        while (
+            (await rig.SendAsync("", path: "/api/voice/challenge", method: HttpMethod.Get)).Status != HttpStatusCode.OK
+        )
+        {
+            await rig.TickAsync();
+        }
+
+        Assert.Contains(" running ", (await rig.GetGuestStatesAsync())[105], StringComparison.Ordinal);
+        var approval = Assert.Single((await rig.Cluster.RequestAsync("/api/approvals")).EnumerateArray());
+        Assert.Equal("stop_vm", approval.GetProperty("tool").GetString());
     }
 
     [Fact]

@@ -58,6 +58,15 @@ it.each([
   expect(screen.getByRole('link').textContent).toBe('View result')
 })
 
+it('does not say that a call runs immediately while it asks', () => {
+  renderWithProviders(<ToolCard tool={buildCall({ tier: 'yellow' })} progress={null} />)
+  expect(screen.queryByText('Runs immediately')).toBeNull()
+  renderWithProviders(
+    <ToolCard tool={buildCall({ tier: 'yellow', status: 'completed', approvalId: null })} progress={null} />,
+  )
+  expect(screen.getByText('Runs immediately')).toBeTruthy()
+})
+
 it('offers no review after the approval expires', () => {
   renderWithProviders(<ToolCard tool={buildCall()} progress={null} />)
   act(() => useClockStore.setState({ now: Date.now() + 3_600_000 }))

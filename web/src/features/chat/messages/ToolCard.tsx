@@ -62,6 +62,10 @@ function getStatusDisplay(
   return callStatuses[status ?? ''] ?? ['Started', 'spin', 'info']
 }
 
+// The yellow tier's label says that a call runs immediately, which is wrong for one that had to ask.
+const showsTier = ({ tier, approvalId }: ChatToolLine): boolean =>
+  tier !== 'green' && (tier !== 'yellow' || approvalId === null)
+
 interface Props {
   readonly tool: ChatToolLine
   readonly progress: string | null
@@ -80,7 +84,7 @@ export function ToolCard({ tool, progress }: Props) {
         <summary>
           <StatusIcon shape={shape} tone={tone} />
           <b>{formatToolName(name)}</b>
-          {tier !== null && tier !== 'green' && <TierBadge tier={tier} />}
+          {tier !== null && showsTier(tool) && <TierBadge tier={tier} />}
           <span className="chat-tool-arguments truncate">{formatToolArguments(args)}</span>
           <span className="chat-tool-status">{status === null ? (progress ?? label) : label}</span>
           {milliseconds !== null && !isPending && (
