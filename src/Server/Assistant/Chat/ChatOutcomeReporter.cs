@@ -303,7 +303,8 @@ internal sealed partial class ChatOutcomeReporter(
             call.Name,
             call.Args,
             command?.Failure is null ? answer.Status : ToolStatus.Failed,
-            answer.Verification?.State
+            answer.Verification?.State,
+            answer.AuditId
         );
         var actionName = actionHistory.Describe(call.Name, call.Args);
         var description = approval?.Plan.Summary.TrimEnd('.') ?? actionName;
@@ -408,6 +409,7 @@ internal sealed partial class ChatOutcomeReporter(
         var message = ChatAnnouncer.CreateNotice(notice);
         message.AdditionalProperties = call switch
         {
+            { Status: ToolStatus.Failed } => Receipts.CreateFailedMarker(call.Name, call.Args),
             not { Status: ToolStatus.Completed, Tier: > Tier.Green } => null,
             { ApprovalId: null } => Receipts.CreateCompletedMarker([call.CallId]),
             _ => Receipts.CreateApprovedMarker(call.Name, call.Args),
