@@ -152,7 +152,8 @@ internal sealed class AgentLoop(
                     ChatRole.Tool,
                     [
                         .. requests.Select(
-                            (request, i) => ToolResultFormatter.ForModel(kernel, turn.Turn, request.Call, answers[i])
+                            (request, i) =>
+                                ToolResultFormatter.ForModel(kernel, turn.Turn, request.Call, answers[i], turn.Caller)
                         ),
                     ]
                 )
@@ -337,7 +338,8 @@ internal sealed class AgentLoop(
     }
 
     /// <summary>
-    /// Reads more of a truncated result. Its origin is no longer known, so it is treated as untrusted text.
+    /// Reads more of a truncated result. It is treated as untrusted text, unless the history holds the result and shows
+    /// that it has none.
     /// </summary>
     private ToolAnswer ReadMore(AgentTurn turn, ProviderCandidate provider, ReadOnlyMemory<byte> arguments)
     {
@@ -368,13 +370,11 @@ internal sealed class AgentLoop(
         }
 
         var maxLength = ContextBudget.GetChunkLength(provider.Card);
-        if (
-            (
-                kernel.Invoker.More(handle, turn.Caller, offset, maxLength)
-                ?? ReadFromHistory(turn, handle, offset, maxLength)
-            )
-            is not { } chunk
-        )
+        var cached = kernel.Invoker.More(handle, turn.Caller, offset, maxLength);
+        var stored = cached is null ? FindResult(turn, handle) : null;
+        var chunk = cached
+            ?? stored?.Substring(Math.Min(offset, stored.Length), Math.Clamp(stored.Length - offset, 0, maxLength));
+        if (chunk is null)
         {
             return failure with { Text = "The result has expired. Call the tool again." };
         }
@@ -383,23 +383,19 @@ internal sealed class AgentLoop(
             chunk.Length < maxLength
                 ? ""
                 : string.Create(CultureInfo.InvariantCulture, $"\n(continues at offset {offset + maxLength})");
+        var isUntrusted = stored is null || stored.Contains("<outside ", StringComparison.Ordinal);
         return failure with
         {
             Status = ToolStatus.Completed,
-            Text = turn.Turn.Wrap(ToolDeclarations.ReadMore, chunk) + continuationHint,
+            Text = (isUntrusted ? turn.Turn.Wrap(ToolDeclarations.ReadMore, chunk) : chunk) + continuationHint,
         };
     }
 
-    /// <summary>
-    /// Reads part of a result that is in the conversation history and was truncated for a small context window.
-    /// </summary>
-    private static string? ReadFromHistory(AgentTurn turn, string callId, int offset, int maxLength) =>
+    /// <summary>Returns the whole text of a result in the history, of which a model may have been sent only a part.</summary>
+    private static string? FindResult(AgentTurn turn, string callId) =>
         turn
             .History.SelectMany(m => m.Contents)
             .OfType<FunctionResultContent>()
             .LastOrDefault(r => r.CallId == callId)
-            ?.Result?.ToString()
-            is { } fullText
-            ? fullText.Substring(Math.Min(offset, fullText.Length), Math.Clamp(fullText.Length - offset, 0, maxLength))
-            : null;
+            ?.Result?.ToString();
 }

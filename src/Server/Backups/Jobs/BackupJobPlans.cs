@@ -106,7 +106,7 @@ internal static class BackupJobPlans
         };
     }
 
-    /// <summary>Unlike the summary, the changes are not passed to a model, so they can quote the job's comment.</summary>
+    /// <summary>This row is not passed to a model, so it can quote the job's comment.</summary>
     private static Change[] NameJob(BackupJobSettings job) =>
         job.HasComment ? [new(ActionValues.JobLabel, null, job.Name)] : [];
 

@@ -148,7 +148,7 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
         var outcome = await InvokeAsync(run, call, arguments, cancellationToken);
         if (outcome is ToolOutcome.Completed { Output: var output })
         {
-            var text = SourceText.Truncate(ReadOutput(output, run.Caller), maxLength);
+            var text = ReadOutput(output, run.Caller, maxLength);
             return InvestigationPrompt.FormatSource(run, run.CompleteStep(text), call.Name);
         }
 
@@ -273,18 +273,18 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
     }
 
     // The gate cuts off the end of a long result, which holds the newest lines of a log.
-    private string ReadOutput(ToolOutput output, Caller caller)
+    private string ReadOutput(ToolOutput output, Caller caller, int maxLength)
     {
         var text = output.Handle is { } handle
             ? kernel.Invoker.More(handle, caller, 0, output.TotalBytes) ?? output.Text
             : output.Text;
         try
         {
-            return SourceText.FromJson(JsonElement.Parse(text));
+            return SourceText.FromJson(JsonElement.Parse(text), maxLength);
         }
         catch (JsonException)
         {
-            return text;
+            return SourceText.Truncate(text, maxLength);
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Jarvis.Server.Assistant.Prompting.ToolResults;
 
 namespace Jarvis.Server.Investigation.Agent;
 
@@ -9,6 +10,19 @@ internal static class SourceText
 
     /// <summary>Writes an object's simple fields on one line, and each array item on a line of its own.</summary>
     public static string FromJson(JsonElement value) => string.Join('\n', GetLines(value));
+
+    /// <summary>A result that has to be cut starts with its problems, so that the cut cannot hide one.</summary>
+    public static string FromJson(JsonElement value, int maxLength)
+    {
+        var text = FromJson(value);
+        if (text.Length <= maxLength || ProblemFinder.Summarize(value) is not { Count: > 0 } summary)
+        {
+            return Truncate(text, maxLength);
+        }
+
+        var problems = Truncate(string.Join('\n', summary), maxLength * 3 / 4);
+        return $"{problems}\n{Truncate(text, maxLength - problems.Length)}";
+    }
 
     /// <summary>Keeps the start and the end, because lists put the newest entry first and logs put it last.</summary>
     public static string Truncate(string text, int maxLength)

@@ -74,6 +74,21 @@ public sealed class ReportVerificationTests
             )
         );
 
+    [Fact]
+    public void A_problem_in_the_middle_of_a_cut_result_can_still_be_quoted()
+    {
+        var items = Enumerable
+            .Range(0, 200)
+            .Select(i => new { name = $"unit-{i}", state = i == 100 ? "failed" : "running" });
+
+        var source = SourceText.FromJson(JsonSerializer.SerializeToElement(new { items }), 1_000);
+
+        var claim = new DraftClaim("The unit has failed.", "S1", "state=failed: unit-100");
+        var sources = new Dictionary<string, string> { ["S1"] = source };
+        Assert.Equal(ClaimStatus.Verified, ClaimVerifier.Verify(claim, sources).Status);
+        Assert.InRange(source.Length, 1, 1_100);
+    }
+
     [Theory]
     [InlineData(11, 107, 0, 1_000, null)]
     [InlineData(12, 0, 0, 1_000, "tool call limit")]
