@@ -33,6 +33,7 @@ internal sealed partial class ChatOutcomeReporter(
 
     private const int MaxTracked = 1_000;
     private const int MaxOutputLength = 4_000;
+    private const int MaxResultLength = 6_000;
     private const int MaxErrorLength = 1_000;
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
@@ -402,8 +403,8 @@ internal sealed partial class ChatOutcomeReporter(
         var notice = isUntrusted ? turn.Wrap("the outcome of a call", text) : text;
         if (answer is { Status: ToolStatus.Completed } && await HasModelAsync(destination))
         {
-            notice +=
-                $"\nResult: {ToolResultFormatter.ForModel(kernel, turn, new(call.CallId, call.Name), answer).Result}";
+            var result = ToolResultFormatter.Format(answer, kernel.Invoker.Catalogue.Find(call.Name), turn);
+            notice += $"\nResult: {result.Truncate(null, MaxResultLength, MaxResultLength)}";
         }
 
         var message = ChatAnnouncer.CreateNotice(notice);

@@ -32,8 +32,7 @@ export default function ModelSettings() {
         <>
           <Panel title="Language models">
             <p className="dim">
-              The assistant tries models in this order. It prefers a model with tool calling for cluster
-              questions, and a free model for small talk.
+              The assistant tries the strongest model first. A follow-up stays with the model that answered.
             </p>
             <ul className="rows" aria-label="Models">
               {models.map((model) => (

@@ -55,10 +55,10 @@ internal sealed partial record ResultText(string Text, int ProblemLines = 0, int
     public ResultText Wrap(Turn turn, string source) => Shift(turn.Wrap(source, Text), 1);
 
     /// <summary>Returns the part to send, with a notice that says how to read the rest.</summary>
-    /// <param name="callId">The handle for <c>read_more</c>.</param>
+    /// <param name="callId">The handle for <c>read_more</c>, or null if the rest cannot be read.</param>
     /// <param name="maxLength">The length to cut to, unless the problems take more.</param>
     /// <param name="maxProblemsLength">The length at which even the problems are cut.</param>
-    public string Truncate(string callId, int maxLength, int maxProblemsLength)
+    public string Truncate(string? callId, int maxLength, int maxProblemsLength)
     {
         var problemsLength = GetLength(ProblemLines);
         var overviewLength = OverviewLines is { } lines ? GetLength(lines) : Text.Length;
@@ -70,10 +70,15 @@ internal sealed partial record ResultText(string Text, int ProblemLines = 0, int
 
         var head = GetHead(limit);
         var warning = head.Length < problemsLength ? "the list of problems is incomplete; " : "";
+        var hint = callId is null
+            ? "use a read tool"
+            : string.Create(
+                CultureInfo.InvariantCulture,
+                $"call {ToolDeclarations.ReadMore} with handle {callId} and offset {head.Length}"
+            );
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"{head}{GetMissingClosingTag(head)}\n(truncated from {Text.Length} characters; {warning}"
-                + $"call {ToolDeclarations.ReadMore} with handle {callId} and offset {head.Length} for more)"
+            $"{head}{GetMissingClosingTag(head)}\n(truncated from {Text.Length} characters; {warning}{hint} for more)"
         );
     }
 
