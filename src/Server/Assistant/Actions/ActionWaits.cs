@@ -38,6 +38,7 @@ internal sealed record ActionWaits
         "execute_ssh",
         "forget",
         "get_container_updates",
+        "get_guest_updates",
         "inspect_guest",
         "remember"
     );
