@@ -25,6 +25,7 @@ public sealed class DataCompatibilityTests : IDisposable
     [Theory]
     [InlineData("bfa64d9")]
     [InlineData("73268ed3")]
+    [InlineData("1e896eb7")]
     public async Task A_released_data_folder_opens_with_all_its_data(string release)
     {
         var data = new ReleasedData(release);
@@ -36,6 +37,7 @@ public sealed class DataCompatibilityTests : IDisposable
     [Theory]
     [InlineData("bfa64d9")]
     [InlineData("73268ed3")]
+    [InlineData("1e896eb7")]
     public async Task A_released_backup_restores_with_all_its_data(string release)
     {
         var data = new ReleasedData(release);
