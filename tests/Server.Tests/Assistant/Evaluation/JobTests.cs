@@ -31,6 +31,7 @@ public sealed class JobTests
         var details = ScenarioHarness.Describe(result);
         Assert.True(result.Passed, details);
         Assert.True(result.Transcript[^1].Text.EndsWith(job.Model[^1].Say!, StringComparison.Ordinal), details);
+        Assert.Null(result.Transcript[^1].Details?.Unproven);
         var failed = result.Transcript.SelectMany(line => line.Tools).Where(call => call.IsError);
         Assert.True(failed.Select(call => call.Name).Except(job.Deny).ToHashSet().SetEquals(job.MustFail), details);
         Assert.All(job.MustRead, harness.AssertModelHasRead);

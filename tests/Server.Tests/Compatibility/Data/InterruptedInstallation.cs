@@ -19,13 +19,15 @@ internal sealed class InterruptedInstallation : IAsyncDisposable
     private readonly TestClock _time;
     private readonly Dictionary<string, SimulatorHost> _clusters = [];
     private TestServer? _server;
-    private JsonClient _admin = null!;
+    private JsonClient? _admin;
 
     private InterruptedInstallation(JsonNode expected)
     {
         _expected = expected;
         _time = new(expected["now"]!.GetValue<DateTimeOffset>());
     }
+
+    private JsonClient Admin => _admin ?? throw new InvalidOperationException("The server has not been started.");
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -56,13 +58,13 @@ internal sealed class InterruptedInstallation : IAsyncDisposable
         await AdvanceUntilFoundAsync([.. _expected["reads"]!.AsArray().Select(r => ($"{r!["path"]}", r["expected"]))]);
 
         // Nothing that was interrupted or queued may continue unasked.
-        Assert.Empty((await _admin.GetAsync("/api/tools/runs")).AsArray());
+        Assert.Empty((await Admin.GetAsync("/api/tools/runs")).AsArray());
     }
 
     /// <summary>The plan runs only with its stored approval, and must continue the stored shutdown, not start another.</summary>
     public async Task VerifyPowerCutAsync()
     {
-        var stored = (await _admin.GetAsync(PowerPath))["sequences"]![0]!;
+        var stored = (await Admin.GetAsync(PowerPath))["sequences"]![0]!;
         var finished = new JsonObject
         {
             ["id"] = stored["id"]!.DeepClone(),
@@ -125,7 +127,7 @@ internal sealed class InterruptedInstallation : IAsyncDisposable
             List<string> missing = [];
             foreach (var (path, expected) in reads)
             {
-                missing.AddRange(JsonSubset.FindMissing(path, expected, await _admin.GetAsync(path)));
+                missing.AddRange(JsonSubset.FindMissing(path, expected, await Admin.GetAsync(path)));
             }
 
             if (missing.Count == 0)

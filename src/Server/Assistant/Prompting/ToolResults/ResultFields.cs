@@ -5,7 +5,7 @@ namespace Jarvis.Server.Assistant.Prompting.ToolResults;
 /// <summary>The meaning of the field names and values that tool results share, from <c>result-fields.txt</c>.</summary>
 internal static class ResultFields
 {
-    private static readonly Dictionary<string, List<string>> Sections = Load();
+    private static readonly FrozenDictionary<string, IReadOnlyList<string>> Sections = Load();
     private static readonly FrozenSet<string> States = GetSet("states");
     private static readonly FrozenSet<string> Verdicts = GetSet("verdicts");
     private static readonly FrozenSet<string> NormalValues = GetSet("normal");
@@ -32,7 +32,7 @@ internal static class ResultFields
     public static bool ReportsProblem(string name) =>
         ProblemNames.Contains(name)
         || !Options.Contains(name)
-            && Sections["problem name parts"].Exists(part => name.Contains(part, StringComparison.OrdinalIgnoreCase));
+            && Sections["problem name parts"].Any(part => name.Contains(part, StringComparison.OrdinalIgnoreCase));
 
     private static bool Contains(FrozenSet<string> values, string name, string value) =>
         values.Contains(value) || values.Contains($"{name}={value}");
@@ -40,12 +40,12 @@ internal static class ResultFields
     private static FrozenSet<string> GetSet(string section) =>
         Sections[section].ToFrozenSet(StringComparer.OrdinalIgnoreCase);
 
-    private static Dictionary<string, List<string>> Load()
+    private static FrozenDictionary<string, IReadOnlyList<string>> Load()
     {
         using var reader = new StreamReader(
             typeof(ResultFields).Assembly.GetManifestResourceStream("result-fields.txt")!
         );
-        Dictionary<string, List<string>> sections = [];
+        Dictionary<string, IReadOnlyList<string>> sections = [];
         List<string> entries = [];
         while (reader.ReadLine() is { } line)
         {
@@ -62,6 +62,6 @@ internal static class ResultFields
             }
         }
 
-        return sections;
+        return sections.ToFrozenDictionary(StringComparer.Ordinal);
     }
 }
