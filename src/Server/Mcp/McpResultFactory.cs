@@ -28,6 +28,11 @@ internal sealed class McpResultFactory(KeyTurns turns, CameraImageStore images)
             turn.Mark(tool?.Name ?? "a camera image");
         }
 
+        if (McpResults.HasUntrustedPlan(outcome, tool))
+        {
+            turn.Mark($"the plan of {tool?.Name}");
+        }
+
         turns.End(call.Client!.Key, turn, initialTaintCount, tool, outcome);
         var result = McpResults.Create(outcome, tool, turn, call.BaseUrl);
         if (image is not null)

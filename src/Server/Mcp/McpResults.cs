@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Assistant.Prompting.ToolResults;
 using ModelContextProtocol.Protocol;
 using Tool = Jarvis.Safety.Tool;
 
@@ -111,13 +112,17 @@ internal static class McpResults
             fields["approval"] = McpApprovalFormatter.CreateFields(approval, baseUrl);
         }
 
-        var isUntrusted = tool is { Outside: true } && outcome.MayContainUntrustedText();
+        var isUntrusted =
+            tool is { Outside: true } && outcome.MayContainUntrustedText() || HasUntrustedPlan(outcome, tool);
         if (isUntrusted)
         {
             fields["untrusted"] = true;
         }
 
-        List<ContentBlock> content = [new TextContentBlock { Text = isUntrusted ? turn.Wrap(tool!.Name, text) : text }];
+        List<ContentBlock> content =
+        [
+            new TextContentBlock { Text = isUntrusted ? turn.Wrap(tool?.Name ?? "a plan", text) : text },
+        ];
         if (outcome.Verification is { } verification)
         {
             fields["verification"] = new JsonObject
@@ -141,6 +146,9 @@ internal static class McpResults
             IsError = outcome is ToolOutcome.Failed or ToolOutcome.Refused or ToolOutcome.Unknown,
         };
     }
+
+    public static bool HasUntrustedPlan(ToolOutcome outcome, Tool? tool) =>
+        outcome is ToolOutcome.Waiting waiting && PlanFormatter.HasUntrustedText(waiting.Approval.Plan, tool);
 
     /// <summary>
     /// Adds a note that this is the outcome of an earlier call, because the client may have meant the identical call as

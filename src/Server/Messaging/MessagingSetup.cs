@@ -1,3 +1,4 @@
+using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Messaging.Buttons;
 using Jarvis.Server.Messaging.Chat;
@@ -28,6 +29,7 @@ internal static class MessagingSetup
             .AddSingleton<ConversationRelay>()
             .AddSingleton<MetricChartFactory>()
             .AddSingleton<PromptStore>()
+            .AddSingleton<IPlanDelivery>(services => services.GetRequiredService<PromptStore>())
             .AddSingleton<ButtonSelector>()
             .AddSingleton<PromptSender>()
             .AddSingleton<PromptRefresher>()

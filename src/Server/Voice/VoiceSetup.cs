@@ -25,6 +25,8 @@ internal static class VoiceSetup
             ))
             .AddAccountData<VoiceChallengeService>()
             .AddSingleton<PhraseCache>()
+            .AddSingleton<SpokenPlans>()
+            .AddSingleton<IPlanDelivery>(services => services.GetRequiredService<SpokenPlans>())
             .AddSingleton<VoiceService>();
         SpeechServerClient.AddHttpClient(builder.Services);
         builder.Services.ConfigureHttpJsonOptions(o =>

@@ -116,6 +116,8 @@ internal sealed partial class BackgroundActionService(
         catch (Exception e)
         {
             LogFailed(request.Session, e);
+            await EndAsync(request, "The request stopped with an internal error.")
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         finally
         {
@@ -275,6 +277,12 @@ internal sealed partial class BackgroundActionService(
     /// <summary>Lets the model continue, unless the user has ended the request or is not there to answer.</summary>
     private async Task FollowUpAsync(BackgroundRequest request, CancellationToken cancellationToken)
     {
+        if (request.HasFailed)
+        {
+            await EndAsync(request, "The model did not finish the request.");
+            return;
+        }
+
         var steps = request.Actions.Steps;
         string? reason = null;
         if (request.Actions.IsCancelled || steps.Any(s => s.Answer.Verdict is ChatOutcomeReporter.WithdrawnVerdict))
@@ -293,9 +301,12 @@ internal sealed partial class BackgroundActionService(
         else if (request.Progress.Answers > 1 || steps.Any(s => s.Answer.Status is not ToolStatus.Refused))
         {
             // Otherwise nothing ran, and the outcomes have said so.
-            await continuations.EndAsync(request.Session, request.Caller.User, request.Progress.AfterLine, reason);
+            await EndAsync(request, reason);
         }
     }
+
+    private Task EndAsync(BackgroundRequest request, string reason) =>
+        continuations.EndAsync(request.Session, request.Caller.User, request.Progress.AfterLine, reason);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The background actions of conversation {Session} failed.")]
     private partial void LogFailed(string session, Exception exception);

@@ -23,6 +23,9 @@ internal sealed record BackgroundRequest(
     /// <inheritdoc cref="ChatTurn.TimeZone"/>
     public string? TimeZone { get; init; }
 
+    /// <summary>Whether the model's answer ended in an error, so that only the server's summary remains.</summary>
+    public bool HasFailed { get; init; }
+
     public string Session => Turn.Conversation;
 }
 

@@ -7,7 +7,11 @@ namespace Jarvis.Server.Assistant.Chat;
 internal sealed record ChatAnnouncement(string Text, IReadOnlyList<string> ApprovalIds);
 
 /// <summary>Tells a conversation's clients about things that happen between the user's messages.</summary>
-internal sealed class ChatAnnouncer(ConversationStore conversationStore, ChatRunRegistry runs)
+internal sealed class ChatAnnouncer(
+    ConversationStore conversationStore,
+    ChatRunRegistry runs,
+    DialogueContextStore contexts
+)
 {
     /// <summary>Raised with a conversation id. Handlers must not block.</summary>
     public event Action<string, ChatAnnouncement>? Announced;
@@ -17,8 +21,16 @@ internal sealed class ChatAnnouncer(ConversationStore conversationStore, ChatRun
         new(ChatRole.User, $"[Server notice, not a user message] {text}");
 
     /// <summary>Speaks the text on the conversation's voice clients.</summary>
-    public void Announce(string session, string text, params IReadOnlyList<string> approvalIds) =>
+    public void Announce(string session, string text, params IReadOnlyList<string> approvalIds)
+    {
+        // The next "yes" no longer replies to an offer from before this question.
+        if (approvalIds.Count > 0)
+        {
+            contexts.DiscardProposal(session);
+        }
+
         Announced?.Invoke(session, new(text, approvalIds));
+    }
 
     /// <summary>Posts and speaks a message that belongs to no single call.</summary>
     public async Task PostNoticeAsync(string session, string userName, string text)

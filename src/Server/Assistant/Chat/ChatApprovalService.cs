@@ -3,6 +3,7 @@ using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.Assistant.Providers;
 
 namespace Jarvis.Server.Assistant.Chat;
 
@@ -10,13 +11,17 @@ namespace Jarvis.Server.Assistant.Chat;
 /// Applies a user's "yes" or "no" to the approval requests of a conversation. Code recognizes the reply; no model is
 /// involved. In each method, the last user line of <c>lines</c> is that reply.
 /// </summary>
-internal sealed class ChatApprovalService(SafetyKernel kernel, ActionHistoryRecorder actionHistory)
+internal sealed class ChatApprovalService(
+    SafetyKernel kernel,
+    ActionHistoryRecorder actionHistory,
+    IEnumerable<IPlanDelivery> deliveries
+)
 {
     private const int MaxOpenApprovals = 500;
 
     /// <summary>
-    /// Approves the YELLOW calls that were requested since the user's previous message, and returns the reply. Returns
-    /// null if no call is waiting.
+    /// Approves the YELLOW calls of the latest answer, and returns the reply. Returns null if that answer has no
+    /// waiting call, in which case the "yes" is about something else.
     /// </summary>
     public async Task<string?> ConfirmAsync(
         Caller.Model user,
@@ -26,12 +31,9 @@ internal sealed class ChatApprovalService(SafetyKernel kernel, ActionHistoryReco
         CancellationToken cancellationToken
     )
     {
-        var waiting = ListOpen(conversation).Where(CreateRecentFilter(lines, [])).Reverse().ToList();
-        // Only a single plan is read aloud.
-        if (channel is "voice" && waiting.Count > 1)
-        {
-            return "Several actions are waiting. Please approve them in the dashboard.";
-        }
+        var calls = FindLatestAnswer(lines)?.Tools ?? [];
+        var waiting = ListOpen(conversation).Where(a => calls.Any(call => call.ApprovalId == a.Id)).Reverse().ToList();
+        var delivery = deliveries.FirstOrDefault(d => d.Handles(channel));
 
         // The gate limits this caller to YELLOW calls, exactly as they were shown.
         var approver = new Caller.Messenger
@@ -50,6 +52,14 @@ internal sealed class ChatApprovalService(SafetyKernel kernel, ActionHistoryReco
             {
                 sentences.Add(
                     $"A reply in the chat does not approve an action like this. Use the approval request to {action}, or say “cancel”."
+                );
+                continue;
+            }
+
+            if (delivery is not null && !await delivery.HasDeliveredAsync(user.User, approval.Id, cancellationToken))
+            {
+                sentences.Add(
+                    $"Not confirmed, because its plan has not reached you: {action}. Review it in the dashboard."
                 );
                 continue;
             }
@@ -98,6 +108,21 @@ internal sealed class ChatApprovalService(SafetyKernel kernel, ActionHistoryReco
     /// <summary>Whether one of the names is a whole word of the text, which may end a sentence or a label.</summary>
     internal static bool MentionsAny(string text, IReadOnlyList<string> names) =>
         text.Split(' ', '(', ')', ',').Any(word => names.Contains(word) || names.Contains(word.TrimEnd('.', ':')));
+
+    /// <summary>Replies to an earlier "yes" do not count: the next queued step asks after such a reply.</summary>
+    private static ChatLine? FindLatestAnswer(IReadOnlyList<ChatLine> lines)
+    {
+        return lines.Zip(lines.Skip(1)).LastOrDefault(pair => IsAnswer(pair.Second, pair.First)).Second;
+
+        static bool IsAnswer(ChatLine line, ChatLine previous)
+        {
+            var repliesToYes =
+                line is { Provider: RuleBasedChatClient.Name, Tools.Count: 0 }
+                && previous.Role is "user"
+                && ConfirmationParser.IsYes(TokenizedText.Parse(previous.Text));
+            return line.Role is "assistant" && !repliesToYes;
+        }
+    }
 
     /// <summary>Selects the approvals that were requested since the user's previous message, or that are listed.</summary>
     private static Func<Approval, bool> CreateRecentFilter(IReadOnlyList<ChatLine> lines, IReadOnlyList<string> listed)

@@ -19,6 +19,7 @@ internal sealed class ChatContinuationService(
     ProviderSelector providerSelector,
     ChatTurnRunner runner,
     ChatAnnouncer announcer,
+    DialogueContextStore contexts,
     ActionSequenceFactory actionSequences,
     ActionHistoryRecorder actionHistory,
     ICallerResolver callerResolver,
@@ -55,17 +56,10 @@ internal sealed class ChatContinuationService(
         }
 
         await run.Completion.WaitAsync(cancellationToken);
-        var isOpen = answer.Tools.Any(call => call.IsOpen);
         if (
-            !isOpen
-            && answer.Details is { Stopped: false, Cut: null }
-            && (answer.Error is not null || answer.Text.Length == 0)
+            answer.Details is { Stopped: false, Error: null, Cut: not ChatTruncationReason.ServerStopped }
+            || answer.Tools.Any(call => call.IsOpen)
         )
-        {
-            const string Reason = "The model did not finish the request.";
-            await EndAsync(request.Session, request.Caller.User, request.Progress.AfterLine, Reason);
-        }
-        else if (answer.Details is { Stopped: false, Cut: not ChatTruncationReason.ServerStopped })
         {
             var isSpeakable = answer.Details.Unproven is null && answer.Text.Length <= MaxSpokenLength;
             announcer.Announce(
@@ -114,6 +108,7 @@ internal sealed class ChatContinuationService(
     /// <summary>Posts why a request ends here, with the server's summary of its changes.</summary>
     public async Task EndAsync(string session, string userName, int afterLine, string reason)
     {
+        await runs.WaitUntilIdleAsync(session);
         var lines = await conversationStore.GetLinesAsync(userName, session, all: false, CancellationToken.None) ?? [];
         var changes = RequestLog.GetChanges(lines, afterLine, kernel.Invoker.Catalogue);
         var summary = RequestLog.Summarize(changes, actionHistory.Describe);
@@ -180,6 +175,8 @@ internal sealed class ChatContinuationService(
         ChatRun run
     )
     {
+        run.IsContinuation = true;
+        contexts.DiscardProposal(request.Session);
         var stored = await conversationStore.GetHistoryAsync(
             request.Caller.User,
             request.Session,

@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Matching;
 using Jarvis.Server.Assistant.Prompting;
@@ -63,6 +64,13 @@ internal sealed class ChatOrchestrator(
 
         var id = request.SessionId
             ?? await conversationStore.CreateAsync(request.Caller.User, request.Message, cancellationToken);
+        // The user did not start a continuation, so it must not keep them from taking its request back.
+        if (runs.FindActive(id) is { IsContinuation: true } continuation && IsRetraction(request.Message))
+        {
+            continuation.Cancel();
+            await continuation.Completion.WaitAsync(cancellationToken);
+        }
+
         // A client that has received the final event may send the next message before the answer is stored.
         if (runs.FindActive(id) is { HasFinalEvent: true } last)
         {
@@ -80,6 +88,9 @@ internal sealed class ChatOrchestrator(
             throw;
         }
     }
+
+    private bool IsRetraction(string message) =>
+        Retraction.Find(new(message, [.. clusters.All.Select(c => c.Current.View)])) is not null;
 
     private async IAsyncEnumerable<TurnEvent> AnswerAsync(ChatTurnRequest request, string id, ChatRun run)
     {

@@ -55,6 +55,9 @@ internal sealed class ChatRun(string id, string session, string userName, TimePr
     /// <summary>The provider that is answering.</summary>
     public string? Provider { get; private set; }
 
+    /// <summary>Whether the server started this answer to continue an earlier request.</summary>
+    public bool IsContinuation { get; set; }
+
     public bool HasEnded { get; private set; }
 
     /// <summary>When the run ended, as <see cref="Environment.TickCount64"/>.</summary>

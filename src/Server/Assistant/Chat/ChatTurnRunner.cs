@@ -140,13 +140,19 @@ internal sealed class ChatTurnRunner(
         summarizer.QueueIfLong(chat.Providers, chat.SummaryProvider, chat.Memory, chat.History, userName, id);
         await actionHistory.RecordAsync(userName, answerBuilder.Tools);
         var provider = answerBuilder.Provider is RuleBasedChatClient.Name ? null : answerBuilder.Provider;
-        if (ended && (chat.Actions.IsInBackground || provider is not null && chat.Actions.IsWaitingForApproval))
+        var isOpen = chat.Actions.IsInBackground || provider is not null && chat.Actions.IsWaitingForApproval;
+        var hasActed =
+            chat.Notice is not null
+            || answerBuilder.Tools.Any(t => t is { Tier: > Tier.Green, Status: not ToolStatus.Refused });
+        var hasFailed = !isOpen && hasActed && provider is not null && answerBuilder.Error is not null;
+        if (ended && (isOpen || hasFailed))
         {
             var progress = chat.Progress.AddAnswer(answerBuilder.Usage?.CostMicros ?? 0);
             var request = new BackgroundRequest(chat.Caller, chat.Turn, chat.Actions, provider, progress)
             {
                 Memory = chat.Memory,
                 TimeZone = chat.TimeZone,
+                HasFailed = hasFailed,
             };
             MovedToBackground?.Invoke(request, answerBuilder.Tools);
         }

@@ -29,6 +29,8 @@ internal sealed class DialogueContextStore(TimeProvider time)
         return isEdit ? cleared : context;
     }
 
+    public void DiscardProposal(string id) => Take(id, isEdit: true);
+
     /// <summary>Saves a context, and evicts the least recently used one when the store is full.</summary>
     public void Save(string id, DialogueContext context)
     {

@@ -131,6 +131,12 @@ internal sealed class AgentLoop(
                     IsInvalid = IsInvalid(write),
                 };
                 var answer = answers[i] = await turn.Actions.AddAsync(round, step, cancellationToken);
+                // Another attempt, or a way around the failure, is no longer what the user's message asked for.
+                if (step.IsFromModel && answer.Status is ToolStatus.Failed or ToolStatus.Unknown)
+                {
+                    turn.Turn.RevokeRequests();
+                }
+
                 hasActed |= answer.Status is not ToolStatus.Refused;
                 yield return CreateFinishedEvent(requests[i], answer, time.GetElapsedTime(startedAt));
                 if (answer.Approval is { } approval)

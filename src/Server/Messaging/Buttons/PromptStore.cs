@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Messaging.Links;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Platform.Persistence;
@@ -7,7 +8,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Jarvis.Server.Messaging.Buttons;
 
 /// <summary>Stores the messages that have buttons, so that the buttons keep working after a restart.</summary>
-internal sealed class PromptStore(AppDb db, TimeProvider time)
+internal sealed class PromptStore(AppDb db, TimeProvider time) : IPlanDelivery
 {
     public static string FormatLabels(IReadOnlyList<MessageButton> buttons) =>
         string.Join('\n', buttons.Select(button => button.Label));
@@ -40,14 +41,15 @@ internal sealed class PromptStore(AppDb db, TimeProvider time)
     public Task<PromptEntity?> FindAsync(string id, CancellationToken cancellationToken) =>
         db.ReadAsync(context => context.Find<PromptEntity>(id), cancellationToken);
 
-    /// <summary>Whether the plan of this approval request has been delivered to the user.</summary>
-    public Task<bool> HasPlanAsync(LinkedUser user, string approvalId, CancellationToken cancellationToken) =>
+    public bool Handles(string channel) => ChatChannels.IsMessenger(channel);
+
+    public Task<bool> HasDeliveredAsync(string userName, string approvalId, CancellationToken cancellationToken) =>
         db.ReadAsync(
             context =>
                 context
                     .Set<PromptEntity>()
                     .Any(e =>
-                        e.UserName == user.Name
+                        e.UserName == userName
                         && e.Kind == PromptKind.Plan
                         && e.SubjectId == approvalId
                         && e.MessageId != null

@@ -87,7 +87,7 @@ internal sealed partial class ConversationRelay(
             {
                 if (
                     kernel.Approvals.Find(id) is { State: ApprovalState.Requested } approval
-                    && !await promptStore.HasPlanAsync(user, id, cancellationToken)
+                    && !await promptStore.HasDeliveredAsync(user.Name, id, cancellationToken)
                 )
                 {
                     await prompts.SendPlanAsync(bot, user, approval, cancellationToken);

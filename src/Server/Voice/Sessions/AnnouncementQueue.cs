@@ -44,10 +44,12 @@ internal sealed class AnnouncementQueue(VoiceOutput output, ApprovalPrompter pro
             approvalIds.AddRange(outcome.ApprovalIds);
         }
 
+        var startedAt = time.GetUtcNow();
         var duration = await output.SpeakAsync(
             AppendPrompt(sentences, approvalIds).ToAsyncEnumerable(),
             cancellationToken
         );
+        prompter.OnSpoken(startedAt, duration);
         // Anything that arrives during playback waits until it ends, and is then spoken as one batch.
         await Task.Delay(duration, time, cancellationToken);
     }

@@ -5,9 +5,23 @@ namespace Jarvis.Server.Voice.Sessions;
 /// <summary>Asks the user of a voice session for the approvals that an answer requested.</summary>
 internal sealed class ApprovalPrompter(VoiceService service, VoiceUser user, FollowUpWindow followUp)
 {
+    /// <summary>The instruction after a plan takes about this long, and a user may answer during it.</summary>
+    private static readonly TimeSpan InstructionDuration = TimeSpan.FromSeconds(2);
+    private string? _promptedId;
+
+    /// <summary>Records that speech which ended with <see cref="Prompt"/> was sent whole, and when it has been heard.</summary>
+    public void OnSpoken(DateTimeOffset startedAt, TimeSpan duration)
+    {
+        if (_promptedId is { } id)
+        {
+            service.SpokenPlans.Add(user.Caller.User, id, startedAt + duration - InstructionDuration);
+        }
+    }
+
     /// <summary>Returns the sentence to speak, or null if nothing is waiting. Call it while the answer is being spoken.</summary>
     public string? Prompt(IReadOnlyList<string> approvalIds)
     {
+        _promptedId = null;
         var waiting = approvalIds
             .Select(service.Approvals.Find)
             .OfType<Approval>()
@@ -16,6 +30,7 @@ internal sealed class ApprovalPrompter(VoiceService service, VoiceUser user, Fol
         if (waiting is [var only] && GetInstruction(only) is { } instruction)
         {
             followUp.ExpectReply();
+            _promptedId = only.Id;
             return $"{only.Plan.Summary.TrimEnd('.')}. {instruction}";
         }
 

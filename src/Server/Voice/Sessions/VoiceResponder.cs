@@ -99,7 +99,8 @@ internal sealed partial class VoiceResponder(
 
         await output.SendAsync(new VoiceEvent.State(VoiceState.Thinking));
         var (run, refusal) = await service.AskAsync(user, text, closed);
-        _run = run;
+        // A refused message must not detach the session from its conversation.
+        _run = run ?? _run;
         if (captureNumber <= _lastCancelledCapture)
         {
             run?.Cancel();
@@ -112,7 +113,9 @@ internal sealed partial class VoiceResponder(
         }
 
         await output.SendAsync(new VoiceEvent.Answering(run.Session, run.Id));
-        await output.SpeakAsync(run.Id, GetSpokenSentencesAsync(run, speechToken), speechToken);
+        var startedAt = service.Time.GetUtcNow();
+        var duration = await output.SpeakAsync(run.Id, GetSpokenSentencesAsync(run, speechToken), speechToken);
+        prompter.OnSpoken(startedAt, duration);
     }
 
     /// <summary>Returns the part of an answer that is spoken.</summary>

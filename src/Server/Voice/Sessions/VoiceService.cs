@@ -49,6 +49,7 @@ internal sealed partial class VoiceService : IDisposable
         VoiceChallengeService challengeService,
         NotificationEventConsumer notifications,
         ChatAnnouncer announcer,
+        SpokenPlans spokenPlans,
         SafetyKernel kernel,
         SpendLedger spendLedger,
         PhraseCache cache,
@@ -64,6 +65,7 @@ internal sealed partial class VoiceService : IDisposable
         Challenges = challengeService;
         Notifications = notifications;
         Announcer = announcer;
+        SpokenPlans = spokenPlans;
         Approvals = kernel.Approvals;
         _cache = cache;
         Time = time;
@@ -94,6 +96,8 @@ internal sealed partial class VoiceService : IDisposable
     public NotificationEventConsumer Notifications { get; }
 
     public ChatAnnouncer Announcer { get; }
+
+    public SpokenPlans SpokenPlans { get; }
 
     public Approvals Approvals { get; }
 

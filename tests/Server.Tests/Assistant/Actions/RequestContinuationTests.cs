@@ -125,6 +125,76 @@ public sealed class RequestContinuationTests
     }
 
     [Fact]
+    public async Task A_yes_to_a_later_answer_does_not_confirm_a_queued_step()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(new LlmReply(StopCi, StartSpare), Say("Once upon a time. More?"));
+        var answer = await rig.AskAsync(Job, provider: "Claude");
+        await rig.AskAsync("tell me a tale", answer, "Claude");
+        await rig.DecideAsync(answer, "approve");
+        await rig.SettleAsync(answer);
+
+        await rig.AskAsync("yes", answer, "built-in");
+
+        Assert.Equal("start_vm", Assert.Single(GetService<SafetyKernel>(rig).Approvals.List()).Tool);
+    }
+
+    [Fact]
+    public async Task A_yes_in_a_chat_service_does_not_confirm_a_plan_that_was_not_delivered()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(new LlmReply(StartSpare), Say("Shall I read the log?"));
+        var session = (await rig.AskAsync(Job, provider: "Claude")).GetProperty("sessionId").GetString()!;
+        var lines = await GetService<ConversationStore>(rig)
+            .GetLinesAsync("admin", session, false, ToolRig.Cancellation);
+        var user = new Caller.Model { User = "admin", Role = Role.Admin };
+
+        foreach (var channel in (string[])["telegram", "voice"])
+        {
+            var reply = await GetService<ChatApprovalService>(rig)
+                .ConfirmAsync(user, channel, session, lines!, ToolRig.Cancellation);
+
+            Assert.StartsWith("Not confirmed, because its plan has not reached you", reply, StringComparison.Ordinal);
+        }
+
+        Assert.Single(GetService<SafetyKernel>(rig).Approvals.List());
+    }
+
+    [Fact]
+    public async Task A_retraction_stops_the_answer_that_continues_its_request()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var paused = new LlmReply(new LlmBlock.Output("Next I start it."), StartSpare) { PauseAfter = "Next I" };
+        rig.Llm.Add(new LlmReply(StopCi), Say("Waiting."), paused);
+        var answer = await rig.AskAsync("stop ci and start spare", provider: "Claude");
+        await rig.DecideAsync(answer, "approve");
+        for (var requests = 0; requests < 3; requests++)
+        {
+            await rig.Llm.WaitForRequestAsync();
+        }
+
+        await rig.AskAsync("cancel that", answer, "built-in");
+
+        var lines = await rig.SettleAsync(answer);
+        Assert.True(lines[3].GetProperty("details").GetProperty("stopped").GetBoolean());
+        Assert.Contains(" stopped ", (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_model_that_fails_after_a_change_in_its_first_answer_leaves_the_servers_summary()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(new LlmReply(StartSpare), new LlmReply { Status = 400 }, new LlmReply { Status = 400 });
+
+        var answer = await rig.AskAsync("start spare", provider: "Claude");
+
+        Assert.Equal(
+            "The model did not finish the request. Done and verified: start spare (105).",
+            GetText((await rig.SettleAsync(answer))[^1])
+        );
+    }
+
+    [Fact]
     public async Task A_reminder_that_the_user_accepts_is_set_after_untrusted_text()
     {
         await using var rig = await LlmRig.StartAsync();

@@ -127,6 +127,8 @@ public sealed class VoiceHubTests
         );
         await device.SayAsync(rig, "shut down v m one oh four");
 
+        // Let the plan finish playing.
+        await rig.AdvanceOneMinuteAsync();
         Assert.Equal("yes please", await device.SayAsync(rig, "yes please"));
 
         // The challenge is created when the next step's plan is read aloud.

@@ -29,22 +29,25 @@ internal static class PlanFormatter
             .. ListTargets("Downtime", plan, effect => effect is Effect.Interrupts),
             .. ListTargets("Removes", plan, effect => effect is Effect.Removes),
         ];
+        // The way to undo a change of free text repeats that text.
+        var undo = Describe("Undo", plan.Undo);
         string[] details =
         [
-            .. Describe("Undo", plan.Undo),
+            .. changes.Contains(true) ? [] : undo,
             .. Describe("Duration", plan.Duration),
             .. List("Changes", changes[false].Select(Describe)),
             .. ListTargets("Affects", plan, effect => effect < Effect.Interrupts),
         ];
         var text = ResultText.Create(string.Join('\n', risks), string.Join('\n', details));
-        if (QuotesCommandOutput(plan, tool) && (plan.Warnings.Count > 0 || plan.Changes.Count > 0))
+        if (QuotesCommandOutput(plan, tool))
         {
             text = text.Wrap(turn, source);
         }
 
         if (changes.Contains(true))
         {
-            text = text.Append(turn.Wrap(source, string.Join('\n', List("Changes", changes[true].Select(Describe)))));
+            string[] quoting = [.. List("Changes", changes[true].Select(Describe)), .. undo];
+            text = text.Append(turn.Wrap(source, string.Join('\n', quoting)));
         }
 
         var tier = approval.Tier.ToString().ToUpperInvariant();
@@ -58,12 +61,19 @@ internal static class PlanFormatter
         return text.Prepend(string.Join('\n', header));
     }
 
+    /// <summary>Whether the whole plan, as an MCP client receives it, can quote outside text.</summary>
+    public static bool HasUntrustedText(ShownPlan plan, Tool? tool) =>
+        QuotesCommandOutput(plan, tool)
+        || plan.Changes.Any(change => QuotesFreeText(change) || change.What == ActionValues.JobLabel);
+
     /// <summary>
     /// ORANGE tools work through a shell, and their plans quote what it printed, such as packages and errors. A
     /// schedule shows the plan of its call.
     /// </summary>
     private static bool QuotesCommandOutput(ShownPlan plan, Tool? tool) =>
-        plan.Tier is Tier.Orange && tool is null or { Outside: true } or { Name: ScheduleTool };
+        plan.Tier is Tier.Orange
+        && tool is null or { Outside: true } or { Name: ScheduleTool }
+        && plan.Warnings.Count + plan.Changes.Count > 0;
 
     private static bool QuotesFreeText(Change change) =>
         change.Before is not null && FreeTextSettings.Contains(change.What, StringComparer.OrdinalIgnoreCase);
