@@ -403,7 +403,9 @@ internal sealed partial class ChatOutcomeReporter(
         var notice = isUntrusted ? turn.Wrap("the outcome of a call", text) : text;
         if (answer is { Status: ToolStatus.Completed } && await HasModelAsync(destination))
         {
-            var result = ToolResultFormatter.Format(answer, kernel.Invoker.Catalogue.Find(call.Name), turn);
+            // The text already has the verification. Only an unconfirmed change needs its instruction for the model.
+            var output = answer.IsUnconfirmed ? answer : answer with { Verification = null };
+            var result = ToolResultFormatter.Format(output, kernel.Invoker.Catalogue.Find(call.Name), turn);
             notice += $"\nResult: {result.Truncate(null, MaxResultLength, MaxResultLength)}";
         }
 
