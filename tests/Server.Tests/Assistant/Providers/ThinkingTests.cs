@@ -148,21 +148,7 @@ public sealed class ThinkingTests
     public async Task The_chat_falls_back_after_an_empty_answer_and_voice_turns_thinking_off()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply(new LlmBlock.Output("\n\n")), Hello, Hello);
-
-        var answer = await rig.AskAsync("tell me a tale");
-
-        Assert.Equal(
-            ("Claude", "Hello."),
-            (answer.GetProperty("provider").GetString(), answer.GetProperty("text").GetString())
-        );
-        Assert.Contains(
-            "Qwen returned an empty answer",
-            answer.GetProperty("reasons").ToString(),
-            StringComparison.Ordinal
-        );
-        Assert.Null(rig.Llm.Requests.Last().Body["thinking"]);
-
+        rig.Llm.Add(Hello, new LlmReply(new LlmBlock.Output("\n\n")), Hello);
         var orchestrator = rig.Tools.Cluster.Server.Services.GetRequiredService<ChatOrchestrator>();
         var callerResolver = rig.Tools.Cluster.Server.Services.GetRequiredService<ICallerResolver>();
         var caller = await callerResolver.ResolveByNameAsync("admin", TestContext.Current.CancellationToken);
@@ -173,5 +159,18 @@ public sealed class ThinkingTests
         await run!.Completion.WaitAsync(TestTimeout.Hang, TestContext.Current.CancellationToken);
 
         Assert.Equal("between_tools", rig.Llm.Requests.Last().Body["thinking"]!["type"]!.ToString());
+
+        var answer = await rig.AskAsync("tell me a tale");
+
+        Assert.Equal(
+            ("Qwen", "Hello."),
+            (answer.GetProperty("provider").GetString(), answer.GetProperty("text").GetString())
+        );
+        Assert.Contains(
+            "Claude returned an empty answer",
+            answer.GetProperty("reasons").ToString(),
+            StringComparison.Ordinal
+        );
+        Assert.Null(rig.Llm.Requests.ElementAt(1).Body["thinking"]);
     }
 }
