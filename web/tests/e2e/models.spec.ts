@@ -51,6 +51,7 @@ const sendMessage = async (page: Page, message: string, model?: string) => {
 
 test('a tool call is approved in the chat, and its result is reported', async ({ page }) => {
   models
+    .on({ userMessage: /Server notice, not a user message/ }, { content: 'The machine is down; dust away.' })
     .on(
       { userMessage: 'dust', hasToolResult: false },
       {
@@ -59,7 +60,6 @@ test('a tool call is approved in the chat, and its result is reported', async ({
       },
     )
     .on({ userMessage: 'dust', hasToolResult: true }, { content: 'Waiting for **your** approval.' })
-    .on({ userMessage: /Server notice, not a user message/ }, { content: 'The machine is down; dust away.' })
   const before = await getGuestStatuses()
   await signIn(page, server.url, '/chat')
   await sendMessage(page, 'please shut down vm 104, I want to dust it', 'Claude')
@@ -138,24 +138,34 @@ test('a streaming answer survives a reload, appears in a second tab and can be s
   await other.close()
 })
 
-test('an action that the user did not request is offered and runs only after confirmation', async ({
-  page,
-}) => {
+test('each step of a job asks once, and the model ends it with a summary', async ({ page }) => {
   models
+    .on({ userMessage: /Server notice, not a user message/ }, { content: 'It has company and a snapshot.' })
     .on(
       { userMessage: 'lonely', hasToolResult: false },
-      { toolCalls: [{ id: 'call_2', name: 'start_vm', arguments: { guest: 105 } }] },
+      {
+        content: 'I have started vm 105.',
+        toolCalls: [
+          { id: 'call_1', name: 'start_vm', arguments: { guest: 105 } },
+          { id: 'call_2', name: 'create_snapshot', arguments: { guest: 102, name: 'company' } },
+        ],
+      },
     )
-    .on({ userMessage: 'lonely', hasToolResult: true }, { content: 'I have started vm 105.' })
   const before = await getGuestStatuses()
   await signIn(page, server.url, '/chat')
   await sendMessage(page, 'I think the thing numbered 105 feels lonely', 'Claude')
-  await expect(page.getByRole('button', { name: 'Run action' })).toBeVisible()
+  await expect(chatLog(page).getByText('Awaiting approval')).toBeVisible()
   await expect(chatLog(page)).toContainText('No tool call confirms this')
   await checkAccessibility(page, 'a proposed action and an unverified claim')
   expect(await getGuestStatuses()).toEqual(before)
-  await page.getByRole('button', { name: 'Run action' }).click()
+
+  await chatLog(page).getByRole('button', { name: 'Review request' }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
   await expect.poll(getGuestStatuses).toEqual({ ...before, 105: 'running' })
+  await expect(chatLog(page)).toContainText(/Approved by \S+\. Started/)
+  await expect(chatLog(page).getByText('Awaiting approval')).toBeVisible()
+  await sendMessage(page, 'yes')
+  await expect(chatLog(page)).toContainText('It has company and a snapshot.')
 })
 
 test('Markdown renders without fetching images; a conversation can be searched, renamed, exported and deleted', async ({
@@ -237,6 +247,7 @@ test('with no budget left, the free model answers with tools and the chat shows 
 
 test('with only a self-hosted model, tools run and approvals work', async ({ page }) => {
   models
+    .on({ userMessage: /Server notice, not a user message/ }, { content: 'Dust away.' })
     .on(
       { userMessage: 'dust', hasToolResult: false },
       {
@@ -247,7 +258,6 @@ test('with only a self-hosted model, tools run and approvals work', async ({ pag
       },
     )
     .on({ userMessage: 'dust', hasToolResult: true }, { content: 'Waiting for your approval.' })
-    .on({ userMessage: /Server notice, not a user message/ }, { content: 'Dust away.' })
   const before = await getGuestStatuses()
   await withServer(page, qwenSettings(models.url), async () => {
     await expect(page.getByLabel('Model', { exact: true }).getByRole('option')).toHaveText([

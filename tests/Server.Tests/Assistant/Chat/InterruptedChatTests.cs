@@ -200,18 +200,26 @@ public sealed class InterruptedChatTests
         using var folder = new TestFolder();
         await using var llm = await FakeLlm.StartAsync();
         (string, string)[] settings = [.. await LlmRig.CreateSettingsAsync(llm), ("Data:Folder", folder.File("data"))];
+        // Only the second call was requested, so the first waits for approval while it runs.
+        llm.Add(
+            new LlmReply(
+                new LlmBlock.ToolCall("c1", "create_snapshot", """{"guest":104,"name":"first"}"""),
+                new LlmBlock.ToolCall("c2", "create_snapshot", """{"guest":105,"name":"second"}""")
+            )
+        );
         await using (var before = await ClusterRig.StartAsync([1], settings))
         {
             _ = before
                 .RequestAsync(
                     HttpMethod.Post,
                     "/api/chat",
-                    new { message = "shut down ci and start spare", provider = "built-in" }
+                    new { message = "please snapshot vm 105", provider = "Claude" }
                 )
                 .ContinueWith(static t => t.Exception, TaskScheduler.Default);
             await WaitForToolRunAsync(before);
         }
 
+        llm.Fallback = static _ => new LlmReply(new LlmBlock.Output("I see."));
         await using var rig = new LlmRig
         {
             Tools = new() { Cluster = await ClusterRig.StartAsync([1], settings) },
@@ -238,8 +246,8 @@ public sealed class InterruptedChatTests
             IsOutcome(l)
             && l.GetProperty("text").GetString() is { } text
             && (
-                text.StartsWith("Started ", StringComparison.Ordinal)
-                || text.Contains(": start ", StringComparison.Ordinal)
+                text.StartsWith("Created a snapshot ", StringComparison.Ordinal)
+                || text.Contains(": create a snapshot ", StringComparison.Ordinal)
             )
         );
     }

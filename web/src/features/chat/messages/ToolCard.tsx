@@ -62,9 +62,9 @@ function getStatusDisplay(
   return callStatuses[status ?? ''] ?? ['Started', 'spin', 'info']
 }
 
-// The yellow tier's label says that a call runs immediately, which is wrong for one that had to ask.
-const showsTier = ({ tier, approvalId }: ChatToolLine): boolean =>
-  tier !== 'green' && (tier !== 'yellow' || approvalId === null)
+// The yellow tier's label says that a call runs immediately, which is wrong for one that waits or asks.
+const showsTier = ({ tier, status, approvalId }: ChatToolLine): boolean =>
+  tier !== 'green' && (tier !== 'yellow' || (approvalId === null && status !== 'queued'))
 
 interface Props {
   readonly tool: ChatToolLine
