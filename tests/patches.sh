@@ -8,15 +8,29 @@ cd "$root"
 
 usage() {
   cat <<'USAGE'
-Usage: tests/patches.sh [--check] [NAME...]
+Usage: tests/patches.sh [--check] [--shard N/COUNT] [NAME...]
 
-  --check      only check that each patch still applies
-  NAME         select the patches whose file names start with NAME (default: all)
-  -h, --help   show this help
+  --check          only check that each patch still applies
+  --shard N/COUNT  split the selected patches into COUNT groups, and use group N
+  NAME             select the patches whose file names start with NAME (default: all)
+  -h, --help       show this help
 USAGE
 }
 
+misuse() {
+  echo "patches.sh: $1" >&2
+  usage >&2
+  exit 2
+}
+
+fail() {
+  echo "patches.sh: $1" >&2
+  exit 1
+}
+
 check=
+shard=1
+shard_count=1
 names=()
 while (($#)); do
   case $1 in
@@ -25,38 +39,43 @@ while (($#)); do
       exit 0
       ;;
     --check) check=1 ;;
-    -*)
-      echo "patches.sh: unknown option: $1" >&2
-      usage >&2
-      exit 2
+    --shard)
+      if [[ ! ${2:-} =~ ^([1-9][0-9]{0,3})/([1-9][0-9]{0,3})$ ]] || ((BASH_REMATCH[1] > BASH_REMATCH[2])); then
+        misuse "--shard must be N/COUNT with N from 1 to COUNT, such as 2/3, not '${2:-}'"
+      fi
+      shard=${BASH_REMATCH[1]} shard_count=${BASH_REMATCH[2]}
+      shift
       ;;
+    -*) misuse "unknown option: $1" ;;
     *) names+=("$1") ;;
   esac
   shift
 done
 
 folder=tests/Safety.Tests/Patches
-patches=()
+files=()
 for name in "${names[@]:-}"; do
   for file in "$folder/$name"*.patch; do
     [[ -e $file ]] || { echo "patches.sh: no patch in $folder starts with $name" >&2; exit 2; }
-    patches+=("$root/$file")
+    files+=("$root/$file")
   done
 done
+# Sorted independently of the locale, so that the shards of separate runs fit together.
+mapfile -t patches < <(printf '%s\n' "${files[@]}" | LC_ALL=C sort -u | sed -n "$shard~${shard_count}p")
+((${#patches[@]})) || misuse "shard $shard/$shard_count contains none of the selected patches"
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 # Keep git from treating the temporary folder as part of an enclosing repository.
 export GIT_CEILING_DIRECTORIES=$work
 
-# copy FOLDER: copies the files needed to build the gate
-copy() {
+# copy_gate FOLDER
+copy_gate() {
   mkdir -p "$1/src"
-  cp -r Directory.Build.props Directory.Packages.props global.json .editorconfig eng "$1"
-  cp -r src/Safety "$1/src"
+  cp -r "$root/src/Safety" "$1/src"
 }
 
-copy "$work/baseline"
+copy_gate "$work/baseline"
 
 if [[ -n $check ]]; then
   stale=0
@@ -72,50 +91,48 @@ if [[ -n $check ]]; then
   exit
 fi
 
-# The unpatched gate must pass its tests.
-export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 MSBUILDDISABLENODEREUSE=1
+export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 MSBUILDDISABLENODEREUSE=1 DOTNET_TieredPGO=0
 # The sample sizes of the default test run are enough to catch every patch.
 unset JARVIS_LONG
-mkdir "$work/baseline/tests"
-cp -r tests/Directory.Build.props tests/Testing tests/Safety.Tests "$work/baseline/tests"
+source eng/test/gate-build.sh
 
-# build LOG PROJECT…: ignores warnings, because a patch may leave code unused
-build() {
-  local log=$1
+# run_tests PATCH OPTION...: against the gate with this patch. The timeout exceeds TestTimeout.Hang, because some tests
+# catch a patch only by waiting that long.
+run_tests() {
+  cp "$(get_gate_file "$1")" "$work/tests/Jarvis.Safety.dll" || fail "cannot copy the compiled gate"
   shift
-  dotnet build -v quiet -nologo "$@" -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:TreatWarningsAsErrors=false \
-    -p:GenerateDocumentationFile=false </dev/null >"$log" 2>&1
-}
-# The timeout exceeds TestTimeout.Hang, because some tests catch a patch only by waiting that long.
-run() {
-  timeout --kill-after=5 300 "$work/baseline/artifacts/bin/Safety.Tests/debug/Jarvis.Safety.Tests" -noColor -noLogo "$@" </dev/null >"$work/run.log" 2>&1
+  timeout --kill-after=5 300 "$work/tests/Jarvis.Safety.Tests" -noColor -noLogo "$@" </dev/null >"$work/run.log" 2>&1
 }
 
-build "$work/baseline.log" "$work/baseline/tests/Safety.Tests" || { tail -20 "$work/baseline.log"; echo "patches.sh: the unpatched gate does not build" >&2; exit 1; }
-run || { tail -60 "$work/run.log"; echo "patches.sh: the unpatched gate does not pass its tests" >&2; exit 1; }
+# prepare_patch PATCH: leaves the file "stale" if the patch does not apply, and compile.log if it does not build.
+prepare_patch() {
+  local to
+  to=$work/patched/$(basename "$1" .patch)
+  copy_gate "$to"
+  if ! (cd "$to" && git apply "$1") 2>"$to/apply.log"; then
+    touch "$to/stale"
+  elif git -C "$to" apply --numstat "$1" | grep -qv '\.cs$'; then
+    echo "error: a patch may change only C# files" >"$to/compile.log"
+  else
+    compile_gate "$to" "$1" || true
+  fi
+  rm -rf "$to/src"
+}
 
-# Build all patched copies in one MSBuild run.
+build_gate_tests </dev/null >"$work/build.log" 2>&1 || { tail -20 "$work/build.log"; fail "the unpatched gate does not build"; }
+# Compiled like the patched gates, so that a test cannot fail only because of how they are compiled.
+compile_gate "$work/baseline" /dev/null || { tail -20 "$work/baseline/compile.log"; fail "the unpatched gate does not build"; }
+
+running=0
 for patch in "${patches[@]}"; do
-  to="$work/patched/$(basename "$patch" .patch)"
-  copy "$to"
-  # Reuse the package restore of the unpatched gate.
-  mkdir -p "$to/artifacts/obj"
-  cp -r "$work/baseline/artifacts/obj/Safety" "$to/artifacts/obj"
-  (cd "$to" && git apply "$patch") 2>"$to/apply.log" || touch "$to/stale"
+  if ((running == $(nproc))); then wait -n || true; else running=$((running + 1)); fi
+  prepare_patch "$patch" &
 done
-cat >"$work/patched/all.proj" <<'XML'
-<Project>
-  <ItemGroup>
-    <Gate Include="*/src/Safety/Safety.csproj" />
-  </ItemGroup>
-  <Target Name="Build">
-    <MSBuild Projects="@(Gate)" Targets="Build" BuildInParallel="true" ContinueOnError="true" />
-  </Target>
-</Project>
-XML
-build "$work/patched.log" "$work/patched/all.proj" --no-restore -m:2 || true
+wait
 
-# Run the named test classes against each patched copy.
+run_tests /dev/null || { tail -60 "$work/run.log"; fail "the unpatched gate does not pass its tests"; }
+
+# Run the named test classes against each patched gate.
 caught=0 missed=0
 
 # report RESULT NAME DETAIL
@@ -127,16 +144,14 @@ report() {
 for patch in "${patches[@]}"; do
   name=$(basename "$patch" .patch)
   from="$work/patched/$name"
-  built="$from/artifacts/bin/Safety/debug/Jarvis.Safety.dll"
   read -ra named < <(sed -n '1s/.*Caught by \(.*\)\.$/\1/p' "$patch") || true
   classes=()
   for class in "${named[@]}"; do classes+=(-class "*.$class"); done
   if [[ -e $from/stale ]]; then report stale "$name" "$(head -1 "$from/apply.log")"
-  elif [[ ! -e $built ]]; then report unbuilt "$name" "$(sed -n "s|^$from/\(.*: error [^[]*\).*|\1|p" "$work/patched.log" | head -1)"
+  elif [[ ! -e $(get_gate_file "$patch") ]]; then report unbuilt "$name" "$(grep -m 1 error "$from/compile.log" | sed "s|^$from/||")"
   elif ((${#classes[@]} == 0)); then report unclear "$name" "its first line names no test class"
   else
-    cp "$built" "$work/baseline/artifacts/bin/Safety.Tests/debug"
-    if run -stopOnFail "${classes[@]}"; then report "NOT CAUGHT" "$name" "$(head -1 "$patch")"
+    if run_tests "$patch" -stopOnFail "${classes[@]}"; then report "NOT CAUGHT" "$name" "$(head -1 "$patch")"
     else
       first=$(sed -n 's/^ *Jarvis\.Safety\.Tests\.\(.*\) \[FAIL\]$/\1/p' "$work/run.log" | head -1)
       if [[ -n $first ]]; then report caught "$name" "$first"; else report crashed "$name" "no test failed, but the test run exited with an error"; fi
