@@ -12,12 +12,14 @@ const server = process.env.JARVIS_SERVER ?? 'http://127.0.0.1:5080'
 const product = readFileSync(join(import.meta.dirname, '../Directory.Build.props'), 'utf8')
 process.env.VITE_VERSION = /<Version>([^<]+)</.exec(product)?.[1] ?? 'unknown'
 
-/** Writes the precompressed files that the server sends. */
+/**
+ * Writes the precompressed files that the server sends. This is most of the build time, so run.sh sets `PRECOMPRESS=no`.
+ */
 function precompress(): Plugin {
   let folder = ''
   return {
     name: 'precompress',
-    apply: 'build',
+    apply: (_, { command }) => command === 'build' && process.env.PRECOMPRESS !== 'no',
     configResolved: (config) => {
       folder = join(config.root, config.build.outDir)
     },
@@ -56,7 +58,8 @@ function listServiceWorkerAssets(): Plugin {
 
 /** The first load consists of these chunks, each with its static imports. `app` includes the overview. */
 const groups = [
-  { name: 'startup', priority: 3, test: /\/src\/app\/startup\.ts$/ },
+  { name: 'startup', priority: 4, test: /\/src\/app\/startup\.ts$/ },
+  { name: 'react', priority: 3, test: /\/node_modules\/react-dom\// },
   { name: 'app', priority: 2, test: /\/src\/app\/mount\.tsx$/ },
   { name: 'hubs', priority: 1, test: /\/src\/app\/subscriptions\.ts$/ },
 ]
@@ -71,7 +74,7 @@ const preloadChunks: Plugin = {
   transformIndexHtml: {
     order: 'post',
     handler: (html, { bundle = {} }) => {
-      const files = ['app', 'hubs'].map((name) => {
+      const files = ['react', 'app', 'hubs'].map((name) => {
         const chunk = Object.values(bundle).find((file) => file.type === 'chunk' && file.name === name)
         if (!chunk) {
           throw new Error(`The build has no chunk named ${name}`)
@@ -93,7 +96,11 @@ export default defineConfig({
     target: 'es2023',
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0,
-    rolldownOptions: { output: { codeSplitting: { groups } } },
+    rolldownOptions: {
+      // This warning depends on how busy the machine is, not on the sources.
+      checks: { bundlerTimings: false },
+      output: { codeSplitting: { groups } },
+    },
   },
   server: {
     proxy: {
@@ -120,6 +127,11 @@ export default defineConfig({
         },
       },
       { extends: true, test: { name: 'node', include: nodeTests } },
+      // Each test starts hundreds of short processes, which takes long on a busy machine.
+      {
+        extends: true,
+        test: { name: 'scripts', include: ['tests/scripts/*.test.ts'], testTimeout: 600_000 },
+      },
     ],
   },
 })

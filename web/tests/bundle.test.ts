@@ -1,18 +1,26 @@
 // @vitest-environment node
 import { resolve } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { build, type Rollup } from 'vite'
+import { build, createLogger, type Rollup } from 'vite'
 import { beforeAll, expect, it, vi } from 'vitest'
 
 /** The `page-gzip` bound in bench/bounds.tsv. */
 const MAX_FIRST_LOAD_BYTES = 300_000
 const files = new Map<string, Rollup.OutputChunk | Rollup.OutputAsset>()
+const warnings: string[] = []
 
 beforeAll(async () => {
   // Vitest sets NODE_ENV to `test`, which would bundle the larger development builds of the libraries.
   vi.stubEnv('NODE_ENV', 'production')
   const root = resolve(import.meta.dirname, '..')
-  const built = await build({ root, mode: 'production', logLevel: 'silent', build: { write: false } })
+  const warn = (message: string) => warnings.push(message)
+  const built = await build({
+    root,
+    mode: 'production',
+    logLevel: 'warn',
+    customLogger: { ...createLogger('silent'), warn, warnOnce: warn },
+    build: { write: false },
+  })
   for (const file of (built as Rollup.RollupOutput).output) {
     files.set(file.fileName, file)
   }
@@ -42,6 +50,10 @@ function firstLoad(): Set<string> {
   }
   return found
 }
+
+it('builds without warnings', () => {
+  expect(warnings).toEqual([])
+})
 
 it('keeps the first load within its limit, without fonts', () => {
   const bytes = [...firstLoad()].reduce((sum, name) => sum + gzipSync(content(name)).length, 0)
