@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Checks formatting, TypeScript types and shell scripts. The C# analyzers run as part of the build.
+# Checks formatting, TypeScript types, shell scripts and GitHub workflows.
+# The C# analyzers run as part of the build.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit 1
 
@@ -9,4 +10,5 @@ npm --prefix web run --silent check || status=1
 
 mapfile -t scripts < <(find . \( -name node_modules -o -name artifacts -o -name .git \) -prune -o -name '*.sh' -print)
 shellcheck --external-sources jarvis .ci/run packaging/debian/{postinst,prerm,postrm} "${scripts[@]}" || status=1
+eng/lint-workflows.sh || (($? == 77)) || status=1
 exit "$status"
