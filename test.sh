@@ -8,6 +8,7 @@ cd "$root"
 usage() {
   cat <<'USAGE'
 Usage: ./test.sh [options] [PATTERN]
+       ./test.sh [--full | --long] [--part NAME]... [--fresh]
        ./test.sh --cluster URL --token-file FILE --vmids FIRST-LAST [options] [PATTERN]
 
 Without options: build, lint, unit and integration tests, and the main browser journeys.
@@ -20,6 +21,14 @@ Without options: build, lint, unit and integration tests, and the main browser j
                Vitest file name, or Playwright file name or title; skips linting and
                searches the --full level, unless --quick or --long is given
   -h, --help   this text
+
+Without a pattern, --full and --long run only the parts that have not passed for the current sources, and print the
+total of all parts. A missing part counts as a failure. The exit code is 3 if nothing else failed.
+
+  --part NAME   only this part, such as browser-2, or the parts of this suite, such as browser; repeatable
+  --list-parts  print the names of the level's parts
+  --status      print the total without running anything
+  --fresh       first discard all results of the current sources
 
 With --cluster, only the contract suite runs. It creates, changes and removes guests, so use a disposable cluster.
 
@@ -49,6 +58,12 @@ fail() {
 level=default
 quick=
 pattern=
+part_names=()
+# list-parts or status
+query=
+fresh=
+# The name of the running part, which marks its counts.
+part=
 # The contract suite reads its options from the environment.
 unset "${!CONTRACT_@}"
 while (($#)); do
@@ -60,6 +75,16 @@ while (($#)); do
     --quick) quick=yes ;;
     --full) [[ $level == long ]] || level=full ;;
     --long) level=long ;;
+    --part)
+      [[ -n ${2:-} && $2 != -* ]] || misuse "--part needs a value"
+      part_names+=("$2")
+      shift
+      ;;
+    --list-parts | --status)
+      [[ -z $query || $query == "${1#--}" ]] || misuse "--list-parts cannot be combined with --status"
+      query=${1#--}
+      ;;
+    --fresh) fresh=yes ;;
     --cluster | --token-file | --jarvis-token-file | --vmids | --fingerprint | --vm-template | --jarvis | --password-file)
       [[ -n ${2:-} ]] || misuse "$1 needs a value"
       name=${1#--}
@@ -76,6 +101,11 @@ while (($#)); do
   esac
   shift
 done
+part_options=${part_names[*]}$query$fresh
+if [[ -n $part_options && -n $quick$pattern${!CONTRACT_*} ]]; then
+  misuse "--part, --list-parts, --status and --fresh cannot be combined with --quick, --cluster or a pattern"
+fi
+[[ -z $query || -z ${part_names[*]}$fresh ]] || misuse "--$query cannot be combined with --part or --fresh"
 if [[ -n $quick ]]; then
   [[ $level == default && -z ${!CONTRACT_*} ]] || misuse "--quick cannot be combined with --full, --long or --cluster"
   level=quick
@@ -106,54 +136,43 @@ if [[ $level == long ]]; then export JARVIS_LONG=1; fi
 if [[ $level == quick ]]; then export JARVIS_QUICK=1; else unset JARVIS_QUICK; fi
 
 results="$root/artifacts/test-results"
-rm -rf "$results"
-mkdir -p "$results"
 
 includes_full_level() {
   [[ $level == full || $level == long ]]
 }
 
 source eng/test/report.sh
+source eng/test/parts.sh
+source eng/test/records.sh
+source eng/test/total.sh
 source eng/test/install.sh
+source eng/test/build.sh
 source eng/test/suites.sh
 source eng/test/temp.sh
 
-# Several lanes run side by side throughout, so that no core waits for a single-threaded step.
-build_dotnet() {
-  local options=()
-  if [[ $level == quick ]]; then
-    options=(-p:RunAnalyzers=false "-p:CustomAfterMicrosoftCommonTargets=$root/eng/test/quick.targets")
-  fi
-  step "dotnet restore" dotnet restore Jarvis.slnx --locked-mode -v quiet &&
-    step "dotnet build" dotnet build Jarvis.slnx --no-restore -v quiet -clp:ErrorsOnly -warnaserror "${options[@]}"
-}
+for name in "${part_names[@]}"; do check_part_name "$name"; done
+if [[ $query == list-parts ]]; then
+  list_parts "${suites[@]}"
+  exit 0
+fi
 
-build_web() {
-  step "npm packages" install_npm_packages || return 1
-  if [[ $level != quick ]]; then step "web build" npm --prefix web run --silent build -- --logLevel warn; fi
-}
-
-# Before the tests start, because its compiler would get too little CPU time beside them.
-build_package() {
-  step "package build" packaging/dist.sh "publish-$(dpkg --print-architecture)"
-}
-
-check_without_dotnet_build() {
-  if [[ -z $pattern && $level != quick ]]; then
-    step "lint" eng/lint.sh || true
-  fi
-  run_vitest
-}
-
-run_other_suites() {
-  local project name
-  for project in tests/*/*.csproj; do
-    name=$(basename "$project" .csproj)
-    if [[ $name != Server.Tests ]]; then run_dotnet_tests "$name"; fi
-  done
-}
+if [[ -z $quick$pattern${CONTRACT_CLUSTER:-} ]]; then open_records; fi
+if [[ -z $source_tree && (-n ${part_names[*]} || $query == status) ]]; then
+  fail "--part and --status need a Git checkout with a commit, which identifies the tested sources"
+fi
+if [[ $query == status ]]; then finish_with_total; fi
+if [[ -n $fresh ]]; then rm -rf "$records"; fi
 
 trap 'stop_lanes; exit 130' INT TERM
+
+if [[ -z $pattern${CONTRACT_CLUSTER:-} ]] && { includes_full_level || [[ -n ${part_names[*]} ]]; }; then
+  source eng/test/part-commands.sh
+  source eng/test/run-in-parts.sh
+  run_in_parts "${part_names[@]}"
+fi
+
+rm -rf "$results"
+create_results_folder
 
 if [[ -n ${CONTRACT_CLUSTER:-} ]]; then
   step "npm packages" npm_install web || finish
@@ -162,52 +181,5 @@ if [[ -n ${CONTRACT_CLUSTER:-} ]]; then
   finish
 fi
 
-step "Debian packages" install_debian_packages || true
-if includes_full_level; then step "third-party tools" install_test_tools || true; fi
-
-build_dotnet &
-lanes+=($!)
-built=yes
-if build_web; then
-  check_without_dotnet_build &
-  lanes+=($!)
-  if includes_full_level && [[ -z $pattern ]]; then build_package || true; fi
-else
-  built=
-fi
-wait "${lanes[0]}" || built=
-lanes=("${lanes[@]:1}")
-if [[ -z $built ]]; then
-  wait_for_lanes || true
-  [[ -s $results/errors ]] || record_error "the build was interrupted"
-  finish
-fi
-
-# The kill loops and the soak test of --long need a real disk.
-if [[ $level != long ]]; then use_temp_folder; fi
-
-run_dotnet_tests Server.Tests &
-lanes+=($!)
-run_other_suites &
-lanes+=($!)
-if [[ $level == default ]]; then run_playwright journeys; fi
-wait_for_lanes || record_error "a test suite was interrupted"
-
-# Alone, because it runs Jarvis in real time and with the product's own timeouts.
-if includes_full_level && matches_pattern contract; then pattern='' run_contract_suite; fi
-
-# From the full level on, the .NET tests keep dozens of threads busy, which would leave the browser too little CPU time.
-if includes_full_level; then run_playwright package newcomer journeys e2e; fi
-
-if [[ $level == long ]]; then
-  # The soak test takes a fixed time and little CPU.
-  if matches_pattern soak; then
-    run_soak &
-    lanes+=($!)
-  fi
-  if matches_pattern patches; then run_gate_patches; fi
-  wait_for_lanes || record_error "the soak test was interrupted"
-fi
-
-if [[ -z $pattern ]]; then print_slowest_classes; fi
-finish
+source eng/test/run-at-once.sh
+run_at_once

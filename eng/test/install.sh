@@ -156,7 +156,7 @@ install_debian_programs() {
 install_test_tools() {
   if command -v apt-get >/dev/null; then install_debian_programs; fi
   if ! command -v micromamba >/dev/null; then
-    echo "micromamba is not installed; the tests against llama.cpp, whisper.cpp, ntfy and Traefik need it or those programs on PATH."
+    echo "micromamba is not installed; the tests against llama.cpp, whisper.cpp, ntfy and Traefik, and actionlint, need it or those programs on PATH."
     return 0
   fi
   install_conda_program llama.cpp llama-server '9222=cpu_*' || echo "Cannot install llama.cpp; its test will be skipped."
@@ -165,4 +165,11 @@ install_test_tools() {
   install_conda_program docker-compose docker-compose 5.5.1 || echo "Cannot install Docker Compose; its test will be skipped."
   install_conda_program ntfy ntfy 2.21.0 || echo "Cannot install ntfy; its test will be skipped."
   install_conda_program traefik traefik 3.7.1 || echo "Cannot install Traefik; its test will be skipped."
+  install_conda_program actionlint actionlint 1.7.12 || echo "Cannot install actionlint; the workflows will not be checked."
+}
+
+install_programs() {
+  # Tests skip what is not installed, and a later run must not count that as a pass.
+  step "Debian packages" install_debian_packages || use_temporary_records
+  if includes_full_level; then step "third-party tools" install_test_tools || true; fi
 }

@@ -5,7 +5,21 @@
 
 # The process ids of the lanes that run in the background.
 lanes=()
-touch "$results/counts" "$results/errors"
+
+create_results_folder() {
+  mkdir -p "$results"
+  touch "$results/counts" "$results/errors"
+}
+
+# start_lane COMMAND...
+start_lane() {
+  (
+    # A test program may exit with 0 on Ctrl-C, which the lane must not record as a result.
+    trap 'exit 130' INT
+    "$@"
+  ) &
+  lanes+=($!)
+}
 
 # Fails if any lane failed.
 wait_for_lanes() {
@@ -17,24 +31,37 @@ wait_for_lanes() {
   return "$status"
 }
 
+# The parent first, so that it does not continue with its next command.
 stop_process_tree() {
-  local child
-  for child in $(pgrep -P "$1"); do
+  local children child
+  children=$(pgrep -P "$1") || true
+  kill "$1" 2>/dev/null || true
+  for child in $children; do
     stop_process_tree "$child"
   done
-  kill "$1" 2>/dev/null || true
 }
 
 stop_lanes() {
   local lane
-  for lane in "${lanes[@]}"; do
+  for lane in $(jobs -p); do
     stop_process_tree "$lane"
   done
+}
+
+# record_counts PASSED FAILED SKIPPED
+record_counts() {
+  echo "$1 $2 $3 ${part:-}" >>"$results/counts"
+}
+
+# sum_counts PART: prints PASSED FAILED SKIPPED. An empty name stands for all parts.
+sum_counts() {
+  awk -v part="$1" 'part == "" || $4 == part { p += $1; f += $2; s += $3 } END { print p + 0, f + 0, s + 0 }' "$results/counts"
 }
 
 # A problem that is not a failed test. Each one counts as a failure.
 record_error() {
   echo "$1" >>"$results/errors"
+  record_counts 0 1 0
 }
 
 # print_result NAME STARTED_AT TEXT
@@ -60,40 +87,54 @@ step() {
 record_suite() {
   local name=$1 started=$2 code=$3 passed=$4 failed=$5 skipped=$6
   print_result "$name" "$started" "passed: $passed, failed: $failed, skipped: $skipped"
-  echo "$passed $failed $skipped" >>"$results/counts"
+  record_counts "$passed" "$failed" "$skipped"
   if ((code == 124 || code == 137)); then
     record_error "$name timed out"
   elif ((failed == 0 && code != 0)); then
     record_error "$name exited with code $code"
   elif ((passed + failed == 0)) && [[ -z $pattern && $level != quick ]]; then
-    record_error "$name ran no tests"
+    # Above the default level, a part may consist of tests whose programs are not installed.
+    if ((skipped == 0)) || [[ $level == default ]]; then record_error "$name ran no tests"; fi
   fi
 }
 
+# print_slowest_classes FOLDER...
 print_slowest_classes() {
-  node eng/test/slowest-classes.mjs "$results" || record_error "cannot read the .trx files in $results"
+  node eng/test/slowest-classes.mjs "$@" || record_error "cannot read the .trx files in $*"
+}
+
+# print_failures FOLDER...: repeats them, because CI systems often keep only the end of a long log.
+print_failures() {
+  local folder
+  echo
+  for folder in "$@"; do
+    grep -hs -A 8 '\[FAIL\]$' "$folder"/*.log | cut -c 1-400 | head -60 || true
+    sed 's/^/error: /' "$folder/errors"
+  done
+}
+
+# print_last_line PASSED FAILED SKIPPED
+print_last_line() {
+  if (($3)); then
+    echo "$1 passed, $2 failed, $3 skipped"
+  else
+    echo "$1 passed, $2 failed"
+  fi
 }
 
 finish() {
   local passed failed skipped
-  read -r passed failed skipped < <(awk '{ p += $1; f += $2; s += $3 } END { print p + 0, f + 0, s + 0 }' "$results/counts")
+  read -r passed failed skipped < <(sum_counts '')
   local searched=test
   # A quick run selects its tests by skipping the others.
   if [[ $level == quick ]]; then skipped=0 searched="quick test"; fi
-  if ((passed + failed + skipped == 0)) && [[ -n $pattern && ! -s $results/errors ]]; then
+  if ((passed + failed + skipped == 0)) && [[ -n $pattern ]]; then
     record_error "no $searched matches '$pattern'"
+    failed=1
   fi
 
-  echo
-  # Repeated here because CI systems often keep only the end of a long log.
-  grep -hs -A 8 '\[FAIL\]$' "$results"/*.log | cut -c 1-400 | head -60 || true
-  sed 's/^/error: /' "$results/errors"
-  failed=$((failed + $(wc -l <"$results/errors")))
-  if ((skipped)); then
-    echo "$passed passed, $failed failed, $skipped skipped"
-  else
-    echo "$passed passed, $failed failed"
-  fi
+  print_failures "$results"
+  print_last_line "$passed" "$failed" "$skipped"
   if ((failed == 0 && passed > 0)); then exit 0; fi
   exit 1
 }

@@ -1,5 +1,5 @@
-// Usage: node slowest-classes.mjs FOLDER
-// Prints the .NET test classes that took longest, from the .trx files in the folder.
+// Usage: node slowest-classes.mjs FOLDER...
+// Prints the .NET test classes that took longest, from the .trx files in the folders.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
@@ -14,10 +14,10 @@ function* readElements(xml, name) {
 
 const toSeconds = (duration) => duration.split(':').reduce((total, part) => total * 60 + Number(part), 0)
 
-const folder = process.argv[2]
+const files = process.argv.slice(2).flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))
 const classes = new Map()
-for (const file of readdirSync(folder).filter((name) => name.endsWith('.trx'))) {
-  const xml = readFileSync(join(folder, file), 'utf8')
+for (const file of files.filter((name) => name.endsWith('.trx'))) {
+  const xml = readFileSync(file, 'utf8')
   // Each UnitTest element contains one TestMethod element.
   const methods = [...readElements(xml, 'TestMethod')]
   const classByTestId = new Map([...readElements(xml, 'UnitTest')].map((test, i) => [test.id, methods[i].className]))

@@ -30,15 +30,44 @@ read_counts() {
   ' "$@" 2>/dev/null || echo "0 0 0"
 }
 
+run_lint() {
+  step lint eng/lint.sh || true
+}
+
+# The lint step does this too, but may have passed before actionlint was installed.
+run_workflow_lint() {
+  local started=$SECONDS code=0
+  run_logged workflows eng/lint-workflows.sh || code=$?
+  if ((code != 0)); then tail -60 "$results/workflows.log"; fi
+  if ((code == 77)); then
+    record_counts 0 0 1
+  else
+    record_suite workflows "$started" "$code" "$((code == 0))" "$((code != 0))" 0
+  fi
+}
+
+# The test projects other than Server.Tests.
+list_other_dotnet_projects() {
+  basename --suffix=.csproj tests/*/*.csproj | grep -vx Server.Tests || true
+}
+
+# run_dotnet_tests PROJECT: its tests up to this run's level that match the pattern.
 run_dotnet_tests() {
-  local name=$1 log="$results/$1.log" started=$SECONDS code=0 filters=() total errors failed skipped not_run
+  local filters=()
   if ! includes_full_level; then filters+=(-trait- Level=Full); fi
   if [[ $level != long ]]; then filters+=(-trait- Level=Long); fi
   if [[ -n $pattern ]]; then filters+=(-method "*${pattern// /_}*"); fi
+  run_dotnet_program "$1" "$1" "${filters[@]}"
+}
+
+# run_dotnet_program PROJECT NAME FILTER...
+run_dotnet_program() {
+  local project=$1 name=$2 log="$results/$2.log" started=$SECONDS code=0 total errors failed skipped not_run
+  shift 2
 
   # More tests than cores run at once, because integration tests spend much of their time waiting.
-  run_logged "$name" "artifacts/bin/$name/debug/Jarvis.$name" -noColor -noLogo -maxThreads "$((4 * $(nproc)))" \
-    -longRunning 120 -result-trx "$results/$name.trx" "${filters[@]}" || code=$?
+  run_logged "$name" "artifacts/bin/$project/debug/Jarvis.$project" -noColor -noLogo -maxThreads "$((4 * $(nproc)))" \
+    -longRunning 120 -result-trx "$results/$name.trx" "$@" || code=$?
 
   read -r total errors failed skipped not_run < <(
     sed -n 's/^ *Jarvis\.[^ ]* *Total: \([0-9]*\), Errors: \([0-9]*\), Failed: \([0-9]*\), Skipped: \([0-9]*\), Not Run: \([0-9]*\).*/\1 \2 \3 \4 \5/p' "$log"
@@ -73,22 +102,22 @@ run_contract_suite() {
   if [[ -n ${CONTRACT_CLUSTER:-} ]]; then grep -E '^(Proxmox VE | +↓ )' "$results/contract.log" || true; fi
 }
 
-# run_playwright PROJECT...: projects of web/playwright.config.ts, which share the workers
+# run_playwright ARGUMENT...: the projects of one call share the workers.
 run_playwright() {
-  local started=$SECONDS code=0 filters=("${@/#/--project=}") passed failed skipped
+  local started=$SECONDS code=0 filters=("$@") passed failed skipped
   if [[ -n $pattern ]]; then filters+=(--grep "${pattern//./\\.}" --pass-with-no-tests); fi
   (cd web && PLAYWRIGHT_JSON_OUTPUT_NAME="$results/browser.json" run_logged browser npx --no-install playwright test \
-    --reporter=list,json --output=test-results/browser "${filters[@]}") || code=$?
+    --reporter=list,json --output="test-results/${part:-browser}" "${filters[@]}") || code=$?
   if ((code != 0)); then tail -120 "$results/browser.log"; fi
   read -r passed failed skipped < <(read_counts "$results/browser.json" stats.expected stats.unexpected+stats.flaky stats.skipped)
   record_suite browser "$started" "$code" "$passed" "$failed" "$skipped"
 }
 
-# Removes one check from the safety gate at a time, and expects the gate's tests to fail.
+# run_gate_patches [OPTION...]: removes one check from the safety gate at a time, and expects the gate's tests to fail.
 run_gate_patches() {
   local started=$SECONDS code=0 caught missed
   # At a low priority, because the soak test runs at the same time on an accelerated clock.
-  run_logged patches nice tests/patches.sh || code=$?
+  run_logged patches nice tests/patches.sh "$@" || code=$?
   if ((code != 0)); then grep -v '^caught ' "$results/patches.log" | tail -60; fi
   read -r caught missed < <(
     sed -n 's/^\([0-9]*\) caught, \([0-9]*\) not caught$/\1 \2/p' "$results/patches.log"
