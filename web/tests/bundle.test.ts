@@ -6,6 +6,8 @@ import { beforeAll, expect, it, vi } from 'vitest'
 
 /** The `page-gzip` bound in bench/bounds.tsv. */
 const MAX_FIRST_LOAD_BYTES = 300_000
+/** Vite's default `chunkSizeWarningLimit`. */
+const MAX_CHUNK_BYTES = 500_000
 const files = new Map<string, Rollup.OutputChunk | Rollup.OutputAsset>()
 const warnings: string[] = []
 
@@ -53,6 +55,12 @@ function firstLoad(): Set<string> {
 
 it('builds without warnings', () => {
   expect(warnings).toEqual([])
+})
+
+// Vite reports this only in a build that writes its files.
+it('has no chunk that is large enough for a warning', () => {
+  const scripts = [...files.keys()].filter((name) => name.endsWith('.js'))
+  expect(scripts.filter((name) => Buffer.byteLength(content(name)) > MAX_CHUNK_BYTES)).toEqual([])
 })
 
 it('keeps the first load within its limit, without fonts', () => {
