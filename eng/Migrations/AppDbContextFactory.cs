@@ -3,8 +3,9 @@ using Microsoft.EntityFrameworkCore.Design;
 
 namespace Jarvis.Migrations;
 
-/// <summary>Creates the context for <c>dotnet ef</c>, which needs only the model.</summary>
+/// <summary>Creates the context for <c>dotnet ef</c>.</summary>
 public sealed class AppDbContextFactory : IDesignTimeDbContextFactory<AppDbContext>
 {
-    public AppDbContext CreateDbContext(string[] args) => AppDbContext.CreateInMemory();
+    public AppDbContext CreateDbContext(string[] args) =>
+        AppDbContext.CreateInMemory(typeof(AppDbContextFactory).Assembly);
 }

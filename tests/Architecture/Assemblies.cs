@@ -13,13 +13,12 @@ internal static class Assemblies
 
     public static IEnumerable<Assembly> All => [Proxmox, Safety, Simulator, Server];
 
-    /// <summary>All types except compiler-generated types, source-generated types and migrations.</summary>
+    /// <summary>All types except compiler-generated and source-generated types.</summary>
     public static IEnumerable<Type> Types =>
         from assembly in All
         from type in assembly.GetTypes()
         let typeNamespace = type.Namespace ?? ""
         where typeNamespace.StartsWith("Jarvis.", StringComparison.Ordinal)
-        where !typeNamespace.EndsWith(".Migrations", StringComparison.Ordinal)
         where !type.Name.Contains('<', StringComparison.Ordinal) && !IsGenerated(type)
         select type;
 

@@ -7,7 +7,7 @@ internal static class DependencyRules
     public static readonly string[][] Layers =
     [
         ["Platform"],
-        ["Demo", "Events", "Migrations", "Search", "WebAccess"],
+        ["Demo", "Events", "Search", "WebAccess"],
         ["Auth"],
         ["Clusters"],
         ["Notifications"],
@@ -108,7 +108,6 @@ internal static class DependencyRules
     /// <summary>The other namespaces and types that may use EF Core.</summary>
     public static readonly string[] EntityFrameworkUsers =
     [
-        "Migrations",
         "Platform.Persistence",
         "Assistant.Spending.SpendLedger",
         "Auth.Accounts.PasswordReset",

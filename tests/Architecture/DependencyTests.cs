@@ -24,7 +24,7 @@ public sealed partial class DependencyTests
                 .Select(parts => parts[2])
                 .Distinct()
                 .Order(),
-            Layers.SelectMany(layer => layer).Except(["Migrations"]).Order()
+            Layers.SelectMany(layer => layer).Order()
         );
 
     [Fact]

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using System.Reflection;
 using System.Runtime.ExceptionServices;
 using System.Text.Json;
 using Microsoft.Data.Sqlite;
@@ -24,10 +25,12 @@ public sealed class AppDbContext : DbContext
     );
 
     /// <summary>Creates a context on a connection that the caller disposes, unless the context owns it.</summary>
-    internal AppDbContext(SqliteConnection connection, bool ownsConnection = false)
+    internal AppDbContext(SqliteConnection connection, bool ownsConnection = false, Assembly? migrations = null)
         : base(
             new DbContextOptionsBuilder<AppDbContext>()
-                .UseSqlite(connection, ownsConnection)
+                .UseSqlite(connection, ownsConnection, sqlite =>
+                    sqlite.MigrationsAssembly(migrations ?? typeof(AppDbContext).Assembly)
+                )
                 .UseQueryTrackingBehavior(QueryTrackingBehavior.NoTracking)
                 .Options
         )
@@ -37,7 +40,9 @@ public sealed class AppDbContext : DbContext
     }
 
     /// <summary>Creates a context without a database file, for work on the model and the migrations.</summary>
-    public static AppDbContext CreateInMemory() => new(new("Data Source=:memory:"), ownsConnection: true);
+    /// <param name="migrations">The assembly with the C# migrations. The server itself contains only their SQL.</param>
+    public static AppDbContext CreateInMemory(Assembly? migrations = null) =>
+        new(new("Data Source=:memory:"), ownsConnection: true, migrations);
 
     /// <summary>Builds the model on another thread, once per process, so that the first query waits less.</summary>
     public static void StartWarmUp() => _ = WarmUpTask.Value;

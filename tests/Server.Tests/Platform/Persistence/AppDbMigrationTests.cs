@@ -1,35 +1,16 @@
-using Jarvis.Architecture;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Compatibility.Data;
 using Microsoft.Data.Sqlite;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Metadata;
-using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
+using static Jarvis.Architecture.SqliteStructure;
 
 namespace Jarvis.Server.Tests.Platform.Persistence;
 
 public sealed class AppDbMigrationTests : IDisposable
 {
-    private const string Tables = """
-        (SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT GLOB 'sqlite_*' AND name NOT GLOB '__EF*'
-            AND name NOT GLOB 'memory_words*' AND name <> 'schema_versions') AS t
-        """;
-
-    /// <summary>Lists the columns, collations, indexes and foreign keys of the mapped tables.</summary>
-    private const string Structure = $"""
-        SELECT concat_ws(' ', t.name, c.name, c.type, c."notnull" OR c.pk > 0, c.dflt_value, 'key', c.pk)
-        FROM {Tables}, pragma_table_info(t.name) AS c
-        UNION ALL
-        SELECT concat_ws(' ', t.name, iif(i.origin = 'c', i.name, i.origin), i."unique", i.partial, c.seqno, c.name, c.coll)
-        FROM {Tables}, pragma_index_list(t.name) AS i, pragma_index_xinfo(i.name) AS c WHERE c.key
-        UNION ALL
-        SELECT concat_ws(' ', t.name, k."from", k."table", k."to", k.on_delete)
-        FROM {Tables}, pragma_foreign_key_list(t.name) AS k
-        """;
-
     private readonly TestFolder _folder = new();
     private readonly SqliteConnection _connection = OpenInMemory();
 
@@ -37,17 +18,6 @@ public sealed class AppDbMigrationTests : IDisposable
     {
         _connection.Dispose();
         _folder.Dispose();
-    }
-
-    [Fact]
-    public void The_model_has_no_pending_changes()
-    {
-        using var context = AppDbContext.CreateInMemory();
-
-        Assert.False(
-            context.Database.HasPendingModelChanges(),
-            "Run: dotnet ef migrations add NAME -p src/Server -s eng/Migrations"
-        );
     }
 
     [Fact]
@@ -67,31 +37,6 @@ public sealed class AppDbMigrationTests : IDisposable
                 .Order(StringComparer.Ordinal),
             Query(_connection, "SELECT name FROM sqlite_master WHERE type = 'trigger'")
         );
-    }
-
-    [Fact]
-    public void The_embedded_scripts_are_those_that_EF_Core_generates()
-    {
-        using var context = AppDbContext.CreateInMemory();
-        var ids = context.Database.GetMigrations().ToList();
-
-        foreach (var (previous, id) in ids.Zip(ids.Skip(1)))
-        {
-            Golden.Matches($"../../../../src/Server/Migrations/{id}.sql", GenerateScript(previous, id));
-        }
-
-        Assert.Equal(ids, AppDbMigrator.Migrations.Select(m => m.Id));
-    }
-
-    [Fact]
-    public void The_scripts_of_EF_Core_create_the_same_tables_and_history()
-    {
-        Migrate(_connection);
-        using var fromScripts = OpenInMemory();
-        fromScripts.Run(GenerateScript(null, null));
-
-        Assert.Equal(Query(_connection, Structure), Query(fromScripts, Structure));
-        Assert.Equal(AppDbMigrator.ReadApplied(_connection), AppDbMigrator.ReadApplied(fromScripts));
     }
 
     [Theory]
@@ -170,36 +115,10 @@ public sealed class AppDbMigrationTests : IDisposable
         Assert.Contains(AppDbMigrator.Versions, schema => versions[schema.Owner] > schema.Steps.Count);
     }
 
-    private static string GenerateScript(string? from, string? to)
-    {
-        using var context = AppDbContext.CreateInMemory();
-        return context.GetService<IMigrator>().GenerateScript(from, to, MigrationsSqlGenerationOptions.NoTransactions);
-    }
-
-    private static SqliteConnection OpenInMemory()
-    {
-        var connection = new SqliteConnection("Data Source=:memory:");
-        connection.Open();
-        return connection;
-    }
-
     private static void Migrate(SqliteConnection connection, params string[] laterScripts) =>
         AppDbMigrator.Migrate(
             connection,
             [.. AppDbMigrator.Migrations, .. laterScripts.Select(sql => new AppDbMigration("Later", sql))],
             TimeProvider.System
         );
-
-    private static List<string> Query(SqliteConnection connection, string sql)
-    {
-        using var command = connection.Command(sql);
-        using var reader = command.ExecuteReader();
-        List<string> rows = [];
-        while (reader.Read())
-        {
-            rows.Add(reader.GetString(0));
-        }
-
-        return [.. rows.Order(StringComparer.Ordinal)];
-    }
 }

@@ -7,11 +7,11 @@ using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 
 #nullable disable
 
-namespace Jarvis.Server.Migrations
+namespace Jarvis.Migrations.History
 {
     [DbContext(typeof(AppDbContext))]
-    [Migration("20261230021500_DeletedGuests")]
-    partial class DeletedGuests
+    [Migration("20261229230000_AccountIds")]
+    partial class AccountIds
     {
         /// <inheritdoc />
         protected override void BuildTargetModel(ModelBuilder modelBuilder)
@@ -869,19 +869,9 @@ namespace Jarvis.Server.Migrations
                         .HasColumnType("TEXT")
                         .HasColumnName("owner");
 
-                    b.Property<bool>("OwnerDeleted")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasDefaultValue(false)
-                        .HasColumnName("owner_deleted");
-
                     b.Property<bool>("Paused")
                         .HasColumnType("INTEGER")
                         .HasColumnName("paused");
-
-                    b.Property<string>("PausedReason")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("paused_reason");
 
                     b.Property<string>("Schedule")
                         .IsRequired()
@@ -891,10 +881,6 @@ namespace Jarvis.Server.Migrations
                     b.Property<string>("Scope")
                         .HasColumnType("TEXT")
                         .HasColumnName("scope");
-
-                    b.Property<string>("Selection")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("selection");
 
                     b.Property<string>("Targets")
                         .IsRequired()
@@ -964,97 +950,11 @@ namespace Jarvis.Server.Migrations
                         .HasColumnType("TEXT")
                         .HasColumnName("tool");
 
-                    b.Property<long?>("WaitUntil")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("wait_until");
-
-                    b.Property<string>("Warning")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("warning");
-
                     b.HasKey("Id");
 
                     b.HasIndex("ScheduleId");
 
                     b.ToTable("schedule_runs", (string)null);
-                });
-
-            modelBuilder.Entity("Jarvis.Server.Backups.Deletion.DeletedGuestEntity", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long?>("BackupBytes")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("backup_bytes");
-
-                    b.Property<string>("Cluster")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("cluster");
-
-                    b.Property<long>("DeletedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("deleted_at");
-
-                    b.Property<string>("DeletedBy")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("deleted_by");
-
-                    b.Property<string>("Identity")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("identity");
-
-                    b.Property<bool>("IsPending")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_pending");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<string>("Node")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("node");
-
-                    b.Property<string>("Pool")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("pool");
-
-                    b.Property<long?>("RestoredAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("restored_at");
-
-                    b.Property<int?>("RestoredVmid")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("restored_vmid");
-
-                    b.Property<string>("Tags")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("tags");
-
-                    b.Property<string>("Type")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("type");
-
-                    b.Property<int>("Vmid")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("vmid");
-
-                    b.Property<string>("Volume")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("volume");
-
-                    b.HasKey("Id");
-
-                    b.ToTable("deleted_guests", (string)null);
                 });
 
             modelBuilder.Entity("Jarvis.Server.Backups.Drills.RestoreDrillEntity", b =>

@@ -7,53 +7,17 @@ using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 
 #nullable disable
 
-namespace Jarvis.Server.Migrations
+namespace Jarvis.Migrations.History
 {
     [DbContext(typeof(AppDbContext))]
-    [Migration("20261230052500_DiscoveredApps")]
-    partial class DiscoveredApps
+    [Migration("20261229103145_LastKnownStates")]
+    partial class LastKnownStates
     {
         /// <inheritdoc />
         protected override void BuildTargetModel(ModelBuilder modelBuilder)
         {
 #pragma warning disable 612, 618
             modelBuilder.HasAnnotation("ProductVersion", "10.0.15");
-
-            modelBuilder.Entity("Jarvis.Server.Apps.Storage.AppDiscoveryEntity", b =>
-                {
-                    b.Property<string>("Cluster")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("cluster");
-
-                    b.Property<string>("Json")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("settings");
-
-                    b.HasKey("Cluster");
-
-                    b.ToTable("app_discovery", (string)null);
-                });
-
-            modelBuilder.Entity("Jarvis.Server.Apps.Storage.GuestAppsEntity", b =>
-                {
-                    b.Property<string>("Cluster")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("cluster");
-
-                    b.Property<int>("Vmid")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("vmid");
-
-                    b.Property<string>("Json")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("apps");
-
-                    b.HasKey("Cluster", "Vmid");
-
-                    b.ToTable("guest_apps", (string)null);
-                });
 
             modelBuilder.Entity("Jarvis.Server.Assistant.Conversations.ChatLineEntity", b =>
                 {
@@ -438,12 +402,6 @@ namespace Jarvis.Server.Migrations
                         .HasColumnType("INTEGER")
                         .HasColumnName("created_at");
 
-                    b.Property<byte[]>("Id")
-                        .IsRequired()
-                        .HasColumnType("BLOB")
-                        .HasDefaultValue(new byte[] { 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 })
-                        .HasColumnName("id");
-
                     b.Property<long?>("LastSeenAt")
                         .HasColumnType("INTEGER")
                         .HasColumnName("seen_at");
@@ -484,21 +442,6 @@ namespace Jarvis.Server.Migrations
                     b.HasKey("UserName", "Hash");
 
                     b.ToTable("password_file", (string)null);
-                });
-
-            modelBuilder.Entity("Jarvis.Server.Auth.Accounts.SignInPolicyEntity", b =>
-                {
-                    b.Property<int>("Id")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<bool>("RequireRecentSignIn")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("require_recent_sign_in");
-
-                    b.HasKey("Id");
-
-                    b.ToTable("sign_in_policy", (string)null);
                 });
 
             modelBuilder.Entity("Jarvis.Server.Auth.ApiKeys.ApiKeyEntity", b =>
@@ -905,19 +848,9 @@ namespace Jarvis.Server.Migrations
                         .HasColumnType("TEXT")
                         .HasColumnName("owner");
 
-                    b.Property<bool>("OwnerDeleted")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasDefaultValue(false)
-                        .HasColumnName("owner_deleted");
-
                     b.Property<bool>("Paused")
                         .HasColumnType("INTEGER")
                         .HasColumnName("paused");
-
-                    b.Property<string>("PausedReason")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("paused_reason");
 
                     b.Property<string>("Schedule")
                         .IsRequired()
@@ -927,10 +860,6 @@ namespace Jarvis.Server.Migrations
                     b.Property<string>("Scope")
                         .HasColumnType("TEXT")
                         .HasColumnName("scope");
-
-                    b.Property<string>("Selection")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("selection");
 
                     b.Property<string>("Targets")
                         .IsRequired()
@@ -1000,97 +929,11 @@ namespace Jarvis.Server.Migrations
                         .HasColumnType("TEXT")
                         .HasColumnName("tool");
 
-                    b.Property<long?>("WaitUntil")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("wait_until");
-
-                    b.Property<string>("Warning")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("warning");
-
                     b.HasKey("Id");
 
                     b.HasIndex("ScheduleId");
 
                     b.ToTable("schedule_runs", (string)null);
-                });
-
-            modelBuilder.Entity("Jarvis.Server.Backups.Deletion.DeletedGuestEntity", b =>
-                {
-                    b.Property<string>("Id")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("id");
-
-                    b.Property<long?>("BackupBytes")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("backup_bytes");
-
-                    b.Property<string>("Cluster")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("cluster");
-
-                    b.Property<long>("DeletedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("deleted_at");
-
-                    b.Property<string>("DeletedBy")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("deleted_by");
-
-                    b.Property<string>("Identity")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("identity");
-
-                    b.Property<bool>("IsPending")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("is_pending");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<string>("Node")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("node");
-
-                    b.Property<string>("Pool")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("pool");
-
-                    b.Property<long?>("RestoredAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("restored_at");
-
-                    b.Property<int?>("RestoredVmid")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("restored_vmid");
-
-                    b.Property<string>("Tags")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("tags");
-
-                    b.Property<string>("Type")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("type");
-
-                    b.Property<int>("Vmid")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("vmid");
-
-                    b.Property<string>("Volume")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("volume");
-
-                    b.HasKey("Id");
-
-                    b.ToTable("deleted_guests", (string)null);
                 });
 
             modelBuilder.Entity("Jarvis.Server.Backups.Drills.RestoreDrillEntity", b =>

@@ -2,22 +2,55 @@
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
-using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 
 #nullable disable
 
-namespace Jarvis.Server.Migrations
+namespace Jarvis.Migrations.History
 {
     [DbContext(typeof(AppDbContext))]
-    [Migration("20261229231000_ScheduleQueue")]
-    partial class ScheduleQueue
+    partial class AppDbContextModelSnapshot : ModelSnapshot
     {
-        /// <inheritdoc />
-        protected override void BuildTargetModel(ModelBuilder modelBuilder)
+        protected override void BuildModel(ModelBuilder modelBuilder)
         {
 #pragma warning disable 612, 618
             modelBuilder.HasAnnotation("ProductVersion", "10.0.15");
+
+            modelBuilder.Entity("Jarvis.Server.Apps.Storage.AppDiscoveryEntity", b =>
+                {
+                    b.Property<string>("Cluster")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("cluster");
+
+                    b.Property<string>("Json")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("settings");
+
+                    b.HasKey("Cluster");
+
+                    b.ToTable("app_discovery", (string)null);
+                });
+
+            modelBuilder.Entity("Jarvis.Server.Apps.Storage.GuestAppsEntity", b =>
+                {
+                    b.Property<string>("Cluster")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("cluster");
+
+                    b.Property<int>("Vmid")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("vmid");
+
+                    b.Property<string>("Json")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("apps");
+
+                    b.HasKey("Cluster", "Vmid");
+
+                    b.ToTable("guest_apps", (string)null);
+                });
 
             modelBuilder.Entity("Jarvis.Server.Assistant.Conversations.ChatLineEntity", b =>
                 {
@@ -815,6 +848,43 @@ namespace Jarvis.Server.Migrations
                     b.ToTable("guest_updates", (string)null);
                 });
 
+            modelBuilder.Entity("Jarvis.Server.Automation.Power.PowerSettingsEntity", b =>
+                {
+                    b.Property<string>("Cluster")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("cluster");
+
+                    b.Property<string>("Document")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("document");
+
+                    b.HasKey("Cluster");
+
+                    b.ToTable("power_settings", (string)null);
+                });
+
+            modelBuilder.Entity("Jarvis.Server.Automation.Power.Sequences.PowerSequenceEntity", b =>
+                {
+                    b.Property<byte[]>("Id")
+                        .HasColumnType("BLOB")
+                        .HasColumnName("id");
+
+                    b.Property<string>("Cluster")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("cluster");
+
+                    b.Property<string>("Document")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("document");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("power_sequences", (string)null);
+                });
+
             modelBuilder.Entity("Jarvis.Server.Automation.RollingUpdates.RollingUpdateEntity", b =>
                 {
                     b.Property<byte[]>("Id")
@@ -870,7 +940,6 @@ namespace Jarvis.Server.Migrations
                         .HasColumnName("owner");
 
                     b.Property<bool>("OwnerDeleted")
-                        .ValueGeneratedOnAdd()
                         .HasColumnType("INTEGER")
                         .HasDefaultValue(false)
                         .HasColumnName("owner_deleted");
@@ -977,6 +1046,84 @@ namespace Jarvis.Server.Migrations
                     b.HasIndex("ScheduleId");
 
                     b.ToTable("schedule_runs", (string)null);
+                });
+
+            modelBuilder.Entity("Jarvis.Server.Backups.Deletion.DeletedGuestEntity", b =>
+                {
+                    b.Property<string>("Id")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("id");
+
+                    b.Property<long?>("BackupBytes")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("backup_bytes");
+
+                    b.Property<string>("Cluster")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("cluster");
+
+                    b.Property<long>("DeletedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("deleted_at");
+
+                    b.Property<string>("DeletedBy")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("deleted_by");
+
+                    b.Property<string>("Identity")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("identity");
+
+                    b.Property<bool>("IsPending")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("is_pending");
+
+                    b.Property<string>("Name")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("name");
+
+                    b.Property<string>("Node")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("node");
+
+                    b.Property<string>("Pool")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("pool");
+
+                    b.Property<long?>("RestoredAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("restored_at");
+
+                    b.Property<int?>("RestoredVmid")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("restored_vmid");
+
+                    b.Property<string>("Tags")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("tags");
+
+                    b.Property<string>("Type")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("type");
+
+                    b.Property<int>("Vmid")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("vmid");
+
+                    b.Property<string>("Volume")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("volume");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("deleted_guests", (string)null);
                 });
 
             modelBuilder.Entity("Jarvis.Server.Backups.Drills.RestoreDrillEntity", b =>
@@ -1230,44 +1377,6 @@ namespace Jarvis.Server.Migrations
                     b.HasIndex(new[] { "Cluster", "At" }, "cluster_snapshots_at");
 
                     b.ToTable("cluster_snapshots", (string)null);
-                });
-
-            modelBuilder.Entity("Jarvis.Server.Operations.Snapshots.ManagedSnapshotEntity", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Cluster")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("cluster");
-
-                    b.Property<long>("CreatedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("created_at");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name");
-
-                    b.Property<string>("ScheduleId")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("schedule_id");
-
-                    b.Property<long>("SnapTime")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("snap_time");
-
-                    b.Property<int>("Vmid")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("vmid");
-
-                    b.HasKey("Id");
-
-                    b.ToTable("managed_snapshots", (string)null);
                 });
 
             modelBuilder.Entity("Jarvis.Server.Clusters.Registry.ClusterEntity", b =>
@@ -1626,6 +1735,142 @@ namespace Jarvis.Server.Migrations
                     b.HasIndex("Cluster", "Kind", "Name");
 
                     b.ToTable("config_versions", (string)null);
+                });
+
+            modelBuilder.Entity("Jarvis.Server.Messaging.Buttons.PromptEntity", b =>
+                {
+                    b.Property<string>("Id")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("id");
+
+                    b.Property<string>("ChatId")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("chat_id");
+
+                    b.Property<long>("CreatedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("created_at");
+
+                    b.Property<string>("Kind")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("kind");
+
+                    b.Property<string>("Labels")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("labels");
+
+                    b.Property<string>("MessageId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("message_id");
+
+                    b.Property<string>("PlanDigest")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("plan_digest");
+
+                    b.Property<string>("SubjectId")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("subject_id");
+
+                    b.Property<string>("UserName")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("user_name");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("messenger_prompts", (string)null);
+                });
+
+            modelBuilder.Entity("Jarvis.Server.Messaging.HandledUpdateEntity", b =>
+                {
+                    b.Property<string>("Id")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("id");
+
+                    b.Property<long>("ReceivedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("received_at");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("messenger_updates", (string)null);
+                });
+
+            modelBuilder.Entity("Jarvis.Server.Messaging.Links.MessengerLinkEntity", b =>
+                {
+                    b.Property<string>("UserName")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("user_name");
+
+                    b.Property<string>("ChatId")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("chat_id");
+
+                    b.Property<string>("ChatName")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("chat_name");
+
+                    b.Property<string>("ConversationId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("conversation_id");
+
+                    b.Property<long>("LinkedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("linked_at");
+
+                    b.Property<int>("PendingQuestions")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("pending_questions");
+
+                    b.Property<int>("RelayedLine")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("relayed_line");
+
+                    b.HasKey("UserName");
+
+                    b.HasIndex(new[] { "ChatId" }, "messenger_links_by_chat")
+                        .IsUnique();
+
+                    b.ToTable("messenger_links", (string)null);
+                });
+
+            modelBuilder.Entity("Jarvis.Server.Messaging.MessengerSettingsEntity", b =>
+                {
+                    b.Property<int>("Id")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("id");
+
+                    b.Property<bool>("AllowRedApprovals")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("allow_red_approvals");
+
+                    b.Property<string>("BotKey")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("bot_key");
+
+                    b.Property<string>("BotName")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("bot_name");
+
+                    b.Property<long?>("ChannelId")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("channel_id");
+
+                    b.Property<bool>("Enabled")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("enabled");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("messenger_settings", (string)null);
                 });
 
             modelBuilder.Entity("Jarvis.Server.Monitoring.Alerts.MonitorSettingsEntity", b =>
@@ -2097,6 +2342,44 @@ namespace Jarvis.Server.Migrations
                     b.ToTable("reminders", (string)null);
                 });
 
+            modelBuilder.Entity("Jarvis.Server.Operations.Snapshots.ManagedSnapshotEntity", b =>
+                {
+                    b.Property<long>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("id");
+
+                    b.Property<string>("Cluster")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("cluster");
+
+                    b.Property<long>("CreatedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("created_at");
+
+                    b.Property<string>("Name")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("name");
+
+                    b.Property<string>("ScheduleId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("schedule_id");
+
+                    b.Property<long>("SnapTime")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("snap_time");
+
+                    b.Property<int>("Vmid")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("vmid");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("managed_snapshots", (string)null);
+                });
+
             modelBuilder.Entity("Jarvis.Server.Setup.SetupEntity", b =>
                 {
                     b.Property<int>("Id")
@@ -2118,6 +2401,22 @@ namespace Jarvis.Server.Migrations
                         {
                             t.HasCheckConstraint("setup_single_row", "one = 1");
                         });
+                });
+
+            modelBuilder.Entity("Jarvis.Server.Ups.UpsEntity", b =>
+                {
+                    b.Property<string>("Key")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("key");
+
+                    b.Property<string>("Json")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("settings");
+
+                    b.HasKey("Key");
+
+                    b.ToTable("ups_connections", (string)null);
                 });
 
             modelBuilder.Entity("Jarvis.Server.Assistant.Conversations.ChatLineEntity", b =>

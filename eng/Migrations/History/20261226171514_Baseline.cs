@@ -1,7 +1,7 @@
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore.Migrations;
 
-namespace Jarvis.Server.Migrations;
+namespace Jarvis.Migrations.History;
 
 /// <summary>
 /// Creates the tables in Baseline.sql. The server runs only the steps of that file that a database lacks, which adopts

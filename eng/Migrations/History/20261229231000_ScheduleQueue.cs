@@ -2,7 +2,7 @@
 
 #nullable disable
 
-namespace Jarvis.Server.Migrations
+namespace Jarvis.Migrations.History
 {
     /// <inheritdoc />
     public partial class ScheduleQueue : Migration
