@@ -135,9 +135,10 @@ internal sealed partial class ActionSequence(
         };
 
     // A model lists the steps of a job in order, whatever the user's words were. Only one action on several guests is
-    // a list of independent steps, whose approvals can be requested together.
+    // a list of independent steps, whose approvals can be requested together. A plan for the same guest would be
+    // out of date after the earlier step.
     private bool DependsOn(ActionStep later, ActionStep earlier) =>
-        _isOrdered || later.IsFromModel && !later.RepeatsOnAnotherGuest(earlier);
+        _isOrdered || later.HasSameGuest(earlier) || later.IsFromModel && !later.RepeatsOnAnotherGuest(earlier);
 
     private bool Prevents(ActionStep earlier, ActionStep later)
     {

@@ -48,6 +48,8 @@ internal sealed class ActionStep(FunctionCallContent call, ActionInvoker invoke)
     public bool RepeatsOnAnotherGuest(ActionStep other) =>
         Call.Name == other.Call.Name && GetGuest() != other.GetGuest();
 
+    public bool HasSameGuest(ActionStep other) => GetGuest() is { } guest && guest == other.GetGuest();
+
     public void Skip(string reason = "An earlier step did not succeed.") =>
         Answer = Answer with { Status = ToolStatus.Refused, Verdict = SkippedVerdict, Text = reason };
 

@@ -57,6 +57,7 @@ public sealed class ActionSequenceTests
     [Theory]
     [InlineData("snapshot a and restart it", ToolStatus.Failed, "restart_vm", ToolStatus.Refused)]
     [InlineData("snapshot a and restart it", ToolStatus.Unknown, "restart_vm", ToolStatus.Refused)]
+    [InlineData("snapshot a and restart it", ToolStatus.AwaitingApproval, "restart_vm", ToolStatus.Queued)]
     [InlineData("snapshot a, then restart it", ToolStatus.Refused, "restart_vm", ToolStatus.Refused)]
     [InlineData("snapshot a, then restart it", ToolStatus.AwaitingApproval, "restart_vm", ToolStatus.Queued)]
     [InlineData("snapshot a, then restart it", ToolStatus.Completed, "restart_vm", ToolStatus.Completed)]
@@ -76,7 +77,12 @@ public sealed class ActionSequenceTests
         var sequence = Create(request);
         await AddAsync(sequence, "create_snapshot", first);
 
-        var second = await AddAsync(sequence, secondTool, ToolStatus.Completed);
+        var second = await AddAsync(
+            sequence,
+            secondTool,
+            ToolStatus.Completed,
+            guest: secondTool is "restart_vm" ? 100 : 101
+        );
 
         Assert.Equal(expected, second.Status);
         Assert.Equal(expected is ToolStatus.Completed ? 2 : 1, _waits.Count);
