@@ -210,6 +210,13 @@ internal sealed partial class IncidentReconciler(
             return await remediation.ContinueRunAsync(incident, alert, cancellationToken);
         }
 
+        // A quick fix can clear the alert before the next step. The incident must not end as if nothing had been done.
+        if (remediation.HasUnrecordedFix(incident))
+        {
+            var alert = await GetPrimaryAlertAsync(incident, cancellationToken);
+            return await remediation.StepAsync(incident, alert, cancellationToken);
+        }
+
         var active = alerts.Active;
         var remaining = active.Where(a => incident.Alerts.Contains(a.Id)).ToList();
         // Wait for a running call to finish, so that its result is recorded in the incident.

@@ -121,6 +121,19 @@ internal sealed class RemediationEngine(
         && (runbook.ContinuesRun || runbook.GetStopReason(incident, time.GetUtcNow()) is not null)
         && runbookResolver.CreateContext(incident) is not null;
 
+    /// <summary>Whether a user's approval has started a fix that the incident does not record yet.</summary>
+    public bool HasUnrecordedFix(Incident incident)
+    {
+        try
+        {
+            return incident.Approval is { } id && invoker.FindApproval(id)?.Run is not null;
+        }
+        catch (StoreUnavailableException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Advances an incident for which <see cref="HasUnfinishedRun"/> is true.</summary>
     public Task<Incident?> ContinueRunAsync(Incident incident, Alert alert, CancellationToken cancellationToken)
     {
