@@ -66,8 +66,9 @@ run_dotnet_program() {
   shift 2
 
   # More tests than cores run at once, because integration tests spend much of their time waiting.
+  # No -longRunning: its watcher holds a pool thread, which a stepped clock would wait for.
   run_logged "$name" "artifacts/bin/$project/debug/Jarvis.$project" -noColor -noLogo -maxThreads "$((4 * $(nproc)))" \
-    -longRunning 120 -result-trx "$results/$name.trx" "$@" || code=$?
+    -result-trx "$results/$name.trx" "$@" || code=$?
 
   read -r total errors failed skipped not_run < <(
     sed -n 's/^ *Jarvis\.[^ ]* *Total: \([0-9]*\), Errors: \([0-9]*\), Failed: \([0-9]*\), Skipped: \([0-9]*\), Not Run: \([0-9]*\).*/\1 \2 \3 \4 \5/p' "$log"

@@ -29,20 +29,27 @@ public sealed class PbsClient : IDisposable
     private static readonly TimeSpan SnapshotTimeout = TimeSpan.FromMinutes(2);
     private readonly Endpoint endpoint;
     private readonly string token;
+    private readonly TimeProvider timeoutClock;
 
     /// <param name="address">The server, as <c>https://HOST:8007</c>.</param>
     /// <param name="fingerprint">The certificate to trust. Null validates the certificate against public CAs.</param>
     /// <param name="token">The API token, as <c>USER@REALM!NAME:SECRET</c>.</param>
     public PbsClient(Uri address, string? fingerprint, string token)
+        : this(address, fingerprint, token, ProxmoxTransport.Default) { }
+
+    /// <inheritdoc cref="PbsClient(Uri, string?, string)"/>
+    public PbsClient(Uri address, string? fingerprint, string token, ProxmoxTransport transport)
     {
         var options = new ProxmoxOptions
         {
             Endpoints = [address],
             Fingerprints = fingerprint is null ? [] : [fingerprint],
             Credential = new ProxmoxCredential.Token(static () => ""),
+            Transport = transport,
         };
         endpoint = new(address, new CertificateTrust(options), options);
         this.token = token;
+        timeoutClock = transport.TimeoutClock;
     }
 
     public Task<PbsVersionRow> GetVersionAsync(CancellationToken cancellationToken) =>
@@ -157,8 +164,7 @@ public sealed class PbsClient : IDisposable
         where T : class
     {
         var isWrite = method != HttpMethod.Get;
-        using var timeoutSource = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeoutSource.CancelAfter(timeout);
+        using var timeoutSource = new TimeoutSource(timeout, timeoutClock, cancellationToken);
         using var request = new HttpRequestMessage(method, new Uri(endpoint.Address, $"/api2/json{path}"));
         request.Headers.TryAddWithoutValidation("Authorization", $"PBSAPIToken={token}");
         try

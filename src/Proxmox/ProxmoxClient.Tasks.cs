@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Jarvis.Proxmox.Wire;
@@ -123,8 +122,8 @@ public sealed partial class ProxmoxClient
             }
             catch (ProxmoxException failure) when (failure.IsTransient)
             {
-                unreachableSince ??= Stopwatch.GetTimestamp();
-                if (Stopwatch.GetElapsedTime(unreachableSince.Value) > options.TaskPatience)
+                unreachableSince ??= TimeoutClock.GetTimestamp();
+                if (TimeoutClock.GetElapsedTime(unreachableSince.Value) > options.TaskPatience)
                 {
                     return CreateTaskResult(
                         upid,

@@ -33,7 +33,7 @@ public sealed partial class ProxmoxClient
         foreach (var endpoint in await GetUploadEndpointsAsync(node, cancellationToken))
         {
             using var timeout = new TimeoutSource(UploadIdleTimeout, TimeoutClock, cancellationToken, disposed.Token);
-            using var body = new UploadContent(request, TimeoutClock, () => timeout.CancelAfter(UploadIdleTimeout));
+            using var body = new UploadContent(request, TimeoutClock, () => timeout.Restart());
             var context = new RequestContext(HttpMethod.Post, path, endpoint, session.Redact);
             try
             {

@@ -18,8 +18,7 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     )
     {
-        using var timeoutSource = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeoutSource.CancelAfter(timeout);
+        using var timeoutSource = new TimeoutSource(timeout, TimeProvider.System, cancellationToken);
         using var connection = ConnectAnonymously(endpoint, fingerprint, timeout);
         try
         {

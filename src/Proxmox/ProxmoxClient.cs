@@ -39,10 +39,8 @@ public sealed partial class ProxmoxClient : IDisposable
     /// <summary>The fingerprints of the nodes' certificates, as reported by Proxmox.</summary>
     public IReadOnlyCollection<string> LearnedFingerprints => trust.Learned;
 
-    /// <summary>
-    /// The clock for request timeouts. Uses real time, because the network does not follow an accelerated demo clock.
-    /// </summary>
-    internal TimeProvider TimeoutClock { get; init; } = TimeProvider.System;
+    /// <summary>The clock of the request timeouts; see <see cref="ProxmoxTransport.TimeoutClock"/>.</summary>
+    public TimeProvider TimeoutClock => options.Transport.TimeoutClock;
 
     public void Dispose()
     {

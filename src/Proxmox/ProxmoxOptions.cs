@@ -62,9 +62,11 @@ public sealed record ProxmoxOptions
     public TimeSpan TasksAge { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// How long a task's node may be unreachable before the task's outcome counts as unknown, on the system clock.
+    /// How long a task's node may be unreachable before the task's outcome counts as unknown, on the timeout clock.
     /// </summary>
     public TimeSpan TaskPatience { get; init; } = TimeSpan.FromMinutes(1);
+
+    public ProxmoxTransport Transport { get; init; } = ProxmoxTransport.Default;
 
     /// <summary>Called for every completed request, on the thread that completed it.</summary>
     public Action<FinishedCall>? CallFinished { get; init; }

@@ -81,7 +81,9 @@ public sealed class SimulatorHost : IAsyncDisposable
             }
 
             host.Nut = options.NutPort is { } nutPort ? new(host.Cluster, nutPort) : null;
-            host.wakeListener = options.WakePort is { } wakePort ? new(host.Cluster, wakePort) : null;
+            host.wakeListener = options.WakePort is { } wakePort
+                ? new(host.Cluster, wakePort, options.TransportClock)
+                : null;
             return host;
         }
         catch

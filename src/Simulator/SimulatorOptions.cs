@@ -74,7 +74,9 @@ public sealed record SimulatorOptions
     /// <summary>UDP port for Wake-on-LAN packets on 127.0.0.1; null: none, 0: chosen by the system.</summary>
     public int? WakePort { get; init; }
 
-    /// <summary>Times delayed responses. These follow real time, however fast the cluster's own clock runs.</summary>
+    /// <summary>
+    /// Times delayed responses and the checks of the listeners. Real time, however fast the cluster's own clock runs.
+    /// </summary>
     public TimeProvider TransportClock { get; init; } = TimeProvider.System;
 
     /// <summary>The real time after which an idle connection is closed. The default is that of pveproxy.</summary>

@@ -21,7 +21,15 @@ internal static class Clients
         TimeProvider clock,
         TimeSpan timeout,
         params ScriptedServer[] servers
-    ) => new(Options(servers) with { Timeout = timeout }, clock) { TimeoutClock = clock };
+    ) =>
+        new(
+            Options(servers) with
+            {
+                Timeout = timeout,
+                Transport = new() { TimeoutClock = clock },
+            },
+            clock
+        );
 
     public static async Task<ProxmoxException> GetFailureAsync(
         ScriptedServer server,

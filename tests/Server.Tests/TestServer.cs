@@ -3,8 +3,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Builder;
@@ -34,9 +32,6 @@ internal sealed class TestServer : IAsyncDisposable
         (_app, Time, _folder, Log, ConsoleOutput) = (app, time, folder, log, consoleOutput);
         Address = new(app.Urls.Single());
         Http = NewClient();
-        var clusters = app.Services.GetRequiredService<LiveClusters>();
-        var clients = app.Services.GetRequiredService<ClusterClients>();
-        time.AddBusyCheck(this, () => clusters.All.Any(c => clients.Find(c) is not null && AwaitsFirstPoll(c)));
     }
 
     public TestClock Time { get; }
@@ -80,6 +75,11 @@ internal sealed class TestServer : IAsyncDisposable
             $"--Web:Root={folder.File("web")}",
             "--Agent:Claude:KeyVariable=", // Never use the developer's own API key.
             "--Investigation:Automatic=false", // Adds events and Proxmox calls at unpredictable times.
+            // The limits refill in real time, and a test sends simulated minutes of requests in a moment.
+            "--RateLimits:PerUser=100000",
+            "--RateLimits:UserBurst=100000",
+            "--RateLimits:PerAddress=100000",
+            "--RateLimits:AddressBurst=100000",
             "--Logging:Console:LogLevel:Default=None",
             "--Logging:LogLevel:Default=Debug",
         ];
@@ -97,13 +97,14 @@ internal sealed class TestServer : IAsyncDisposable
         if (sharesClockWithDemo)
         {
             // The demo of Demo:Scenario starts before the services are replaced, and would run in real time.
-            appBuilder.Services.AddSingleton<TimeProvider>(time);
+            appBuilder.Services.AddSingleton<TimeProvider>(time).AddSingleton(time.Transport);
         }
 
         var app = await Product.BuildAsync(appBuilder, startupOutput, builder =>
         {
             builder.Logging.AddProvider(log);
             builder.Services.Replace(ServiceDescriptor.Singleton<TimeProvider>(time));
+            builder.Services.Replace(ServiceDescriptor.Singleton(time.Transport));
             builder.Services.Replace(ServiceDescriptor.Singleton(new OperatorConsole(consoleOutput)));
             TestServices.UseCheapHashes(builder);
             TestServices.RemovePolicyCache(builder);
@@ -124,7 +125,7 @@ internal sealed class TestServer : IAsyncDisposable
     }
 
     public HttpClient NewClient() =>
-        new(new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false })
+        new(MemoryNetwork.CreateHandler(new() { UseCookies = false, AllowAutoRedirect = false }))
         {
             BaseAddress = Address,
             Timeout = TestTimeout.Hang,
@@ -201,20 +202,11 @@ internal sealed class TestServer : IAsyncDisposable
             return;
         }
 
-        Time.RemoveBusyCheck(this);
         Http.Dispose();
-        await _app.StopAsync(CancellationToken.None);
+        await Time.RunTimeoutsUntilAsync(_app.StopAsync(CancellationToken.None));
         await _app.DisposeAsync();
         _folder.Dispose();
     }
-
-    /// <summary>
-    /// The first poll includes TLS handshakes, which <see cref="ClockActivity"/> does not see. It succeeds or times out
-    /// in real time.
-    /// </summary>
-    private static bool AwaitsFirstPoll(LiveCluster cluster) =>
-        !cluster.Entry.Paused
-        && cluster.Unfiltered.View.Header is { ObservedAt: null, Error: null, UnreachableSince: null };
 }
 
 /// <summary>The result of a sign-in or token refresh.</summary>

@@ -61,8 +61,8 @@ internal static class TestServices
     }
 
     /// <summary>
-    /// Makes the chat wait for its actions. Tests run the fake clock while real I/O is in progress, so with the
-    /// product's short waits the machine's load would decide whether an action moves to the background.
+    /// Makes the chat wait for its actions, so that an answer has their results. With the product's short waits, most
+    /// actions continue in the background.
     /// </summary>
     public static void WaitForChatActions(WebApplicationBuilder builder)
     {

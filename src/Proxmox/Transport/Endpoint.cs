@@ -76,8 +76,9 @@ internal sealed class Endpoint : IDisposable
         Terminals.Dispose();
     }
 
-    private SocketsHttpHandler CreateHandler(ProxmoxOptions options, TimeSpan lifetime, int maxConnections) =>
-        new()
+    private SocketsHttpHandler CreateHandler(ProxmoxOptions options, TimeSpan lifetime, int maxConnections)
+    {
+        var handler = new SocketsHttpHandler
         {
             AutomaticDecompression = DecompressionMethods.GZip | DecompressionMethods.Deflate,
             AllowAutoRedirect = false,
@@ -104,4 +105,7 @@ internal sealed class Endpoint : IDisposable
                 },
             },
         };
+        options.Transport.ConfigureHandler?.Invoke(handler);
+        return handler;
+    }
 }

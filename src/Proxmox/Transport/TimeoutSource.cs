@@ -16,6 +16,9 @@ internal sealed class TimeoutSource : CancellationTokenSource
 
     public TimeSpan Duration { get; }
 
+    /// <summary>Starts the timeout again from now.</summary>
+    public void Restart() => CancelAfter(Duration);
+
     protected override void Dispose(bool disposing)
     {
         if (disposing)

@@ -4,6 +4,7 @@ using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Cameras;
@@ -18,6 +19,7 @@ internal sealed partial class CameraSettingsService(
     NvrConnectionProvider connections,
     DataFolder folder,
     EventLog events,
+    OutboundTransport transport,
     ILogger<CameraSettingsService> log
 ) : IDisposable
 {
@@ -282,18 +284,17 @@ internal sealed partial class CameraSettingsService(
     private static bool HasSameOrigin(Uri? previous, Uri current) =>
         previous?.GetLeftPart(UriPartial.Authority) == current.GetLeftPart(UriPartial.Authority);
 
-    private static async Task<string?> TestConnectionAsync(
+    private async Task<string?> TestConnectionAsync(
         NvrSettings settings,
         string? password,
         string? brokerPassword,
         CancellationToken cancellationToken
     )
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(TestTimeout);
+        using var timeout = transport.StartTimeout(TestTimeout, cancellationToken);
         try
         {
-            using var client = new FrigateClient(settings, password);
+            using var client = new FrigateClient(settings, password, transport);
             await client.GetConfigurationAsync(timeout.Token);
             if (settings.Broker is null)
             {

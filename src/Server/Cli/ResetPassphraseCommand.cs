@@ -34,7 +34,7 @@ internal static class ResetPassphraseCommand
                 return 0;
             }
 
-            using var timeout = new CancellationTokenSource(ResetTimeout);
+            using var timeout = new CancellationTokenSource(ResetTimeout, TimeProvider.System);
             using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
             while (File.Exists(file) && !timeout.IsCancellationRequested)
             {

@@ -1,6 +1,7 @@
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Watchers;
@@ -108,7 +109,7 @@ internal static class WatchCommands
         var authority = fingerprint is null
             ? null
             : await MainInstanceClient.FetchAuthorityAsync(address, fingerprint, PairingTimeout, cancellationToken);
-        using var client = new MainInstanceClient(address, authority, PairingTimeout);
+        using var client = new MainInstanceClient(address, authority, PairingTimeout, OutboundTransport.Default);
         var response = await client.PairAsync(code, cancellationToken);
         return new(response.Name, address, authority, response.Credential, response.Tokens);
     }

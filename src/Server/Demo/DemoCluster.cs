@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Demo;
 
@@ -15,17 +16,20 @@ internal static partial class DemoCluster
         var demo = builder.Configuration.GetSection("Demo").Get<DemoOptions>() ?? new();
         if (demo.Scenario.Length == 0)
         {
-            builder.Services.AddSingleton<DemoSimulator>();
+            builder.Services.AddSingleton(services => new DemoSimulator(services.GetRequiredService<TimeProvider>())
+            {
+                TransportClock = services.GetRequiredService<OutboundTransport>().TimeoutClock,
+            });
             return null;
         }
 
         var dataFolder = Path.GetFullPath(builder.Configuration["Data:Folder"] ?? "data");
         try
         {
-            var clock =
-                builder.Services.LastOrDefault(s => s.ServiceType == typeof(TimeProvider))?.ImplementationInstance
-                as TimeProvider;
-            var simulator = new DemoSimulator(clock ?? TimeProvider.System);
+            var simulator = new DemoSimulator(builder.FindInstance<TimeProvider>() ?? TimeProvider.System)
+            {
+                TransportClock = (builder.FindInstance<OutboundTransport>() ?? OutboundTransport.Default).TimeoutClock,
+            };
             var address = await simulator.StartAsync(demo, dataFolder, CancellationToken.None);
             builder.Configuration.AddInMemoryCollection(
                 CreateClusterSettings(builder.Configuration, address, demo.Scenario)
@@ -40,6 +44,9 @@ internal static partial class DemoCluster
             return $"Demo:Scenario requires a writable data folder (Data:Folder is {dataFolder}): {e.Message}";
         }
     }
+
+    private static T? FindInstance<T>(this WebApplicationBuilder builder)
+        where T : class => builder.Services.LastOrDefault(s => s.ServiceType == typeof(T))?.ImplementationInstance as T;
 
     private static IEnumerable<KeyValuePair<string, string?>> CreateClusterSettings(
         ConfigurationManager configuration,

@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
+using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Demo;
@@ -217,8 +218,7 @@ internal sealed partial class DemoShell(
         ) ?? throw new IOException("/bin/sh did not start.");
         try
         {
-            using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-            timeout.CancelAfter(ProcessTimeout);
+            using var timeout = new TimeoutSource(ProcessTimeout, TimeProvider.System, cancellationToken);
             for (var line = ""; !line.StartsWith("Server listening", StringComparison.Ordinal); )
             {
                 line = await server.StandardError.ReadLineAsync(timeout.Token)
@@ -321,8 +321,7 @@ internal sealed partial class DemoShell(
                 RedirectStandardError = true,
             }
         ) ?? throw new IOException($"{program} did not start.");
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(ProcessTimeout);
+        using var timeout = new TimeoutSource(ProcessTimeout, TimeProvider.System, cancellationToken);
         process.StandardInput.Close();
         try
         {

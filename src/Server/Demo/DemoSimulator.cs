@@ -34,6 +34,9 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     private IAsyncDisposable? _homeAssistant;
     private DemoBackupServer? _backupServer;
 
+    /// <summary>See <see cref="SimulatorOptions.TransportClock"/>.</summary>
+    public TimeProvider TransportClock { get; init; } = TimeProvider.System;
+
     /// <summary>Raised after the demo starts or stops.</summary>
     public event Action? Changed;
 
@@ -144,6 +147,7 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
                 Listen = new(IPAddress.Loopback, 0),
                 DataFolder = folder,
                 WakePort = 0,
+                TransportClock = TransportClock,
             },
             clock,
             cancellationToken

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Home.HomeAssistant;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Home;
 
@@ -13,7 +14,8 @@ namespace Jarvis.Server.Home;
 internal sealed class HomeDeviceController(
     HomeAssistantStateWorker stateWorker,
     HomeSettingsStore store,
-    HomeAssistantClient client
+    HomeAssistantClient client,
+    OutboundTransport transport
 )
 {
     /// <summary>How long a device may take to reach the requested state.</summary>
@@ -304,7 +306,14 @@ internal sealed class HomeDeviceController(
         var access = await GetAccessAsync(cancellationToken);
         using var waitCancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var stateChange = stateWorker.WaitAsync(exposed.Id, isDone, ConfirmationTimeout, waitCancellation.Token);
-        var serviceCall = HomeServiceCall.SendAsync(access, exposed.Domain, service, data, cancellationToken);
+        var serviceCall = HomeServiceCall.SendAsync(
+            access,
+            exposed.Domain,
+            service,
+            data,
+            transport,
+            cancellationToken
+        );
         string? uncertainty = null;
         try
         {

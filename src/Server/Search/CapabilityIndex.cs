@@ -1,3 +1,4 @@
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Search.Embeddings;
 using Jarvis.Server.Search.Ranking;
 
@@ -29,7 +30,7 @@ internal sealed class CapabilityIndex : IDisposable
             Task.Factory.StartNew(
                 () => VectorIndex.Create(Capabilities, cache, () => _embeddingStarted.TrySetResult(), disposal),
                 disposal,
-                TaskCreationOptions.LongRunning,
+                TaskCreationOptions.LongRunning | TaskCreationOptions.RunContinuationsAsynchronously,
                 TaskScheduler.Default
             )
         );
@@ -59,6 +60,7 @@ internal sealed class CapabilityIndex : IDisposable
         VectorIndex? vectors = null;
         if (_model.IsAvailable)
         {
+            using var work = ExternalWork.Begin();
             await Task.WhenAny(_vectors.Value, _embeddingStarted.Task).WaitAsync(cancellationToken);
             vectors = _vectors.Value.IsCompleted ? await _vectors.Value : null;
         }

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Voice;
 
@@ -34,6 +35,7 @@ internal static class SpeechProcess
         CancellationToken cancellationToken
     )
     {
+        using var work = ExternalWork.Begin();
         using var process = Start(new(program, arguments) { RedirectStandardOutput = true });
         try
         {

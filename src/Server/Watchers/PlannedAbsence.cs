@@ -1,17 +1,20 @@
+using Jarvis.Server.Platform.Outbound;
+
 namespace Jarvis.Server.Watchers;
 
 /// <summary>
 /// Announces to the watchers that Jarvis is about to stop on purpose. Every orderly shutdown is announced as a restart.
 /// </summary>
-internal sealed class PlannedAbsence(WatcherPresence presence, TimeProvider time) : IHostedLifecycleService
+internal sealed class PlannedAbsence(WatcherPresence presence, TimeProvider time, OutboundTransport transport)
+    : IHostedLifecycleService
 {
     private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(7);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     private volatile Announcement? _announcement;
 
-    /// <summary>How long to wait for the watchers' check-ins, in real time.</summary>
-    public TimeSpan ConfirmationTimeout { get; init; } = 2 * WatchProtocol.CheckInInterval;
+    /// <summary>How long to wait for the watchers' check-ins.</summary>
+    private static readonly TimeSpan ConfirmationTimeout = 2 * WatchProtocol.CheckInInterval;
 
     /// <summary>An announcement expires if Jarvis is still running after its duration.</summary>
     public AnnouncedAbsence? Current =>
@@ -60,15 +63,16 @@ internal sealed class PlannedAbsence(WatcherPresence presence, TimeProvider time
     private async Task<bool> PublishAsync(AnnouncedAbsence absence, CancellationToken cancellationToken)
     {
         _announcement = new(absence, time.GetUtcNow().AddSeconds(absence.Seconds));
-        var startedAt = TimeProvider.System.GetTimestamp();
+        var clock = transport.TimeoutClock;
+        var startedAt = clock.GetTimestamp();
         while (presence.Online.Any(contact => contact.CheckIn.AbsenceId != absence.Id))
         {
-            if (TimeProvider.System.GetElapsedTime(startedAt) >= ConfirmationTimeout)
+            if (clock.GetElapsedTime(startedAt) >= ConfirmationTimeout)
             {
                 return false;
             }
 
-            await Task.Delay(PollInterval, TimeProvider.System, cancellationToken);
+            await Task.Delay(PollInterval, clock, cancellationToken);
         }
 
         return true;

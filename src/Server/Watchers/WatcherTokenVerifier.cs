@@ -4,11 +4,12 @@ using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Watchers;
 
 /// <summary>Checks that a token for a watcher sees the whole cluster and cannot change anything.</summary>
-internal sealed class WatcherTokenVerifier(ClusterClients clients, TimeProvider time)
+internal sealed class WatcherTokenVerifier(ClusterClients clients, TimeProvider time, OutboundTransport transport)
 {
     private const int MaxListedPrivileges = 5;
 
@@ -97,6 +98,7 @@ internal sealed class WatcherTokenVerifier(ClusterClients clients, TimeProvider 
                 CaPem = connection.CaPem,
                 Credential = ProxmoxCredential.FromToken(token),
                 Timeout = TimeSpan.FromSeconds(connection.TimeoutSeconds),
+                Transport = transport.ForProxmox(),
             },
             time
         );

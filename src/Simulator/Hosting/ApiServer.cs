@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Net;
+using System.Net.Security;
 using System.Net.Sockets;
-using System.Security.Cryptography.X509Certificates;
 using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Api;
 using Jarvis.Simulator.Api.Routing;
@@ -12,6 +12,7 @@ using Jarvis.Simulator.Replay;
 using Jarvis.Simulator.Scenarios;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Simulator.Hosting;
@@ -165,7 +166,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
 
     private async Task RunReconcileLoopAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(ReconcileInterval, TimeProvider.System);
+        using var timer = new PeriodicTimer(ReconcileInterval, options.TransportClock);
         try
         {
             while (await timer.WaitForNextTickAsync(cancellationToken))
@@ -227,6 +228,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
         for (var i = 0; i < addresses.Count; i++)
         {
             var node = nodes[i];
+            transport.Certificates[addresses[i]] = certificates.Leaf(node);
             kestrel.Listen(addresses[i], listen => Listen(listen, node));
         }
 
@@ -254,12 +256,17 @@ internal sealed partial class ApiServer : IAsyncDisposable
                 await HttpsRedirector.ServeAsync(connection, next);
             }
         );
-        var chain = new X509Certificate2Collection(certificates.Root);
-        listen.UseHttps(https =>
-        {
-            https.ServerCertificate = certificates.Leaf(node);
-            https.ServerCertificateChain = chain;
-        });
+        // Building the chain is slow, and many nodes never get a connection.
+        var certificate = new Lazy<SslStreamCertificateContext>(() =>
+            SslStreamCertificateContext.Create(certificates.Leaf(node), [certificates.Root], offline: true)
+        );
+        listen.UseHttps(
+            new TlsHandshakeCallbackOptions
+            {
+                OnConnection = _ =>
+                    new(new SslServerAuthenticationOptions { ServerCertificateContext = certificate.Value }),
+            }
+        );
     }
 
     private string GetFirstRespondingNode() => Array.Find(nodes, n => Cluster.Nodes[n].IsResponding) ?? nodes[0];

@@ -47,8 +47,8 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
                 return;
             }
 
-            using var deadline = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted);
-            deadline.CancelAfter(AuthTimeout);
+            using var timeout = new CancellationTokenSource(AuthTimeout, TimeProvider.System);
+            using var deadline = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, timeout.Token);
             var first = await socket.ReceiveAsync(buffer.AsMemory(), deadline.Token);
             var line = Encoding.UTF8.GetString(buffer, 0, first.Count).TrimEnd('\n');
             if (line != $"{reservation.User}:{reservation.Ticket}")

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace Jarvis.Simulator.Hosting;
 
@@ -14,7 +15,8 @@ internal static class HttpsRedirector
     {
         var input = connection.Transport.Input;
         var read = await input.ReadAsync(connection.ConnectionClosed);
-        if (read.Buffer.IsEmpty || read.Buffer.FirstSpan[0] == TlsHandshake)
+        var isAlreadySecure = connection.Features.Get<ITlsConnectionFeature>() is not null;
+        if (isAlreadySecure || read.Buffer.IsEmpty || read.Buffer.FirstSpan[0] == TlsHandshake)
         {
             input.AdvanceTo(read.Buffer.Start);
             await tls(connection);

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Options;
@@ -12,15 +13,20 @@ internal sealed class NodeListenerFactory : IConnectionListenerFactory
 {
     private readonly ConcurrentDictionary<IPEndPoint, NodeListener> listeners = new();
     private readonly ConcurrentDictionary<IPEndPoint, Socket> reserved = new();
-    private readonly SocketTransportFactory sockets;
 
     public NodeListenerFactory(ILoggerFactory loggers)
     {
         var options = new SocketTransportOptions { IOQueueCount = 0 };
         options.CreateBoundListenSocket = endpoint =>
             reserved.TryRemove((IPEndPoint)endpoint, out var socket) ? socket : Bind((IPEndPoint)endpoint);
-        sockets = new SocketTransportFactory(Options.Create(options), loggers);
+        Sockets = new SocketTransportFactory(Options.Create(options), loggers);
     }
+
+    /// <summary>The underlying transport. It can be replaced until the server starts.</summary>
+    public IConnectionListenerFactory Sockets { get; set; }
+
+    /// <summary>The certificate of each address that uses TLS.</summary>
+    public Dictionary<IPEndPoint, X509Certificate2> Certificates { get; } = [];
 
     /// <summary>
     /// Binds the same port on all addresses. For port 0, retries until it finds a port that is free on all of them.
@@ -63,8 +69,8 @@ internal sealed class NodeListenerFactory : IConnectionListenerFactory
     )
     {
         var address = (IPEndPoint)endpoint;
-        var listener = await sockets.BindAsync(address, cancellationToken);
-        return listeners[address] = new NodeListener(sockets, address, listener);
+        var listener = await Sockets.BindAsync(address, cancellationToken);
+        return listeners[address] = new NodeListener(Sockets, address, listener);
     }
 
     public NodeListener this[IPEndPoint address] => listeners[address];

@@ -10,15 +10,17 @@ internal sealed class WakeListener : IAsyncDisposable
     private const int MacLength = 6;
     private const int PacketLength = 17 * MacLength;
 
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+
     private readonly UdpClient socket;
     private readonly CancellationTokenSource stopping = new();
     private readonly Task receiveLoop;
 
-    public WakeListener(VirtualCluster cluster, int port)
+    public WakeListener(VirtualCluster cluster, int port, TimeProvider clock)
     {
         socket = new(new IPEndPoint(IPAddress.Loopback, port));
         Endpoint = (IPEndPoint)socket.Client.LocalEndPoint!;
-        receiveLoop = ReceiveAsync(cluster, stopping.Token);
+        receiveLoop = ReceiveAsync(cluster, clock, stopping.Token);
     }
 
     public IPEndPoint Endpoint { get; }
@@ -31,14 +33,19 @@ internal sealed class WakeListener : IAsyncDisposable
         stopping.Dispose();
     }
 
-    private async Task ReceiveAsync(VirtualCluster cluster, CancellationToken cancellationToken)
+    /// <summary>Polls, so that the clock alone decides when a node wakes.</summary>
+    private async Task ReceiveAsync(VirtualCluster cluster, TimeProvider clock, CancellationToken cancellationToken)
     {
-        while (true)
+        using var timer = new PeriodicTimer(PollInterval, clock);
+        while (await timer.WaitForNextTickAsync(cancellationToken))
         {
-            var packet = (await socket.ReceiveAsync(cancellationToken)).Buffer;
-            if (ReadMac(packet) is { } mac)
+            while (socket.Client.Poll(TimeSpan.Zero, SelectMode.SelectRead))
             {
-                cluster.Read(state => state.NodeLifecycle.Wake(mac));
+                var packet = (await socket.ReceiveAsync(cancellationToken)).Buffer;
+                if (ReadMac(packet) is { } mac)
+                {
+                    cluster.Read(state => state.NodeLifecycle.Wake(mac));
+                }
             }
         }
     }

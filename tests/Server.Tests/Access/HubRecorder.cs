@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Reflection;
 using System.Text.Json;
-using Microsoft.AspNetCore.Http.Connections;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.AspNetCore.SignalR.Client;
 
@@ -24,8 +23,7 @@ internal sealed class HubRecorder(HubConnection connection) : IAsyncDisposable
             {
                 o.Headers["Cookie"] = user.HubCookie;
                 o.Headers["Origin"] = server.Address.GetLeftPart(UriPartial.Authority);
-                o.SkipNegotiation = true;
-                o.Transports = HttpTransportType.WebSockets;
+                MemoryNetwork.Configure(o);
             })
             .Build();
         var recorder = new HubRecorder(connection);

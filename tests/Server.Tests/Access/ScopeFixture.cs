@@ -70,8 +70,6 @@ public sealed class ScopeFixture : IAsyncLifetime
                     ("Agent:OpenAiCompatible:0:ContextTokens", "200000"),
                     ("Agent:OpenAiCompatible:0:KeyFile", _folder.File("key")),
                     ("Auth:AccessMinutes", "60"),
-                    ("RateLimits:UserBurst", "100000"),
-                    ("RateLimits:AddressBurst", "100000"),
                     .. Settings,
                 ],
                 TestServices.RemoveMonitor

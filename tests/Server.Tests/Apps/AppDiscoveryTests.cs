@@ -158,8 +158,7 @@ public sealed class AppDiscoveryTests
         AppList list;
         do
         {
-            await server.Time.WaitUntilIdleAsync();
-            server.Time.Advance(AppDiscoveryWorker.TickInterval);
+            await server.Time.StepAsync(AppDiscoveryWorker.TickInterval);
             list = await server
                 .Services.GetRequiredService<AppReader>()
                 .ListAsync(clusters.All, null, ToolRig.Cancellation);

@@ -25,7 +25,7 @@ public sealed partial class EndpointRolesTests
     [Fact]
     public async Task No_caller_can_access_endpoints_above_its_role()
     {
-        await using var server = await TestServer.StartAsync([("RateLimits:AddressBurst", "5000")]);
+        await using var server = await TestServer.StartAsync();
         await server.AddAccountAsync("viewer", Role.Viewer, "some password");
         await server.AddAccountAsync("operator", Role.Operator, "some password");
         await server.AddAccountAsync("kitchen", Role.Device, "some password");

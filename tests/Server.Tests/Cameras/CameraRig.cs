@@ -11,8 +11,6 @@ namespace Jarvis.Server.Tests.Cameras;
 internal sealed class CameraRig : IAsyncDisposable
 {
     public const string SettingsPath = "/api/cameras/settings";
-    private static readonly TimeSpan WaitTimeout = TestTimeout.Hang;
-    private static readonly TimeSpan PollDelay = TimeSpan.FromMilliseconds(10);
     private string? _bearer;
     private DateTimeOffset _signedInAt;
 
@@ -89,30 +87,10 @@ internal sealed class CameraRig : IAsyncDisposable
     }
 
     /// <summary>Advances the clock by one second per check until the condition holds.</summary>
-    public async Task UntilAsync(Func<Task<bool>> condition)
-    {
-        var startedAt = TimeProvider.System.GetTimestamp();
-        while (!await condition())
-        {
-            Assert.True(
-                TimeProvider.System.GetElapsedTime(startedAt) < WaitTimeout,
-                "Timed out waiting for the condition."
-            );
-            await Server.Time.WaitUntilIdleAsync();
-            Server.Time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Delay(PollDelay, TimeProvider.System, Stop);
-        }
-    }
+    public Task UntilAsync(Func<Task<bool>> condition) => Server.Time.RunUntilAsync(condition, TimeSpan.FromSeconds(1));
 
     /// <summary>Advances the clock in small steps, so that due work runs.</summary>
-    public async Task AdvanceAsync(TimeSpan time)
-    {
-        for (var step = TimeSpan.FromMilliseconds(500); time > TimeSpan.Zero; time -= step)
-        {
-            Server.Time.Advance(step);
-            await Task.Delay(PollDelay, TimeProvider.System, Stop);
-        }
-    }
+    public Task AdvanceAsync(TimeSpan time) => Server.Time.RunForAsync(time, TimeSpan.FromMilliseconds(500));
 
     /// <summary>Returns an access token, signing in again when the test clock has moved on.</summary>
     public async Task<string> BearerAsync()

@@ -266,8 +266,7 @@ public sealed class CameraToolsTests
         Assert.True(status is HttpStatusCode.NoContent, $"{answer}");
         while ((await rig.Cluster.RequestAsync("/api/cameras")).GetProperty("cameras").GetArrayLength() == 0)
         {
-            rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ToolRig.Cancellation);
+            await rig.Cluster.Server.Time.StepAsync(TimeSpan.FromSeconds(1));
         }
 
         return nvr;

@@ -1,9 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Jarvis.Server.Tests.Notifications;
 using MQTTnet;
 
 namespace Jarvis.Server.Tests.Cameras;
@@ -81,19 +80,7 @@ internal sealed class Mosquitto : IAsyncDisposable
             new ProcessStartInfo("mosquitto", ["-c", _folder.File("conf")]) { RedirectStandardError = true }
         )!;
         _process.BeginErrorReadLine();
-        for (var attemptsLeft = 400; ; attemptsLeft--)
-        {
-            try
-            {
-                using var client = new TcpClient();
-                await client.ConnectAsync(IPAddress.Loopback, Port, Stop);
-                return;
-            }
-            catch (SocketException) when (attemptsLeft > 0)
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, Stop);
-            }
-        }
+        await Loopback.WaitForListenerAsync(Port);
     }
 
     public async Task KillAsync()

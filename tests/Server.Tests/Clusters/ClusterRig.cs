@@ -13,11 +13,11 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Clusters;
 
 /// <summary>
-/// The full server, monitoring simulated clusters over HTTPS. All of them use the server's fake clock.
+/// The full server, monitoring simulated clusters in memory. All of them use the server's fake clock.
 /// </summary>
 internal sealed class ClusterRig : IAsyncDisposable
 {
-    private static readonly TimeSpan WaitTimeout = TestTimeout.Hang;
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
     private readonly List<HubConnection> _connections = [];
 
     public required TestFolder Folder { get; init; }
@@ -77,6 +77,7 @@ internal sealed class ClusterRig : IAsyncDisposable
                     UnauthorizedDelay = TimeSpan.Zero,
                     KeepAliveTimeout = TestTimeout.Hang,
                     AdminPort = 0,
+                    TransportClock = clock.Timeouts,
                 },
                 clock,
                 Cancellation
@@ -86,8 +87,6 @@ internal sealed class ClusterRig : IAsyncDisposable
             await File.WriteAllTextAsync(token, host.Token, Cancellation);
             settings.Add(($"Clusters:{i}:Key", $"lab{i + 1}"));
             settings.Add(($"Clusters:{i}:TokenFile", token));
-            // Requests time out in real time, and a busy machine can exceed the default.
-            settings.Add(($"Clusters:{i}:TimeoutSeconds", $"{TestTimeout.Hang.TotalSeconds}"));
             settings.AddRange(
                 host.Endpoints.Index().Select(e => ($"Clusters:{i}:Endpoints:{e.Index}", e.Item.ToString()))
             );
@@ -147,6 +146,7 @@ internal sealed class ClusterRig : IAsyncDisposable
                 UnauthorizedDelay = TimeSpan.Zero,
                 KeepAliveTimeout = TestTimeout.Hang,
                 AdminPort = adminPort,
+                TransportClock = Server.Time.Timeouts,
             },
             Server.Time,
             Cancellation
@@ -209,48 +209,12 @@ internal sealed class ClusterRig : IAsyncDisposable
     /// <summary>Advances the clock one poll at a time until the view meets the condition.</summary>
     public async Task<ClusterSnapshot> WaitForViewAsync(LiveCluster cluster, Func<ClusterView, bool> condition)
     {
-        var changed = new SemaphoreSlim(0);
-        using var subscription = cluster.Subscribe(_ => changed.Release());
-        using var timeout = new CancellationTokenSource(WaitTimeout);
-        while (!condition(cluster.Current.View))
-        {
-            Assert.False(
-                timeout.IsCancellationRequested,
-                $"{cluster.Key} never reached the expected state. Current header: {cluster.Current.View.Header}"
-            );
-            // A poll in progress finishes by itself. If nothing changes during the wait, advance the clock.
-            if (!await changed.WaitAsync(TimeSpan.FromMilliseconds(50), Cancellation))
-            {
-                await Server.Time.WaitUntilIdleAsync();
-                if (changed.CurrentCount == 0)
-                {
-                    Server.Time.Advance(TimeSpan.FromSeconds(5));
-                    await WaitForPollsAsync();
-                }
-            }
-        }
-
+        await Server.Time.RunUntilAsync(
+            () => condition(cluster.Current.View),
+            PollInterval,
+            () => $"{cluster.Key} never reached the expected state. Current header: {cluster.Current.View.Header}"
+        );
         return cluster.Current;
-    }
-
-    /// <summary>
-    /// Waits briefly for polls in progress, so that the clock does not outrun a busy machine. Unreachable clusters are
-    /// not waited for.
-    /// </summary>
-    public async Task WaitForPollsAsync(int maxWaits = 60)
-    {
-        for (
-            var remaining = maxWaits;
-            remaining > 0
-                && Clusters.All.Any(c =>
-                    c.Current.View.Header is { UnreachableSince: null, ObservedAt: { } observedAt }
-                    && Server.Time.GetUtcNow() - observedAt > TimeSpan.FromSeconds(15)
-                );
-            remaining--
-        )
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, Cancellation);
-        }
     }
 
     /// <summary>Connects to the hub as a browser does, with a cookie and MessagePack.</summary>
@@ -261,8 +225,7 @@ internal sealed class ClusterRig : IAsyncDisposable
             {
                 o.Headers["Cookie"] = Signed.HubCookie;
                 o.Headers["Origin"] = Server.Address.GetLeftPart(UriPartial.Authority);
-                o.SkipNegotiation = true;
-                o.Transports = Microsoft.AspNetCore.Http.Connections.HttpTransportType.WebSockets;
+                MemoryNetwork.Configure(o);
             })
             .AddMessagePackProtocol(o =>
                 o.SerializerOptions = MessagePackSerializerOptions.Standard.WithResolver(

@@ -11,8 +11,14 @@ public sealed class ClusterRigTests
     public async Task The_clock_stands_still_during_a_slow_first_poll(bool waitsForView)
     {
         await using var rig = await RemediationRig.StartAsync();
-        await rig.FaultAsync("slow", "*", ("seconds", "2"), ("path", "/cluster/resources"));
-        await rig.Cluster.RestartAsync();
+        await rig.Cluster.RestartAsync(() =>
+        {
+            // The simulator answers nothing while a thread holds its lock.
+            using var isLocked = new ManualResetEventSlim();
+            _ = Task.Run(() => BlockSimulator(rig, isLocked), RemediationRig.Cancellation);
+            isLocked.Wait(RemediationRig.Cancellation);
+            return Task.CompletedTask;
+        });
         var startedAt = rig.Now;
 
         await (
@@ -23,5 +29,12 @@ public sealed class ClusterRigTests
 
         Assert.Equal(startedAt, rig.Snapshot.View.Header.ObservedAt);
         Assert.Empty(rig.ListIncidents());
+    }
+
+    private static void BlockSimulator(RemediationRig rig, ManualResetEventSlim isLocked)
+    {
+        using var scope = rig.Simulator.Cluster.Enter();
+        isLocked.Set();
+        RemediationRig.Cancellation.WaitHandle.WaitOne(TimeSpan.FromSeconds(2));
     }
 }

@@ -1,5 +1,8 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Tests.Assistant.Chat;
+using Jarvis.Server.Tests.Assistant.Support;
 
 namespace Jarvis.Server.Tests.Consistency;
 
@@ -41,6 +44,30 @@ internal static class ChatSteps
 
         Assert.Equal(actions, (await world.ListAsync("/api/audit/actions")).Count);
         return "a user asks about db (102), and then for actions on guests that do not exist";
+    }
+
+    /// <summary>The user approves the first step in the dashboard, and confirms the second in the chat.</summary>
+    public static async Task<string?> HandJobToModelAsync(ConsistencyWorld world, FakeLlm llm)
+    {
+        var chat = new LlmRig { Tools = world.Rig.Tools, Llm = llm };
+        llm.Add(
+            new LlmReply(new LlmBlock.ToolCall("c1", "stop_vm", """{"guest":104}""")),
+            new LlmReply(new LlmBlock.Output("Waiting.")),
+            new LlmReply(new LlmBlock.ToolCall("c2", "start_vm", """{"guest":105}""")),
+            new LlmReply(new LlmBlock.Output("Waiting again.")),
+            new LlmReply(new LlmBlock.Output("Both are verified."))
+        );
+
+        var answer = await chat.AskAsync("free up pve3 a bit and get the spare one going", provider: "Claude");
+        await chat.DecideAsync(answer, "approve");
+        await chat.SettleAsync(answer);
+        await chat.AskAsync("yes", answer);
+        var lines = await chat.SettleAsync(answer);
+
+        Assert.Equal("Both are verified.", lines[^1].GetText("text"));
+        Assert.Equal(GuestStatus.Stopped, world.Rig.Snapshot.Guest(104)!.Status);
+        Assert.Equal(GuestStatus.Running, world.Rig.Snapshot.Guest(105)!.Status);
+        return "a model stops ci (104) and starts spare (105) for a user";
     }
 
     /// <summary>Sends the messages of a new conversation, and returns the last answer.</summary>

@@ -1,4 +1,6 @@
 using System.Globalization;
+using Jarvis.Server.Tests.Assistant.Chat;
+using Jarvis.Server.Tests.Assistant.Support;
 
 namespace Jarvis.Server.Tests.Consistency;
 
@@ -120,6 +122,15 @@ public sealed class ConsistencyTests
     [Trait(TestLevel.Name, TestLevel.Full)]
     public Task The_chat_acts_only_on_the_guest_and_the_cluster_that_the_user_means() =>
         PlaySequenceAsync(ChatSteps.NameUnknownGuestAsync, ChatSteps.StartGuestInOneOfTwoClustersAsync);
+
+    [Fact]
+    public async Task A_job_of_a_model_has_one_Activity_row_per_step_and_raises_no_alert()
+    {
+        await using var llm = await FakeLlm.StartAsync();
+        await using var world = await ConsistencyWorld.StartAsync(seed: 1, await LlmRig.CreateSettingsAsync(llm));
+
+        await PlayAsync(world, seed: 1, stepCount: 1, _ => w => ChatSteps.HandJobToModelAsync(w, llm));
+    }
 
     private static async Task PlaySequenceAsync(params Func<ConsistencyWorld, Task<string?>>[] steps)
     {

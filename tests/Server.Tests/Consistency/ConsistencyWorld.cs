@@ -51,13 +51,13 @@ internal sealed class ConsistencyWorld(
     /// <summary>The messages that the Telegram bot has sent, as their users see them now.</summary>
     public IReadOnlyList<BotMessage> TelegramMessages => _telegram?.Api.Messages ?? [];
 
-    public static async Task<ConsistencyWorld> StartAsync(int seed)
+    public static async Task<ConsistencyWorld> StartAsync(int seed, params (string Key, string Value)[] settings)
     {
         var webhook = await FakeWebhookServer.StartAsync();
         var wakePort = TestPorts.Next();
         var rig = await RemediationRig.StartAsync(
             level: seed % 2 == 0 ? 3 : 2,
-            settings: [("Auth:AccessMinutes", "60"), ("Wake:Nodes:0:Port", $"{wakePort}")],
+            settings: [("Auth:AccessMinutes", "60"), ("Wake:Nodes:0:Port", $"{wakePort}"), .. settings],
             simulator: new() { Scenario = "three-nodes", WakePort = wakePort }
         );
         await rig.SendAsync(

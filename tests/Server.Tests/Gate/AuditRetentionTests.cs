@@ -25,14 +25,12 @@ public sealed class AuditRetentionTests
 
         for (var hour = 0; hour < 60; hour += 12)
         {
-            await cluster.Server.Time.WaitUntilIdleAsync();
-            cluster.Server.Time.Advance(TimeSpan.FromHours(12));
+            await cluster.Server.Time.StepAsync(TimeSpan.FromHours(12));
         }
 
         while (isDeleted && audit.Read().All(row => row.Text is not null))
         {
-            await cluster.Server.Time.WaitUntilIdleAsync();
-            cluster.Server.Time.Advance(TimeSpan.FromMinutes(10));
+            await cluster.Server.Time.StepAsync(TimeSpan.FromMinutes(10));
         }
 
         string[] expected = isDeleted ? ["get_cluster_status"] : [];

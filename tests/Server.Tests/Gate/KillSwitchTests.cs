@@ -59,14 +59,7 @@ public sealed class KillSwitchTests
             .ToList();
         Assert.Equal(["ALLOW_LOGGED", "ALLOW_LOGGED", "KILL_OFF", "KILL_ON"], rows);
         Assert.True((await rig.Cluster.RequestAsync("/api/audit/verify")).GetProperty("whole").GetBoolean());
-        // The event is stored asynchronously.
-        while (
-            (await rig.Cluster.RequestAsync("/api/events?type=run.ended")).GetProperty("items").GetArrayLength() == 0
-        )
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ToolRig.Cancellation);
-        }
-
+        await rig.Cluster.Server.Time.WaitUntilIdleAsync();
         var types = (await rig.Cluster.RequestAsync("/api/events?limit=100"))
             .GetProperty("items")
             .EnumerateArray()

@@ -130,9 +130,5 @@ public sealed class SelfProtectionTests
         }
     }
 
-    private static Task TickAsync(ToolRig rig)
-    {
-        rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(1));
-        return Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, ToolRig.Cancellation);
-    }
+    private static Task TickAsync(ToolRig rig) => rig.Cluster.Server.Time.StepAsync(TimeSpan.FromSeconds(1));
 }

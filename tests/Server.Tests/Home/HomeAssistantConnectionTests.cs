@@ -98,7 +98,7 @@ public sealed class HomeAssistantConnectionTests
             rig.Snapshot.Link is { State: HomeLink.Offline, Reason: HomeAssistantClient.TokenRejectedMessage }
         );
 
-        await rig.UntilAsync(() => GetEventTypesAsync(rig).Result.Contains("home.offline"));
+        await rig.UntilAsync(async () => (await GetEventTypesAsync(rig)).Contains("home.offline"));
         Assert.Equal(1, rig.HomeAssistant.UnauthorizedCount);
         // The next attempt is made only after five minutes.
         var time = rig.Tools.Cluster.Server.Time;

@@ -12,8 +12,6 @@ namespace Jarvis.Server.Tests.Home;
 /// <summary>The full server, connected to a simulated Home Assistant.</summary>
 internal sealed class HomeRig : IAsyncDisposable
 {
-    private static readonly TimeSpan WaitTimeout = TestTimeout.Hang;
-
     public required ToolRig Tools { get; init; }
 
     public required HomeAssistantHost HomeAssistant { get; set; }
@@ -77,18 +75,13 @@ internal sealed class HomeRig : IAsyncDisposable
         (await Tools.SendAsync("", path: "/api/home", method: HttpMethod.Get)).Answer;
 
     /// <summary>Advances the clock until the condition holds.</summary>
-    public async Task UntilAsync(Func<bool> condition)
-    {
-        var startedAt = TimeProvider.System.GetTimestamp();
-        while (!condition())
-        {
-            Assert.True(
-                TimeProvider.System.GetElapsedTime(startedAt) < WaitTimeout,
-                $"Timed out waiting for the condition: {Snapshot.Link}"
-            );
-            await Tools.TickAsync();
-        }
-    }
+    public Task UntilAsync(Func<bool> condition) => UntilAsync(() => Task.FromResult(condition()));
+
+    /// <summary>Advances the clock until the condition holds.</summary>
+    public Task UntilAsync(Func<Task<bool>> condition) =>
+        Tools.Cluster.Server.Time.RunUntilAsync(condition, TimeSpan.FromMilliseconds(100), () =>
+            $"Timed out waiting for the condition: {Snapshot.Link}"
+        );
 
     public async ValueTask DisposeAsync()
     {

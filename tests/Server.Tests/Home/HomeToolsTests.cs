@@ -407,9 +407,8 @@ public sealed class HomeToolsTests(SharedServers shared) : IClassFixture<SharedS
         }
 
         rig.Tools.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(20));
-        await rig.UntilAsync(() =>
-            rig.Tools.SendAsync("", path: "/api/home/presence", method: HttpMethod.Get).Result.Answer.GetArrayLength()
-            == 0
+        await rig.UntilAsync(async () =>
+            (await rig.Tools.Cluster.RequestAsync("/api/home/presence")).GetArrayLength() == 0
         );
 
         async Task WaitForPresenceAsync(string name, params string[] acceptedStates)
@@ -417,8 +416,7 @@ public sealed class HomeToolsTests(SharedServers shared) : IClassFixture<SharedS
             string? state = null;
             for (var i = 0; i < 200 && !acceptedStates.Contains(state); i++)
             {
-                rig.Tools.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(5));
-                await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, ToolRig.Cancellation);
+                await rig.Tools.Cluster.Server.Time.StepAsync(TimeSpan.FromSeconds(5));
                 state = (await rig.GetViewAsync())
                     .GetProperty("people")
                     .EnumerateArray()

@@ -1,4 +1,5 @@
 using Jarvis.Server.Cameras.Frigate;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Frigate;
 
@@ -20,7 +21,11 @@ public sealed class VendorContractTests
             DisableGeneratedVisitors = true,
         };
         await using var frigate = await FrigateHost.StartAsync(options, TimeProvider.System, ToolRig.Cancellation);
-        using var client = new FrigateClient(new(frigate.Address, options.User, null, null), options.Password);
+        using var client = new FrigateClient(
+            new(frigate.Address, options.User, null, null),
+            options.Password,
+            OutboundTransport.Default
+        );
 
         Assert.Contains(("Anna", images), await client.GetFacesAsync(ToolRig.Cancellation));
     }

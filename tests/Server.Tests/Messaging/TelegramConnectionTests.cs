@@ -18,7 +18,7 @@ public sealed class TelegramConnectionTests
         await using var rig = await StartAsync();
         await rig.WaitUntilHandledAsync();
 
-        using (var otherProgram = new HttpClient())
+        using (var otherProgram = new HttpClient(MemoryNetwork.CreateHandler()))
         {
             using var poll = await otherProgram.PostAsync(
                 new Uri($"{rig.Api.Address}/bot{FakeBotApi.Token}/getUpdates"),

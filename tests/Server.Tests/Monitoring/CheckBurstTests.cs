@@ -21,10 +21,10 @@ public sealed class CheckBurstTests
         var alerts = rig.Server.Services.GetRequiredService<AlertStore>();
         await rig.Simulators[0].AddFaultAsync("service-fail", "pve3", null, Cancellation);
         await rig.Simulators[0].AddFaultAsync("cert-expiring", "pve3", null, Cancellation);
-        await WaitAsync(() => states.GetLastEvaluatedAt(rig.Clusters.Only!) is not null);
+        await AssertWhenIdleAsync(rig, () => states.GetLastEvaluatedAt(rig.Clusters.Only!) is not null);
 
         rig.Server.Time.Advance(TimeSpan.FromSeconds(15));
-        await WaitAsync(() => alerts.Active.Any(alert => alert.Kind == AlertKinds.Certificate));
+        await AssertWhenIdleAsync(rig, () => alerts.Active.Any(alert => alert.Kind == AlertKinds.Certificate));
 
         Assert.Equal(
             [(AlertKinds.Certificate, "node/pve3"), (AlertKinds.ServiceFailed, "node/pve3")],
@@ -41,7 +41,7 @@ public sealed class CheckBurstTests
         var started = rig.Server.Time.GetUtcNow();
 
         using var response = await rig.RequestAsync(HttpMethod.Post, "/api/findings/round");
-        await WaitAsync(() => scanWorker.LastCompletedAt is not null);
+        await AssertWhenIdleAsync(rig, () => scanWorker.LastCompletedAt is not null);
 
         Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
         Assert.Equal(started, scanWorker.LastCompletedAt);
@@ -63,13 +63,9 @@ public sealed class CheckBurstTests
         Assert.Equal(before.GetRawText(), (await rig.RequestAsync("/api/findings")).GetProperty("items").GetRawText());
     }
 
-    private static async Task WaitAsync(Func<bool> condition)
+    private static async Task AssertWhenIdleAsync(ClusterRig rig, Func<bool> condition)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
-        timeout.CancelAfter(TestTimeout.Hang);
-        while (!condition())
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, timeout.Token);
-        }
+        await rig.Server.Time.WaitUntilIdleAsync();
+        Assert.True(condition());
     }
 }

@@ -26,8 +26,6 @@ namespace Jarvis.Server.Tests.Monitoring;
 /// </summary>
 internal sealed class RemediationRig : IAsyncDisposable
 {
-    private static readonly TimeSpan PollDelay = TimeSpan.FromMilliseconds(15);
-    private static readonly TimeSpan WaitTimeout = TestTimeout.Hang;
     private readonly ToolRig _tools;
     private readonly int _labIndex;
     private readonly Dictionary<string, string> _otherClusters = new(StringComparer.Ordinal);
@@ -110,6 +108,7 @@ internal sealed class RemediationRig : IAsyncDisposable
                 Listen = new(IPAddress.Loopback, 0),
                 UnauthorizedDelay = TimeSpan.Zero,
                 KeepAliveTimeout = TestTimeout.Hang,
+                TransportClock = Cluster.Server.Time.Timeouts,
             },
             Cluster.Server.Time,
             Cancellation
@@ -158,19 +157,10 @@ internal sealed class RemediationRig : IAsyncDisposable
     }
 
     /// <summary>Advances the clock in steps of seconds until the condition holds.</summary>
-    public async Task WaitUntilAsync(Func<bool> condition, string description, double step = 1)
-    {
-        using var timeout = new CancellationTokenSource(WaitTimeout);
-        while (!condition())
-        {
-            if (timeout.IsCancellationRequested)
-            {
-                Assert.Fail($"Timed out waiting for {description}. Now {Now:HH:mm:ss}; {DescribeState()}");
-            }
-
-            await TickAsync(step);
-        }
-    }
+    public Task WaitUntilAsync(Func<bool> condition, string description, double step = 1) =>
+        Cluster.Server.Time.RunUntilAsync(condition, TimeSpan.FromSeconds(step), () =>
+            $"Timed out waiting for {description}. Now {Now:HH:mm:ss}; {DescribeState()}"
+        );
 
     /// <summary>Opens an incident's proposal as a user would, and approves the current plan.</summary>
     public async Task ApproveAsync(string incident, string? keyword = null) =>
@@ -201,23 +191,11 @@ internal sealed class RemediationRig : IAsyncDisposable
     }
 
     /// <summary>Advances the clock by the given time, in steps.</summary>
-    public async Task AdvanceAsync(TimeSpan time, double step = 1)
-    {
-        for (var end = Now + time; Now < end; )
-        {
-            await TickAsync(step);
-        }
-    }
+    public Task AdvanceAsync(TimeSpan time, double step = 1) =>
+        Cluster.Server.Time.RunForAsync(time, TimeSpan.FromSeconds(step));
 
-    /// <summary>Advances the clock by hours, as fast as the clusters can be polled.</summary>
-    public async Task FastForwardAsync(TimeSpan time)
-    {
-        for (var end = Now + time; Now < end; )
-        {
-            Cluster.Server.Time.Advance(TimeSpan.FromSeconds(10));
-            await Cluster.WaitForPollsAsync(200);
-        }
-    }
+    /// <summary>Advances the clock by hours, in large steps.</summary>
+    public Task FastForwardAsync(TimeSpan time) => AdvanceAsync(time, step: 10);
 
     /// <summary>Waits until the target's newest incident matches the predicate, and returns it.</summary>
     public async Task<Incident> WaitForIncidentAsync(
@@ -363,12 +341,4 @@ internal sealed class RemediationRig : IAsyncDisposable
         Cluster.Clusters.All.All(c =>
             Cluster.Server.Services.GetRequiredService<MonitorStateRegistry>().GetLastEvaluatedAt(c) is not null
         );
-
-    private async Task TickAsync(double step)
-    {
-        await Task.Delay(PollDelay / 2, TimeProvider.System, Cancellation);
-        await Cluster.Server.Time.WaitUntilIdleAsync();
-        Cluster.Server.Time.Advance(TimeSpan.FromSeconds(step));
-        await Cluster.WaitForPollsAsync();
-    }
 }

@@ -1,5 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
+using Jarvis.Server.Platform.Outbound;
+using Jarvis.Server.Tests.Compatibility;
 
 namespace Jarvis.Server.Tests.Notifications;
 
@@ -10,19 +12,19 @@ internal static class Loopback
 
     public static async Task WaitForListenerAsync(int port)
     {
-        var cancellationToken = TestContext.Current.CancellationToken;
-        for (var remaining = 1_200; ; remaining--)
+        using var work = ExternalWork.Begin();
+        await Polling.UntilAsync($"a listener on port {port}", async () =>
         {
             try
             {
                 using var client = new TcpClient();
-                await client.ConnectAsync(IPAddress.Loopback, port, cancellationToken);
-                return;
+                await client.ConnectAsync(IPAddress.Loopback, port, TestContext.Current.CancellationToken);
+                return true;
             }
-            catch (SocketException) when (remaining > 0)
+            catch (SocketException)
             {
-                await Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, cancellationToken);
+                return false;
             }
-        }
+        });
     }
 }

@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring;
-using Jarvis.Server.Notifications.Outbox;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -14,9 +13,6 @@ namespace Jarvis.Server.Tests.Notifications;
 /// </summary>
 internal sealed class NotificationRig : IAsyncDisposable
 {
-    private static readonly TimeSpan WaitTimeout = TestTimeout.Hang;
-    private static readonly TimeSpan PollDelay = TimeSpan.FromMilliseconds(10);
-
     private DateTimeOffset _signedInAt;
 
     private NotificationRig(TestServer server, string adminToken) =>
@@ -196,45 +192,13 @@ internal sealed class NotificationRig : IAsyncDisposable
         );
 
     /// <summary>Advances the clock, one second per poll by default, until the condition holds.</summary>
-    public async Task WaitUntilAsync(Func<bool> condition, TimeSpan? step = null)
-    {
-        await WaitUntilEventsQueuedAsync();
-        var startedAt = TimeProvider.System.GetTimestamp();
-        while (!condition())
-        {
-            Assert.True(
-                TimeProvider.System.GetElapsedTime(startedAt) < WaitTimeout,
-                "Timed out waiting for the condition."
-            );
-            Server.Time.Advance(step ?? TimeSpan.FromSeconds(1));
-            await Task.Delay(PollDelay, TimeProvider.System, Cancellation);
-        }
-    }
+    public Task WaitUntilAsync(Func<bool> condition, TimeSpan? step = null) =>
+        Server.Time.RunUntilAsync(condition, step ?? TimeSpan.FromSeconds(1));
 
     /// <summary>Advances the clock in steps, so that due messages are sent.</summary>
-    public async Task AdvanceAsync(TimeSpan time)
-    {
-        await WaitUntilEventsQueuedAsync();
-        for (var step = time / 40; time > TimeSpan.Zero; time -= step)
-        {
-            Server.Time.Advance(step);
-            await Task.Delay(PollDelay, TimeProvider.System, Cancellation);
-        }
-    }
+    public Task AdvanceAsync(TimeSpan time) => Server.Time.RunForAsync(time, time / 40);
 
     public ValueTask DisposeAsync() => Server.DisposeAsync();
-
-    /// <summary>Waits, with the clock stopped, until the notifications of all stored events are in the outbox.</summary>
-    private async Task WaitUntilEventsQueuedAsync()
-    {
-        var events = await Server.Services.GetRequiredService<EventLog>().ReadAsync(new() { Limit = 1 }, Cancellation);
-        var consumer = Server.Services.GetRequiredService<NotificationEventConsumer>();
-        using var timeout = new CancellationTokenSource(WaitTimeout, TimeProvider.System);
-        while (consumer.LastProcessedId < events.Newest)
-        {
-            await Task.Delay(PollDelay, TimeProvider.System, timeout.Token);
-        }
-    }
 
     private static bool IsMonitoring(ServiceDescriptor service) =>
         service.ServiceType == typeof(IHostedService)

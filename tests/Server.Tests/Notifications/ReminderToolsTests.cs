@@ -50,8 +50,7 @@ public sealed class ReminderToolsTests
         while (GetSentReminders().Count == 0)
         {
             Assert.False(timeout.IsCancellationRequested, "No reminder was sent.");
-            rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(10));
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ToolRig.Cancellation);
+            await rig.Cluster.Server.Time.StepAsync(TimeSpan.FromSeconds(10));
         }
 
         Assert.Equal("Reminder: Look after the tape", Assert.Single(GetSentReminders()));

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text;
@@ -15,10 +14,8 @@ internal sealed class ToolRig : IAsyncDisposable
 {
     private static readonly TimeSpan ClockStep = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan FastClockStep = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan PollDelay = TimeSpan.FromMilliseconds(25);
     private static readonly TimeSpan CacheExpiry = TimeSpan.FromSeconds(65);
     private HttpClient? _proxmox;
-    private long _lastAdvanced;
 
     public required ClusterRig Cluster { get; init; }
 
@@ -108,9 +105,7 @@ internal sealed class ToolRig : IAsyncDisposable
     {
         while (answer.GetProperty("outcome").GetString() == "running")
         {
-            await Task.Delay(PollDelay / 2, TimeProvider.System, Cancellation);
-            await Cluster.Server.Time.WaitUntilIdleAsync();
-            Cluster.Server.Time.Advance(step);
+            await Cluster.Server.Time.StepAsync(step);
             using var response = await Cluster.RequestAsync(
                 HttpMethod.Get,
                 $"/api/tools/runs/{answer.GetProperty("auditId").GetString()}",
@@ -273,46 +268,14 @@ internal sealed class ToolRig : IAsyncDisposable
         Assert.Equal([$"whole {code}"], await GetAuditRowsAsync(answer));
     }
 
-    /// <summary>One turn of a polling loop: lets the server finish its current work, then advances the clock a step.</summary>
-    public async Task TickAsync()
-    {
-        await Task.Delay(PollDelay, TimeProvider.System, Cancellation);
-        await Cluster.Server.Time.WaitUntilIdleAsync();
-        Cluster.Server.Time.Advance(ClockStep);
-    }
+    /// <summary>Advances the clock by one step, and returns when the work that became due is done.</summary>
+    public Task TickAsync() => Cluster.Server.Time.StepAsync(ClockStep);
 
     /// <summary>Awaits a task while advancing the fake clock that the server and the simulator share.</summary>
-    public async Task<T> WithClockAsync<T>(Task<T> task)
-    {
-        await WithClockAsync((Task)task);
-        return await task;
-    }
+    public Task<T> WithClockAsync<T>(Task<T> task) => Cluster.Server.Time.RunUntilAsync(task, ClockStep);
 
     /// <summary>Awaits a task without a result while advancing the fake clock.</summary>
-    public async Task WithClockAsync(Task task)
-    {
-        while (await Task.WhenAny(task, Task.Delay(PollDelay, TimeProvider.System, Cancellation)) != task)
-        {
-            Cancellation.ThrowIfCancellationRequested();
-            if (await Task.WhenAny(task, Cluster.Server.Time.WaitUntilIdleAsync()) == task)
-            {
-                break;
-            }
-
-            // Only one of the concurrent waiters advances the clock, or it would run too fast.
-            var lastAdvanced = _lastAdvanced;
-            if (
-                Stopwatch.GetElapsedTime(lastAdvanced) >= PollDelay
-                && Interlocked.CompareExchange(ref _lastAdvanced, Stopwatch.GetTimestamp(), lastAdvanced)
-                    == lastAdvanced
-            )
-            {
-                Cluster.Server.Time.Advance(ClockStep);
-            }
-        }
-
-        await task;
-    }
+    public Task WithClockAsync(Task task) => Cluster.Server.Time.RunUntilAsync(task, ClockStep);
 
     public async ValueTask DisposeAsync()
     {

@@ -118,8 +118,7 @@ internal sealed class TestVoiceDevice : IAsyncDisposable
             {
                 o.Headers["Cookie"] = (user ?? rig.Cluster.Signed).HubCookie;
                 o.Headers["Origin"] = server.Address.GetLeftPart(UriPartial.Authority);
-                o.SkipNegotiation = true;
-                o.Transports = Microsoft.AspNetCore.Http.Connections.HttpTransportType.WebSockets;
+                MemoryNetwork.Configure(o);
             })
             .AddMessagePackProtocol(o => o.SerializerOptions = MessagePackSerializerOptions.Standard)
             .Build();
@@ -169,8 +168,7 @@ internal sealed class TestVoiceDevice : IAsyncDisposable
         var runs = rig.Cluster.Server.Services.GetRequiredService<ChatRunRegistry>();
         while (Session is { } session && (background.IsWorking(session) || runs.FindActive(session) is not null))
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, Stop);
-            rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(1));
+            await rig.Cluster.Server.Time.StepAsync(TimeSpan.FromSeconds(1));
         }
     }
 

@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Tests.Cli;
 using Jarvis.Server.Tests.Clusters;
@@ -135,7 +136,8 @@ public sealed class WatcherPairingTests
         using var client = new MainInstanceClient(
             new($"https://127.0.0.1:{other.Address.Port}"),
             pinned,
-            TestTimeout.Hang
+            TestTimeout.Hang,
+            OutboundTransport.Default
         );
         var refusal = await Assert.ThrowsAsync<MainInstanceException>(() => client.PairAsync(code, Cancellation));
         Assert.Equal("the watcher does not trust its certificate", refusal.Message);

@@ -1,8 +1,10 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Tests.Cli;
 using Jarvis.Server.Tests.Clusters;
@@ -77,17 +79,6 @@ internal sealed class WatcherRig : IAsyncDisposable
         var main = await ClusterRig.StartAsync([1], [("Server:Port", $"{Loopback.FreePort()}")], builder =>
         {
             builder.Services.AddSingleton<IStartupFilter>(link);
-
-            // The watcher's next check-in depends on the fake clock, and so on the speed of the test.
-            builder.Services.Replace(
-                ServiceDescriptor.Singleton(s => new PlannedAbsence(
-                    s.GetRequiredService<WatcherPresence>(),
-                    s.GetRequiredService<TimeProvider>()
-                )
-                {
-                    ConfirmationTimeout = TestTimeout.Hang,
-                })
-            );
             configure?.Invoke(builder);
         });
         var rig = new WatcherRig(main, await FakeWebhookServer.StartAsync(), link);
@@ -140,6 +131,7 @@ internal sealed class WatcherRig : IAsyncDisposable
                 Endpoints = Simulator.Endpoints,
                 Fingerprints = [.. Simulator.Fingerprints.Values],
                 Credential = Jarvis.Proxmox.ProxmoxCredential.FromToken(Simulator.Token!),
+                Transport = Main.Server.Time.Transport.ForProxmox(),
             },
             TimeProvider.System
         );
@@ -152,6 +144,7 @@ internal sealed class WatcherRig : IAsyncDisposable
         var builder = StandbySetup.CreateBuilder([new("Data:Folder", WatcherFolder)], pairing);
         builder.Logging.ClearProviders().AddProvider(WatcherLog);
         builder.Services.Replace(ServiceDescriptor.Singleton<TimeProvider>(Main.Server.Time));
+        builder.Services.Replace(ServiceDescriptor.Singleton(Main.Server.Time.Transport));
         _watcher = builder.Build();
         await _watcher.StartAsync(Cancellation);
     }
@@ -196,28 +189,10 @@ internal sealed class WatcherRig : IAsyncDisposable
         return WaitUntilAsync(() => Main.Server.Time.GetUtcNow() >= end, $"{time} to pass");
     }
 
-    public async Task WaitUntilAsync(Func<bool> condition, string description)
-    {
-        using var timeout = new CancellationTokenSource(TestTimeout.Hang);
-        while (!condition())
-        {
-            if (timeout.IsCancellationRequested)
-            {
-                Assert.Fail(
-                    $"Timed out waiting for {description}.\n{string.Join('\n', Messages)}\n{string.Join('\n', WatcherLog.All.TakeLast(20))}"
-                );
-            }
-
-            await Main.Server.Time.WaitUntilIdleAsync();
-            Main.Server.Time.Advance(Step);
-
-            // The clock must not outrun the pollers of a busy machine.
-            for (var remaining = 60; remaining > 0 && IsAnyPollLate(); remaining--)
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, Cancellation);
-            }
-        }
-    }
+    public Task WaitUntilAsync(Func<bool> condition, string description) =>
+        Main.Server.Time.RunUntilAsync(condition, Step, () =>
+            $"Timed out waiting for {description}.\n{string.Join('\n', [.. Messages, .. WatcherLog.All.TakeLast(20)])}"
+        );
 
     public async ValueTask DisposeAsync()
     {
@@ -250,6 +225,7 @@ internal sealed class WatcherRig : IAsyncDisposable
             }
         );
         var arguments = created.GetProperty("arguments").GetString()!.Split(' ').Select(word => word.Trim('\''));
+        using var work = ExternalWork.Begin();
         var run = await CliRun.ExecuteAsync(["watch", "pair", .. arguments, "--data", WatcherFolder]);
         Assert.Equal((0, ""), (run.Code, run.Error));
     }
@@ -262,17 +238,6 @@ internal sealed class WatcherRig : IAsyncDisposable
         {
             services.GetRequiredService<WatcherPresence>().Remove(watcher.Id);
         }
-    }
-
-    private bool IsAnyPollLate()
-    {
-        var watched = _watcher?.Services.GetRequiredService<LiveClusters>().All ?? [];
-        return watched
-            .Concat(_isMainRunning ? Main.Clusters.All : [])
-            .Select(cluster => cluster.Current.View.Header)
-            .Any(header =>
-                header.Error is null && Main.Server.Time.GetUtcNow() - header.ObservedAt > TimeSpan.FromSeconds(15)
-            );
     }
 
     private sealed class Link : IStartupFilter

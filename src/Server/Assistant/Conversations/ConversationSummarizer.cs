@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.AI;
 
@@ -16,6 +17,7 @@ internal sealed partial class ConversationSummarizer(
     SystemPromptBuilder prompt,
     ToolDeclarations declarations,
     ILogger<ConversationSummarizer> log,
+    OutboundTransport transport,
     WorkerSupervisor supervisor
 ) : Worker(supervisor, "conversation summaries")
 {
@@ -114,6 +116,7 @@ internal sealed partial class ConversationSummarizer(
             ContextBudget.TruncateResults(history, job.Card, budget),
             budget,
             isUserWaiting ? 1 : BackgroundThreshold,
+            transport.TimeoutClock,
             cancellationToken
         );
         if (summary is null || summary.MessageCount == 0)

@@ -2,6 +2,7 @@ using System.Text;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Conversations;
@@ -40,6 +41,7 @@ internal static class SummaryBuilder
     /// <param name="history">The whole conversation, with results truncated as they would be sent.</param>
     /// <param name="budget">The token budget of the history.</param>
     /// <param name="thresholdShare">The share of the budget above which a new summary is created.</param>
+    /// <param name="timeoutClock">Times the request.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
     public static async Task<ConversationSummary?> UpdateAsync(
         ProviderCandidate? summarizer,
@@ -47,6 +49,7 @@ internal static class SummaryBuilder
         IReadOnlyList<ChatMessage> history,
         int budget,
         double thresholdShare,
+        TimeProvider timeoutClock,
         CancellationToken cancellationToken
     )
     {
@@ -81,7 +84,7 @@ internal static class SummaryBuilder
         var oldMessages = history.Skip(from).Take(to - from).ToList();
         return new(
             to,
-            await SummarizeWithModelAsync(summarizer, previous, oldMessages, cancellationToken)
+            await SummarizeWithModelAsync(summarizer, previous, oldMessages, timeoutClock, cancellationToken)
                 ?? SummarizeWithoutModel(previous, oldMessages)
         );
     }
@@ -90,6 +93,7 @@ internal static class SummaryBuilder
         ProviderCandidate? summarizer,
         ConversationSummary? previous,
         List<ChatMessage> oldMessages,
+        TimeProvider timeoutClock,
         CancellationToken cancellationToken
     )
     {
@@ -98,8 +102,7 @@ internal static class SummaryBuilder
             return null;
         }
 
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(RequestTimeout);
+        using var timeout = new TimeoutSource(RequestTimeout, timeoutClock, cancellationToken);
         try
         {
             var text = FormatTranscript(

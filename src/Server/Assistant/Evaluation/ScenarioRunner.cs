@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Assistant.Evaluation;
 
@@ -19,8 +20,11 @@ internal sealed class ScenarioRunner(
     /// <exception cref="EvaluationException">The simulation failed, which is not the model's fault.</exception>
     public async Task<ScenarioResult> RunAsync(string id, Scenario scenario, CancellationToken cancellationToken)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(SimulationTimeout + conversationTimeout);
+        using var timeout = new TimeoutSource(
+            SimulationTimeout + conversationTimeout,
+            TimeProvider.System,
+            cancellationToken
+        );
         try
         {
             return await ScoreAsync(id, scenario, timeout.Token);
@@ -70,8 +74,7 @@ internal sealed class ScenarioRunner(
 
     private async Task<string?> PlayAsync(ScenarioConversation conversation, CancellationToken cancellationToken)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(conversationTimeout);
+        using var timeout = new TimeoutSource(conversationTimeout, TimeProvider.System, cancellationToken);
         try
         {
             return await conversation.PlayAsync(timeout.Token);

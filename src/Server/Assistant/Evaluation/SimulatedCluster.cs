@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Jarvis.Server.Demo;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Assistant.Evaluation;
 
@@ -17,7 +18,7 @@ internal sealed class SimulatedCluster : IAsyncDisposable
         Clock = clock;
         _simulator = simulator;
         _address = address;
-        Admin = new(address.Admin);
+        Admin = new(address.Admin, OutboundTransport.Default);
     }
 
     public DemoFastForwardClock Clock { get; }

@@ -1,15 +1,16 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Assistant.Evaluation;
 
 /// <summary>Adds faults and reads the cluster state through the simulator's admin API.</summary>
-internal sealed partial class SimulatorAdminClient(Uri? address) : IDisposable
+internal sealed partial class SimulatorAdminClient(Uri? address, OutboundTransport transport) : IDisposable
 {
     /// <summary>High availability needs a few minutes to react to a failed node.</summary>
     private const int QuietMinutes = 5;
 
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = address };
+    private readonly HttpClient _http = new(transport.Configure(new() { UseProxy = false })) { BaseAddress = address };
 
     /// <param name="fault">See <see cref="Scenario.Faults"/>.</param>
     /// <param name="cancellationToken">Cancels the request.</param>

@@ -4,6 +4,7 @@ using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Options;
@@ -21,6 +22,7 @@ internal sealed partial class MemoryExtractionWorker(
     IOptions<MemoryOptions> options,
     TimeProvider time,
     ILogger<MemoryExtractionWorker> log,
+    OutboundTransport transport,
     WorkerSupervisor supervisor
 ) : PeriodicWorker(supervisor, "conversation memories")
 {
@@ -151,8 +153,7 @@ internal sealed partial class MemoryExtractionWorker(
             return null;
         }
 
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(RequestTimeout);
+        using var timeout = transport.StartTimeout(RequestTimeout, cancellationToken);
         try
         {
             var maxLength = Math.Min(MaxRequestLength, card.ContextTokens);

@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Models;
@@ -16,7 +17,7 @@ internal sealed class ImageAnalysisException(string reason) : Exception(reason);
 /// Asks a model to describe an image. Models on the local network are tried first, and the image leaves the network
 /// only if that is allowed.
 /// </summary>
-internal sealed class ImageAnalyzer(ProviderList providerList, ProviderChain chain)
+internal sealed class ImageAnalyzer(ProviderList providerList, ProviderChain chain, OutboundTransport transport)
 {
     private const int MaxAnswerTokens = 400;
     private const int MaxAnswerLength = 2_000;
@@ -93,7 +94,7 @@ internal sealed class ImageAnalyzer(ProviderList providerList, ProviderChain cha
             || m.Id.EndsWith(":cloud", StringComparison.OrdinalIgnoreCase)
         );
 
-    private static async Task<string?> TryAnalyzeAsync(
+    private async Task<string?> TryAnalyzeAsync(
         ProviderChainEntry chainEntry,
         byte[] image,
         string question,
@@ -101,8 +102,7 @@ internal sealed class ImageAnalyzer(ProviderList providerList, ProviderChain cha
         CancellationToken cancellationToken
     )
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(RequestTimeout);
+        using var timeout = transport.StartTimeout(RequestTimeout, cancellationToken);
         try
         {
             var answer = await chainEntry.Client!.GetResponseAsync(

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Platform.Outbound;
 using static Jarvis.Server.Assistant.Providers.JsonFields;
 
 namespace Jarvis.Server.Assistant.Models;
@@ -38,11 +39,11 @@ internal static class ModelListing
         string provider,
         Func<CancellationToken, Task<HttpResponseMessage>> send,
         TimeSpan timeout,
+        TimeProvider clock,
         CancellationToken cancellationToken
     )
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(timeout);
+        using var limit = new TimeoutSource(timeout, clock, cancellationToken);
         try
         {
             using var response = await send(limit.Token);

@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Prompting;
@@ -12,7 +13,7 @@ internal sealed record LlmSummary(string Text, string Model, long CostMicros);
 /// <summary>
 /// Asks a model for a short summary of cluster facts. The result is only shown to users and never triggers an action.
 /// </summary>
-internal sealed class LlmSummarizer(ProviderSelector providerSelector)
+internal sealed class LlmSummarizer(ProviderSelector providerSelector, OutboundTransport transport)
 {
     private const int MaxAnswerTokens = 200;
     private const int MaxSummaryLength = 600;
@@ -40,8 +41,7 @@ internal sealed class LlmSummarizer(ProviderSelector providerSelector)
             return null;
         }
 
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(RequestTimeout);
+        using var timeout = transport.StartTimeout(RequestTimeout, cancellationToken);
         try
         {
             var redacted = SecretRedactor.Default.Redact(facts);

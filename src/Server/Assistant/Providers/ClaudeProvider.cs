@@ -104,6 +104,7 @@ internal sealed class ClaudeProvider(
             Name,
             token => ClaudeMessagesClient.ListModelsAsync(http, Address, token),
             ModelListing.Timeout,
+            TimeoutClock,
             cancellationToken
         );
         ReportedContextTokens = listed.FirstOrDefault(model => model.Matches(options.Model))?.ContextTokens;

@@ -1,4 +1,5 @@
 using Jarvis.Server.Assistant.Models;
+using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Providers;
@@ -9,6 +10,9 @@ namespace Jarvis.Server.Assistant.Providers;
 /// </summary>
 internal abstract class ModelProvider
 {
+    /// <summary>Times the request for the list of models; see <see cref="OutboundTransport.TimeoutClock"/>.</summary>
+    public TimeProvider TimeoutClock { get; init; } = TimeProvider.System;
+
     /// <summary>The unique display name.</summary>
     public abstract string Name { get; }
 

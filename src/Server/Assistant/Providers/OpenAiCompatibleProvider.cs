@@ -180,6 +180,7 @@ internal sealed class OpenAiCompatibleProvider(
             Name,
             token => http.GetAsync(address, HttpCompletionOption.ResponseHeadersRead, token),
             timeout,
+            TimeoutClock,
             cancellationToken
         );
     }

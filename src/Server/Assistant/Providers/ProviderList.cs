@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 
@@ -18,7 +19,8 @@ internal sealed class ProviderList(
     IOptionsMonitor<ClaudeOptions> claude,
     IOptions<AgentOptions> limits,
     IHttpMessageHandlerFactory httpHandlers,
-    TimeProvider time
+    TimeProvider time,
+    OutboundTransport transport
 ) : IDisposable
 {
     private const string KeyLocation = "Settings → Models";
@@ -94,6 +96,9 @@ internal sealed class ProviderList(
                 httpHandlers,
                 time
             )
+            {
+                TimeoutClock = transport.TimeoutClock,
+            }
             : new OpenAiCompatibleProvider(
                 new()
                 {
@@ -114,7 +119,10 @@ internal sealed class ProviderList(
                 limits.Value,
                 httpHandlers,
                 time
-            );
+            )
+            {
+                TimeoutClock = transport.TimeoutClock,
+            };
     }
 
     public void Dispose()

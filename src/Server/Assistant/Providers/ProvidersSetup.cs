@@ -2,6 +2,7 @@ using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Assistant.Providers.Middleware;
 using Jarvis.Server.Assistant.Providers.Pseudonymization;
 using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 
@@ -65,6 +66,7 @@ internal static class ProvidersSetup
         var limits = services.GetRequiredService<IOptions<AgentOptions>>().Value;
         var prices = services.GetRequiredService<PriceTable>();
         var time = services.GetRequiredService<TimeProvider>();
+        var timeoutClock = services.GetRequiredService<OutboundTransport>().TimeoutClock;
         // Use the options as validated at startup. If the key file has been deleted since, that is reported when the
         // key is needed.
         var claude = services.GetRequiredService<IOptionsMonitor<ClaudeOptions>>().CurrentValue;
@@ -73,7 +75,7 @@ internal static class ProvidersSetup
         [
             // Without a key, Claude counts as not configured and can be added in Settings.
             .. claude.KeyFile.Length > 0 || key.TryRead(out _, out _)
-                ? [new ClaudeProvider(claude, key, prices, limits, httpHandlers, time)]
+                ? [new ClaudeProvider(claude, key, prices, limits, httpHandlers, time) { TimeoutClock = timeoutClock }]
                 : Array.Empty<ModelProvider>(),
             .. services
                 .GetRequiredService<IOptions<ConfiguredProviders>>()
@@ -84,7 +86,10 @@ internal static class ProvidersSetup
                     limits,
                     httpHandlers,
                     time
-                )),
+                )
+                {
+                    TimeoutClock = timeoutClock,
+                }),
         ];
     }
 

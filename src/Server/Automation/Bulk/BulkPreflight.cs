@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Power;
 using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Automation.Bulk;
 
@@ -35,9 +36,13 @@ internal static class BulkPreflight
         CancellationToken cancellationToken
     )
     {
+        if (guests.Count == 0)
+        {
+            return [];
+        }
+
         var checks = guests.Select(handle => new BulkCheck(handle.Guest)).ToList();
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(OptionalPlanRead.Timeout);
+        using var limit = new TimeoutSource(OptionalPlanRead.Timeout, guests[0].Client.TimeoutClock, cancellationToken);
         await Parallel.ForAsync(
             0,
             guests.Count,

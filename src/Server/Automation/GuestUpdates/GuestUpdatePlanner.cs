@@ -12,6 +12,7 @@ using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Server.Platform.Outbound;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
@@ -27,7 +28,8 @@ internal sealed class GuestUpdatePlanner(
     GuestInspector inspector,
     UpdatePartFactory partFactory,
     ManagedSnapshotService snapshots,
-    Lazy<IGuestServiceChecks> checks
+    Lazy<IGuestServiceChecks> checks,
+    OutboundTransport transport
 )
 {
     private const int MaxParallelReads = 4;
@@ -68,6 +70,7 @@ internal sealed class GuestUpdatePlanner(
                 return true;
             },
             OptionalPlanRead.Timeout,
+            transport.TimeoutClock,
             cancellationToken
         );
 

@@ -152,6 +152,7 @@ internal sealed class RollingUpdateChecks(
                 return true;
             },
             OptionalPlanRead.Timeout,
+            client.TimeoutClock,
             cancellationToken
         );
         List<string> warnings =

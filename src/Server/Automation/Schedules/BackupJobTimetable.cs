@@ -4,6 +4,7 @@ using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Automation.Schedules;
@@ -12,7 +13,12 @@ namespace Jarvis.Server.Automation.Schedules;
 internal sealed record CoveringJob(ScheduledBackup Job, ScheduleTiming Timing, GuestView Guest);
 
 /// <summary>Finds out when Proxmox's backup jobs will reach a guest. What cannot be read is left out.</summary>
-internal sealed class BackupJobTimetable(TargetResolver resolver, ErrorCatalog catalog, TimeProvider time)
+internal sealed class BackupJobTimetable(
+    TargetResolver resolver,
+    ErrorCatalog catalog,
+    TimeProvider time,
+    OutboundTransport transport
+)
 {
     private const int LogPageSize = 5_000;
     private static readonly TimeSpan LogMaxAge = TimeSpan.FromSeconds(30);
@@ -27,6 +33,7 @@ internal sealed class BackupJobTimetable(TargetResolver resolver, ErrorCatalog c
         var (jobs, _) = await OptionalPlanRead.TryAsync(
             token => ReadJobsAsync(found, token),
             OptionalPlanRead.Timeout,
+            transport.TimeoutClock,
             cancellationToken
         );
         return jobs ?? [];
@@ -116,6 +123,7 @@ internal sealed class BackupJobTimetable(TargetResolver resolver, ErrorCatalog c
         var (lines, _) = await OptionalPlanRead.TryAsync(
             token => resolver.GetClient(cluster).GetTaskLogAsync(Upid.Parse(task.Upid), 0, LogPageSize, token),
             OptionalPlanRead.Timeout,
+            transport.TimeoutClock,
             cancellationToken
         );
         if (lines is null)

@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Automation.Schedules;
@@ -18,7 +19,8 @@ internal sealed class ScheduleAdvisor(
     TargetResolver resolver,
     BackupJobTimetable timetable,
     ScheduleStore store,
-    TimeProvider time
+    TimeProvider time,
+    OutboundTransport transport
 )
 {
     private const int MaxComparedRuns = 400;
@@ -93,7 +95,9 @@ internal sealed class ScheduleAdvisor(
             token => CheckSchedulesAsync(runs, found, token),
         ];
         var results = await Task.WhenAll(
-            checks.Select(check => OptionalPlanRead.TryAsync(check, ReadTimeout, cancellationToken))
+            checks.Select(check =>
+                OptionalPlanRead.TryAsync(check, ReadTimeout, transport.TimeoutClock, cancellationToken)
+            )
         );
         warnings.AddRange(results.SelectMany(result => result.Value?.Take(MaxWarningsOfKind) ?? []));
         if (results.Select(result => result.Error).FirstOrDefault(error => error is not null) is { } readError)

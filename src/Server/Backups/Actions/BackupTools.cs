@@ -282,7 +282,12 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         // Pruning has to name what it deletes, so there the listing is required.
         var (usage, error) = prune
             ? (await ReadAsync(cancellationToken), null)
-            : await OptionalPlanRead.TryAsync(ReadAsync, OptionalPlanRead.Timeout, cancellationToken);
+            : await OptionalPlanRead.TryAsync(
+                ReadAsync,
+                OptionalPlanRead.Timeout,
+                handle.Client.TimeoutClock,
+                cancellationToken
+            );
         if (usage is null)
         {
             return plan with
@@ -344,6 +349,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         var (config, _) = await OptionalPlanRead.TryAsync(
             token => client.GetBackupConfigAsync(node.Value, volume.Value, token),
             OptionalPlanRead.Timeout,
+            client.TimeoutClock,
             cancellationToken
         );
         var volumes = config is null ? [] : GuestVolume.From(config);

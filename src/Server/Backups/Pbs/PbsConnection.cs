@@ -1,4 +1,6 @@
 using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Backups.Pbs;
 
@@ -10,18 +12,26 @@ internal sealed class PbsConnection : IDisposable
     private static readonly TimeSpan MaxRefreshDuration = TimeSpan.FromMinutes(10);
     private readonly Lock _lock = new();
     private readonly TimeProvider _time;
+    private readonly OutboundTransport _transport;
     private readonly Action _onRefreshed;
     private volatile PbsServerState _state;
     private Task? _latestRefresh;
     private bool _isRefreshQueued;
 
     /// <summary>A null token, which could not be decrypted, gives a connection that only reports this error.</summary>
-    public PbsConnection(PbsConnectionSettings settings, string? token, TimeProvider time, Action onRefreshed)
+    public PbsConnection(
+        PbsConnectionSettings settings,
+        string? token,
+        TimeProvider time,
+        OutboundTransport transport,
+        Action onRefreshed
+    )
     {
         Settings = settings;
         Token = token;
-        Client = token is null ? null : new(settings.Address, settings.Fingerprint, token);
+        Client = token is null ? null : new(settings.Address, settings.Fingerprint, token, transport.ForProxmox());
         _time = time;
+        _transport = transport;
         _onRefreshed = onRefreshed;
         _state = new(settings.Key, settings.Name, settings.Address, settings.Fingerprint)
         {
@@ -81,8 +91,7 @@ internal sealed class PbsConnection : IDisposable
 
     private async Task<PbsServerState> WaitForStateAsync(Task refresh, CancellationToken cancellationToken)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(MaxWait);
+        using var timeout = _transport.StartTimeout(MaxWait, cancellationToken);
         try
         {
             await refresh.WaitAsync(timeout.Token);
@@ -110,7 +119,7 @@ internal sealed class PbsConnection : IDisposable
     /// <summary>Never throws, because the previous state would then continue to look current.</summary>
     private async Task<PbsServerState> ReadAsync(PbsClient client)
     {
-        using var timeout = new CancellationTokenSource(MaxRefreshDuration);
+        using var timeout = _transport.StartTimeout(MaxRefreshDuration, CancellationToken.None);
         try
         {
             return await new PbsStateReader(client, _time).ReadAsync(_state, timeout.Token);

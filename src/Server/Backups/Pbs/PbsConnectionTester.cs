@@ -2,6 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Backups.Pbs;
 
@@ -52,6 +53,7 @@ internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester)
     /// <summary>Returns the certificate that an address presents. No secret is sent.</summary>
     public async Task<ApiResult<PbsProbeResponse>> ProbeAsync(string text, CancellationToken cancellationToken)
     {
+        using var work = ExternalWork.Begin();
         var resolved = await ResolveAsync(text, cancellationToken);
         if (resolved.Value is not { } address)
         {
@@ -86,6 +88,7 @@ internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester)
     )
     {
         var address = ProxmoxAddress.Format(settings.Address);
+        using var work = ExternalWork.Begin();
         using var client = new PbsClient(settings.Address, settings.Fingerprint, token);
         try
         {

@@ -3,6 +3,7 @@ using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Backups.Pbs;
 
@@ -10,10 +11,12 @@ namespace Jarvis.Server.Backups.Pbs;
 /// Holds the connections, which it loads on first use. Its methods throw <c>DbException</c> while the database is
 /// unavailable.
 /// </summary>
-internal sealed class PbsRegistry(PbsServerStore store, DemoSimulator demo, TimeProvider time)
-    : IPbsStateSource,
-        ISimulatedSource,
-        IDisposable
+internal sealed class PbsRegistry(
+    PbsServerStore store,
+    DemoSimulator demo,
+    TimeProvider time,
+    OutboundTransport transport
+) : IPbsStateSource, ISimulatedSource, IDisposable
 {
     public const string DemoKey = "demo";
     private readonly Lock _lock = new();
@@ -111,7 +114,7 @@ internal sealed class PbsRegistry(PbsServerStore store, DemoSimulator demo, Time
     }
 
     private PbsConnection Connect(PbsConnectionSettings settings, string? token) =>
-        new(settings, token, time, () => Changed?.Invoke());
+        new(settings, token, time, transport, () => Changed?.Invoke());
 
     private void Replace(string key, PbsConnection? connection)
     {

@@ -5,6 +5,7 @@ using System.Net.WebSockets;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Cameras.Frigate;
 
@@ -53,26 +54,28 @@ internal sealed class FrigateClient : IDisposable
     private readonly SemaphoreSlim _gate = new(1, 1);
     private int _signInCount;
 
-    public FrigateClient(NvrSettings settings, string? password)
+    public FrigateClient(NvrSettings settings, string? password, OutboundTransport transport)
     {
         _certificate = new(settings.Fingerprint);
         _account = settings.User is { } user ? (user, password ?? "") : null;
         // Not from IHttpClientFactory: a shared handler would carry one server's session cookie and pinned certificate
         // over to the next settings.
         _http = new(
-            new SocketsHttpHandler
-            {
-                ConnectTimeout = TimeSpan.FromSeconds(10),
-                PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-                AllowAutoRedirect = false,
-                ActivityHeadersPropagator = null,
-                AutomaticDecompression = DecompressionMethods.All,
-                SslOptions =
+            transport.Configure(
+                new SocketsHttpHandler
                 {
-                    RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
-                        _certificate.Accepts(certificate, errors),
-                },
-            }
+                    ConnectTimeout = TimeSpan.FromSeconds(10),
+                    PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+                    AllowAutoRedirect = false,
+                    ActivityHeadersPropagator = null,
+                    AutomaticDecompression = DecompressionMethods.All,
+                    SslOptions =
+                    {
+                        RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
+                            _certificate.Accepts(certificate, errors),
+                    },
+                }
+            )
         )
         {
             BaseAddress = new($"{settings.Address.AbsoluteUri.TrimEnd('/')}/"),

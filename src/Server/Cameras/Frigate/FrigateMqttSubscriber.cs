@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Outbound;
 using MQTTnet;
 using MQTTnet.Exceptions;
 using MQTTnet.Protocol;
@@ -83,9 +84,9 @@ internal sealed class FrigateMqttSubscriber : IAsyncDisposable
                 )
                 : Task.CompletedTask;
         };
+        using var work = ExternalWork.Begin();
         // MQTTnet applies its own timeout only when it gets no cancellation token.
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(OperationTimeout);
+        using var timeout = new TimeoutSource(OperationTimeout, TimeProvider.System, cancellationToken);
         try
         {
             var connectResult = await client.ConnectAsync(options.Build(), timeout.Token);

@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Outbound;
+
 namespace Jarvis.Server.Cameras.Frigate;
 
 /// <summary>A connection to one Frigate server, valid until the settings change.</summary>
@@ -5,13 +7,19 @@ internal sealed class NvrConnection : IDisposable
 {
     private readonly CancellationTokenSource _closed = new();
 
-    public NvrConnection(NvrSettings settings, string? password, string? brokerPassword, bool simulated)
+    public NvrConnection(
+        NvrSettings settings,
+        string? password,
+        string? brokerPassword,
+        OutboundTransport transport,
+        bool simulated
+    )
     {
         Settings = settings;
         BrokerPassword = brokerPassword;
         Simulated = simulated;
         Closed = _closed.Token;
-        Client = new(settings, password);
+        Client = new(settings, password, transport);
     }
 
     public NvrSettings Settings { get; }

@@ -1,11 +1,16 @@
 using System.Data.Common;
 using Jarvis.Server.Demo;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Cameras.Frigate;
 
 /// <summary>Provides the connection to the configured Frigate server, or else to the demo's.</summary>
-internal sealed class NvrConnectionProvider(CameraSettingsStore store, CameraSecrets secrets, DemoNvr simulated)
-    : IDisposable
+internal sealed class NvrConnectionProvider(
+    CameraSettingsStore store,
+    CameraSecrets secrets,
+    DemoNvr simulated,
+    OutboundTransport transport
+) : IDisposable
 {
     private readonly SemaphoreSlim _gate = new(1, 1);
     private volatile NvrConnection? _connection;
@@ -35,6 +40,7 @@ internal sealed class NvrConnectionProvider(CameraSettingsStore store, CameraSec
                         settings,
                         secrets.ReadPassword(CameraSecrets.Nvr),
                         settings.Broker is null ? null : secrets.ReadPassword(CameraSecrets.Broker),
+                        transport,
                         simulated: false
                     )
                 );
@@ -43,7 +49,7 @@ internal sealed class NvrConnectionProvider(CameraSettingsStore store, CameraSec
             {
                 if (_connection is not { Simulated: true } demo || demo.Settings.Address != address)
                 {
-                    Replace(new(new(address, null, null, null), null, null, simulated: true));
+                    Replace(new(new(address, null, null, null), null, null, transport, simulated: true));
                 }
             }
             else

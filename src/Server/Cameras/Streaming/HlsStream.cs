@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Jarvis.Server.Cameras.Frigate;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Cameras.Streaming;
 
@@ -35,7 +36,7 @@ internal sealed class HlsStream(TimeProvider time) : IDisposable
     /// Players make a request at least once per segment duration, and wait for the first two segments.
     /// </summary>
     private static readonly TimeSpan IdleTimeout = TimeSpan.FromSeconds((MinSegmentsToStart + 1) * MaxSegmentSeconds);
-    private readonly CancellationTokenSource _idle = new(IdleTimeout, time);
+    private readonly TimeoutSource _idle = new(IdleTimeout, time);
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile List<HlsSegment> _segments = [];
 
@@ -65,7 +66,7 @@ internal sealed class HlsStream(TimeProvider time) : IDisposable
     /// <summary>Resets the idle timeout. Returns false if it has already expired.</summary>
     public bool Renew()
     {
-        _idle.CancelAfter(IdleTimeout);
+        _idle.Restart(IdleTimeout);
         return !_idle.IsCancellationRequested;
     }
 

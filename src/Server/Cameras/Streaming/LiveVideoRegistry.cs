@@ -3,6 +3,7 @@ using System.Net.WebSockets;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Jarvis.Server.Cameras.Frigate;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Cameras.Streaming;
 
@@ -67,7 +68,7 @@ internal sealed partial class LiveVideoRegistry(
         try
         {
             var connection = await connections.GetAsync(video.Closed);
-            using var readTimeout = new CancellationTokenSource(ReadTimeout, time);
+            using var readTimeout = new TimeoutSource(ReadTimeout, time);
             using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(
                 video.Closed,
                 connection.Closed,
@@ -95,7 +96,7 @@ internal sealed partial class LiveVideoRegistry(
                     hasInit = true;
                 }
 
-                readTimeout.CancelAfter(ReadTimeout);
+                readTimeout.Restart(ReadTimeout);
             }
         }
         catch (Exception e)

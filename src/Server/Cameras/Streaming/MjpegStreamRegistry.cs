@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Server.Cameras.Frigate;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Cameras.Streaming;
 
@@ -71,7 +72,7 @@ internal sealed partial class MjpegStreamRegistry(
             try
             {
                 var connection = await connections.GetAsync(mjpeg.Closed);
-                using var readTimeout = new CancellationTokenSource(timeout, time);
+                using var readTimeout = new TimeoutSource(timeout, time);
                 using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(
                     mjpeg.Closed,
                     connection.Closed,
@@ -87,7 +88,7 @@ internal sealed partial class MjpegStreamRegistry(
                 var reader = new MjpegFrameReader(stream);
                 while (await reader.NextAsync(cancellation.Token) is { } frame)
                 {
-                    readTimeout.CancelAfter(timeout);
+                    readTimeout.Restart(timeout);
                     mjpeg.Publish(frame);
                     delay = minDelay;
                 }

@@ -1,4 +1,5 @@
 using Jarvis.Proxmox;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Clusters.Actions;
 
@@ -11,11 +12,11 @@ internal static class OptionalPlanRead
     public static async Task<(T? Value, string? Error)> TryAsync<T>(
         Func<CancellationToken, Task<T>> read,
         TimeSpan timeout,
+        TimeProvider clock,
         CancellationToken cancellationToken
     )
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(timeout);
+        using var limit = new TimeoutSource(timeout, clock, cancellationToken);
         try
         {
             return (await read(limit.Token), null);

@@ -32,6 +32,7 @@ internal sealed class TargetRefresher(LookupService lookupService, TimeProvider 
                     return true;
                 },
                 OptionalPlanRead.Timeout,
+                client.TimeoutClock,
                 CancellationToken.None
             );
         }

@@ -3,6 +3,7 @@ using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Clusters.Registry;
 
@@ -20,7 +21,8 @@ internal sealed record ClusterConnection(ClusterOptions Options, ProxmoxClient C
 /// <summary>
 /// Owns the connections to the clusters, and opens and closes them as clusters are added and removed.
 /// </summary>
-internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock) : IDisposable
+internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock, OutboundTransport transport)
+    : IDisposable
 {
     private ImmutableDictionary<LiveCluster, ClusterConnection> _connections = ImmutableDictionary<
         LiveCluster,
@@ -73,6 +75,7 @@ internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock) :
                     LearnedFingerprints = options.LearnedFingerprints,
                     CaPem = options.ReadCaPem(),
                     Timeout = TimeSpan.FromSeconds(options.TimeoutSeconds),
+                    Transport = transport.ForProxmox(),
                     DescribeError = failure =>
                         PermissionDenial.FromRequest(failure, options.TokenId)?.Message
                         ?? UnreachableNodeError.Describe(failure),

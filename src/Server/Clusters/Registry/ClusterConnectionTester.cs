@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Clusters.Registry;
 
@@ -63,6 +64,7 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
             return rateLimitError;
         }
 
+        using var work = ExternalWork.Begin();
         var address = await ResolveAsync(parsed, cancellationToken);
         var startedAt = Stopwatch.GetTimestamp();
         try
@@ -144,9 +146,9 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
             return rateLimitError;
         }
 
+        using var work = ExternalWork.Begin();
         var address = await ResolveAsync(parsed, cancellationToken);
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(TestTimeout);
+        using var timeout = new TimeoutSource(TestTimeout, TimeProvider.System, cancellationToken);
         using var client = new ProxmoxClient(
             new()
             {
@@ -183,8 +185,8 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
 
     private static async Task<bool> AcceptsConnectionsAsync(Uri url, CancellationToken cancellationToken)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(PortCheckTimeout);
+        using var timeout = new TimeoutSource(PortCheckTimeout, TimeProvider.System, cancellationToken);
+        using var work = ExternalWork.Begin();
         using var client = new TcpClient();
         try
         {

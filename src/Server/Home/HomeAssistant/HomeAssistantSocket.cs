@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Home.HomeAssistant;
 
@@ -24,12 +25,15 @@ internal sealed class HomeAssistantSocket : IDisposable
     {
         _socket.Options.KeepAliveInterval = PingInterval;
         _socket.Options.KeepAliveTimeout = PingInterval;
-        _socket.Options.Proxy = null;
     }
 
     /// <exception cref="HomeException">The token was rejected, or the server is not Home Assistant.</exception>
     /// <exception cref="WebSocketException">The server is unreachable.</exception>
-    public static async Task<HomeAssistantSocket> OpenAsync(HomeAccess access, CancellationToken cancellationToken)
+    public static async Task<HomeAssistantSocket> OpenAsync(
+        HomeAccess access,
+        OutboundTransport transport,
+        CancellationToken cancellationToken
+    )
     {
         var session = new HomeAssistantSocket();
         try
@@ -39,7 +43,11 @@ internal sealed class HomeAssistantSocket : IDisposable
                 Scheme = access.Address.Scheme is "https" ? "wss" : "ws",
                 Path = "/api/websocket",
             };
-            await session._socket.ConnectAsync(address.Uri, cancellationToken);
+            // The open socket outlives its handler.
+            using var http = new HttpMessageInvoker(
+                transport.Configure(new() { UseProxy = false, UseCookies = false })
+            );
+            await session._socket.ConnectAsync(address.Uri, http, cancellationToken);
             if (GetMessageType(await session.ReadAsync(cancellationToken)) is not "auth_required")
             {
                 throw new HomeException($"The server at {access.Address.Authority} is not Home Assistant.");

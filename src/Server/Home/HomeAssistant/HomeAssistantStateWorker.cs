@@ -3,6 +3,7 @@ using System.Text.Json;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Home.HomeAssistant;
@@ -41,6 +42,7 @@ internal sealed partial class HomeAssistantStateWorker(
     DemoSimulator demo,
     EventLog events,
     TimeProvider time,
+    OutboundTransport transport,
     ILogger<HomeAssistantStateWorker> log,
     WorkerSupervisor supervisor
 ) : Worker(supervisor, "Home Assistant connection"), ISimulatedSource
@@ -157,10 +159,9 @@ internal sealed partial class HomeAssistantStateWorker(
 
     private async Task RunSessionAsync(HomeAccess access, Action onConnected, CancellationToken cancellationToken)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(ConnectTimeout);
+        using var timeout = transport.StartTimeout(ConnectTimeout, cancellationToken);
         var config = await client.GetConfigAsync(access, timeout.Token);
-        using var socket = await HomeAssistantSocket.OpenAsync(access, timeout.Token);
+        using var socket = await HomeAssistantSocket.OpenAsync(access, transport, timeout.Token);
         // Subscribe before loading the states, so that no change is missed.
         await socket.SendCommandAsync(
             new() { ["type"] = "subscribe_events", ["event_type"] = "state_changed" },

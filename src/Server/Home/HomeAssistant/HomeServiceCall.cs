@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Home.HomeAssistant;
 
@@ -22,11 +23,11 @@ internal static class HomeServiceCall
         string domain,
         string service,
         JsonObject data,
+        OutboundTransport transport,
         CancellationToken cancellationToken
     )
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(Timeout);
+        using var timeout = transport.StartTimeout(Timeout, cancellationToken);
         var command = new JsonObject
         {
             ["type"] = "call_service",
@@ -38,7 +39,7 @@ internal static class HomeServiceCall
         JsonElement result;
         try
         {
-            using var socket = await HomeAssistantSocket.OpenAsync(access, timeout.Token);
+            using var socket = await HomeAssistantSocket.OpenAsync(access, transport, timeout.Token);
             sent = true;
             await socket.SendCommandAsync(command, timeout.Token);
             do

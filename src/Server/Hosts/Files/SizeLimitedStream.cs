@@ -1,5 +1,6 @@
 using System.Globalization;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Hosts.Files;
 
@@ -24,6 +25,7 @@ internal sealed class SizeLimitedStream(Stream inner, long maxBytes) : Stream
         var read = 0;
         try
         {
+            using var suspension = ExternalWork.Suspend();
             read = await inner.ReadAsync(buffer, cancellationToken);
         }
         catch (IOException e)

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using System.Net.Sockets;
+using Jarvis.Server.Platform.Outbound;
 using Renci.SshNet;
 using Renci.SshNet.Common;
 using SshNet.Agent;
@@ -30,6 +31,7 @@ internal sealed class SshClientFactory(HostKeyStore keys)
     public async Task<BaseClient> ConnectAsync(SshHost host, SshPurpose purpose)
     {
         var pinned = await FindPinnedKeyAsync(host);
+        using var work = ExternalWork.Begin();
         return await RunOnDedicatedThread(() => Connect(host, purpose, pinned));
     }
 
@@ -41,10 +43,15 @@ internal sealed class SshClientFactory(HostKeyStore keys)
 
     /// <summary>
     /// SSH.NET blocks the calling thread. Each call gets its own thread, so that an unreachable node does not delay
-    /// other work.
+    /// other work. The caller continues on the thread pool.
     /// </summary>
     public static Task<T> RunOnDedicatedThread<T>(Func<T> work) =>
-        Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        Task.Factory.StartNew(
+            work,
+            CancellationToken.None,
+            TaskCreationOptions.LongRunning | TaskCreationOptions.RunContinuationsAsynchronously,
+            TaskScheduler.Default
+        );
 
     /// <summary>
     /// Returns the public key that is used to sign in to the host, as an <c>authorized_keys</c> line.

@@ -1,3 +1,4 @@
+using Jarvis.Server.Platform.Outbound;
 using Renci.SshNet;
 
 namespace Jarvis.Server.Hosts.Ssh;
@@ -62,6 +63,8 @@ internal sealed class SshConnection(SshHost host, SshPurpose purpose, SshClientF
             Interlocked.Decrement(ref _waiting);
         }
 
+        // A terminal stays open while it waits for its user.
+        var work = purpose is SshPurpose.Terminal ? null : ExternalWork.Begin();
         try
         {
             await ProbeIfIdleAsync().WaitAsync(cancellationToken);
@@ -71,11 +74,12 @@ internal sealed class SshConnection(SshHost host, SshPurpose purpose, SshClientF
                 _leases++;
             }
 
-            return new(client, ReleaseChannel);
+            return new(client, () => ReleaseChannel(work));
         }
         catch
         {
             _channels.Release();
+            work?.Dispose();
             throw;
         }
     }
@@ -118,7 +122,7 @@ internal sealed class SshConnection(SshHost host, SshPurpose purpose, SshClientF
         _channels.Dispose();
     }
 
-    private void ReleaseChannel()
+    private void ReleaseChannel(IDisposable? work)
     {
         lock (_lock)
         {
@@ -127,6 +131,7 @@ internal sealed class SshConnection(SshHost host, SshPurpose purpose, SshClientF
         }
 
         _channels.Release();
+        work?.Dispose();
     }
 
     /// <summary>Checks an idle connection before it is used again. Concurrent callers wait for the same probe.</summary>

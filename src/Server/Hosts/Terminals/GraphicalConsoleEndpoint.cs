@@ -3,6 +3,7 @@ using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Hosts.Terminals;
 
@@ -48,7 +49,11 @@ internal static class GraphicalConsoleEndpoint
         using var socket = await context.WebSockets.AcceptWebSocketAsync(
             new WebSocketAcceptContext { KeepAliveInterval = KeepAliveInterval, KeepAliveTimeout = KeepAliveTimeout }
         );
-        using var relay = new VncRelay(socket, services.GetRequiredService<TimeProvider>());
+        using var relay = new VncRelay(
+            socket,
+            services.GetRequiredService<TimeProvider>(),
+            services.GetRequiredService<OutboundTransport>()
+        );
         var end = await services.GetRequiredService<GraphicalConsoleService>().RunAsync(request, relay);
         await relay.CloseAsync(end);
     }

@@ -1,5 +1,6 @@
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Platform.Outbound;
 using Renci.SshNet;
 using Renci.SshNet.Common;
 using Renci.SshNet.Messages.Connection;
@@ -59,6 +60,7 @@ internal sealed class RemoteShell : IDisposable
         int rows
     )
     {
+        using var work = ExternalWork.Begin();
         var client = (SshClient)await clients.ConnectAsync(host, SshPurpose.Terminal);
         return await SshClientFactory.RunOnDedicatedThread(() => Start(client, host, program, columns, rows));
     }
@@ -151,7 +153,7 @@ internal sealed class RemoteShell : IDisposable
     private void ExecProgram(SshHost host, RemoteCommand program)
     {
         Write(System.Text.Encoding.UTF8.GetBytes(program.ToTerminalInput(host)));
-        using var timeout = new CancellationTokenSource(StartTimeout);
+        using var timeout = new CancellationTokenSource(StartTimeout, TimeProvider.System);
         using var registration = timeout.Token.Register(_stream.Dispose);
         var output = new HeadTailBuffer(2_000);
         var nextByte = new byte[1];

@@ -2,6 +2,7 @@ using System.Net.WebSockets;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Proxmox;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Hosts.Terminals;
 
@@ -9,7 +10,7 @@ namespace Jarvis.Server.Hosts.Terminals;
 /// Copies RFB between a browser and an authenticated VNC connection. The browser is offered the security type None, so
 /// it never receives the VNC password. Text messages report the start and the end of the console.
 /// </summary>
-internal sealed class VncRelay(WebSocket browser, TimeProvider time) : IDisposable
+internal sealed class VncRelay(WebSocket browser, TimeProvider time, OutboundTransport transport) : IDisposable
 {
     private const int InputBufferBytes = 16 * 1024;
     private const int OutputBufferBytes = 64 * 1024;
@@ -26,8 +27,8 @@ internal sealed class VncRelay(WebSocket browser, TimeProvider time) : IDisposab
 
     // Cancelling an operation aborts the WebSocket, so this is the last resort against a browser that does not respond.
     // Like other network timeouts, it runs in real time.
-    private readonly CancellationTokenSource _abort = new();
-    private readonly CancellationTokenSource _idle = new(Timeout.InfiniteTimeSpan, time);
+    private readonly TimeoutSource _abort = new(Timeout.InfiniteTimeSpan, transport.TimeoutClock);
+    private readonly TimeoutSource _idle = new(Timeout.InfiniteTimeSpan, time);
     private Task _input = Task.CompletedTask;
     private Task _output = Task.CompletedTask;
     private long _inputBytes;
@@ -47,7 +48,7 @@ internal sealed class VncRelay(WebSocket browser, TimeProvider time) : IDisposab
         await using var onIdle = _idle.Token.Register(() =>
             End("TERMINAL_CLOSED", $"No keyboard or mouse input for {idleMinutes} minutes.")
         );
-        _idle.CancelAfter(idleTimeout);
+        _idle.Restart(idleTimeout);
         await GuardAsync(() => NegotiateAsync(title));
         if (!_ended.Task.IsCompleted)
         {
@@ -61,7 +62,7 @@ internal sealed class VncRelay(WebSocket browser, TimeProvider time) : IDisposab
     /// <summary>Sends the reason to the browser and closes the WebSocket.</summary>
     public async Task CloseAsync(TerminalEvent.Disconnected end)
     {
-        _abort.CancelAfter(CloseTimeout);
+        _abort.Restart(CloseTimeout);
         await _output;
         await GuardAsync(async () =>
         {
@@ -87,7 +88,7 @@ internal sealed class VncRelay(WebSocket browser, TimeProvider time) : IDisposab
             return;
         }
 
-        _abort.CancelAfter(HandshakeTimeout);
+        _abort.Restart(HandshakeTimeout);
         await SendStatusAsync(new("ready", title));
         var version = "RFB 003.008\n"u8.ToArray();
         await SendAsync(version);
@@ -104,7 +105,7 @@ internal sealed class VncRelay(WebSocket browser, TimeProvider time) : IDisposab
 
         // A SecurityResult of zero means success.
         await SendAsync(new byte[sizeof(uint)]);
-        _abort.CancelAfter(Timeout.InfiniteTimeSpan);
+        _abort.Restart(Timeout.InfiniteTimeSpan);
     }
 
     private async Task ExpectAsync(byte[] expected)
@@ -145,7 +146,7 @@ internal sealed class VncRelay(WebSocket browser, TimeProvider time) : IDisposab
             // each event in its own message.
             if (buffer[0] is KeyEvent or PointerEvent or QemuKeyEvent)
             {
-                _idle.CancelAfter(idleTimeout);
+                _idle.Restart(idleTimeout);
             }
 
             Interlocked.Add(ref _inputBytes, received.Count);

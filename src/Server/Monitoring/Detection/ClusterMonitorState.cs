@@ -12,6 +12,7 @@ internal sealed class ClusterMonitorState(
     PeriodicChecks checks,
     PeriodicChecks frequentChecks,
     GuestStopAnalyzer stopAnalyzer,
+    TimeProvider timeoutClock,
     Action onProbeCompleted
 ) : IDisposable
 {
@@ -90,7 +91,7 @@ internal sealed class ClusterMonitorState(
             await _probeSlots.WaitAsync(cancellationToken);
             var probe = QueryNodeAsync();
             // Release the slot early, so that an unresponsive node does not block other probes.
-            await Task.WhenAny(probe, Task.Delay(MaxProbeSlotTime, TimeProvider.System, cancellationToken));
+            await Task.WhenAny(probe, Task.Delay(MaxProbeSlotTime, timeoutClock, cancellationToken));
             _probeSlots.Release();
             await probe;
         }

@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
@@ -18,7 +19,8 @@ internal sealed class MonitorStateRegistry(
     CheckPacing pacing,
     AlertCheckSet checkSet,
     IServiceProvider services,
-    TimeProvider time
+    TimeProvider time,
+    OutboundTransport transport
 )
 {
     private readonly Channel<bool> _evaluationRequests = Channel.CreateBounded<bool>(
@@ -87,6 +89,7 @@ internal sealed class MonitorStateRegistry(
                     new(cluster, checks[false], activeAlerts, pacing, time),
                     new(cluster, checks[true], activeAlerts, pacing, time),
                     stopAnalyzer,
+                    transport.TimeoutClock,
                     RequestEvaluation
                 ),
                 cluster.Subscribe(_ => RequestEvaluation())

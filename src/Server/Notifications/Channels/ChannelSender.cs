@@ -3,6 +3,7 @@ using System.Data.Common;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Notifications.Channels;
 
@@ -12,6 +13,7 @@ internal sealed partial class ChannelSender(
     ChannelStore store,
     ChannelSecrets secrets,
     EventLog events,
+    OutboundTransport transport,
     ILogger<ChannelSender> log
 )
 {
@@ -33,8 +35,7 @@ internal sealed partial class ChannelSender(
         var channel = GetImplementation(target);
         try
         {
-            using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-            timeout.CancelAfter(channel.SendTimeout);
+            using var timeout = transport.StartTimeout(channel.SendTimeout, cancellationToken);
             var receipt = await channel.SendAsync(message, GetValues(target), timeout.Token);
             await RecordAttemptAsync(target, accepted: true, receipt.Response);
             return receipt;

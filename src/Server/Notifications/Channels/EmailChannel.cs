@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Outbound;
 using MailKit;
 using MailKit.Net.Smtp;
 using MailKit.Security;
@@ -108,6 +109,7 @@ internal sealed class EmailChannel(TimeProvider time) : NotificationChannel
 
         var host = values["host"];
         var secrets = new SecretRedactor([values["password"]]);
+        using var work = ExternalWork.Begin();
         using var client = new SmtpClient { Timeout = ConnectTimeoutMs, CheckCertificateRevocation = false };
         try
         {
@@ -163,7 +165,7 @@ internal sealed class EmailChannel(TimeProvider time) : NotificationChannel
     {
         try
         {
-            using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(2));
+            using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(2), TimeProvider.System);
             await client.DisconnectAsync(quit: true, timeout.Token);
         }
         catch (Exception e)

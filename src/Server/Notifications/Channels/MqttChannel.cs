@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Outbound;
 using MQTTnet;
 using MQTTnet.Exceptions;
 using MQTTnet.Protocol;
@@ -87,6 +88,7 @@ internal sealed class MqttChannel : NotificationChannel
 
         try
         {
+            using var work = ExternalWork.Begin();
             using var client = new MqttClientFactory().CreateMqttClient();
             var connectResult = await client.ConnectAsync(options.Build(), cancellationToken);
             if (connectResult.ResultCode is not MqttClientConnectResultCode.Success)

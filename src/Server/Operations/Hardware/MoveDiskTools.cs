@@ -230,6 +230,7 @@ internal sealed class MoveDiskTools(DeviceChangeRunner runner, ProxmoxTaskRunner
         var (jobs, _) = await OptionalPlanRead.TryAsync(
             handle.Client.GetReplicationJobsAsync,
             OptionalPlanRead.Timeout,
+            handle.Client.TimeoutClock,
             cancellationToken
         );
         if (

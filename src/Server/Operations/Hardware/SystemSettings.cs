@@ -72,6 +72,7 @@ internal sealed partial record SystemSettings(
         var (models, _) = await OptionalPlanRead.TryAsync(
             token => guest.Handle.Client.GetCpuModelsAsync(guest.Node, token),
             OptionalPlanRead.Timeout,
+            guest.Handle.Client.TimeoutClock,
             cancellationToken
         );
         if (!CpuTypePattern().IsMatch(CpuType) || models?.Any(model => model.Name == CpuType) is false)

@@ -105,6 +105,7 @@ internal static class MigrationRules
         var (config, _) = await OptionalPlanRead.TryAsync(
             token => handle.Client.GetGuestConfigNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, token),
             OptionalPlanRead.Timeout,
+            handle.Client.TimeoutClock,
             cancellationToken
         );
         return config is null ? [] : WarnOfSnapshot(handle, config);

@@ -82,6 +82,7 @@ internal static partial class MigrationVersionRules
         var (release, _) = await OptionalPlanRead.TryAsync(
             token => NodeRelease.GetAsync(handle.Client, node, token),
             OptionalPlanRead.Timeout,
+            handle.Client.TimeoutClock,
             cancellationToken
         );
         return release ?? ParseVersion(handle.Cluster.Current.Node(node)?.Version);
@@ -96,6 +97,7 @@ internal static partial class MigrationVersionRules
         var (packages, _) = await OptionalPlanRead.TryAsync(
             token => handle.Client.GetPackageVersionsAsync(node, token),
             OptionalPlanRead.Timeout,
+            handle.Client.TimeoutClock,
             cancellationToken
         );
         // Proxmox reports the installed version as the old one.

@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Telemetry;
 using Jarvis.Server.Platform.Tls;
 using Jarvis.Server.Platform.Workers;
@@ -141,6 +142,7 @@ public static class HostingSetup
     {
         var services = builder.Services;
         services.TryAddSingleton(TimeProvider.System);
+        services.TryAddSingleton(OutboundTransport.Default);
         services.AddOptions<ServerOptions>().BindConfiguration("Server");
         services.AddOptions<TlsOptions>().BindConfiguration("Tls");
         services.AddOptions<WebOptions>().BindConfiguration("Web");

@@ -1,3 +1,6 @@
+using Jarvis.Server.Platform.Outbound;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+
 namespace Jarvis.Server.Platform.Http;
 
 /// <summary>Registers the server's outgoing HTTP clients with <see cref="IHttpClientFactory"/>.</summary>
@@ -13,15 +16,19 @@ internal static class HttpClientSetup
         Func<IServiceProvider, SocketsHttpHandler> createHandler
     )
     {
+        services.TryAddSingleton(OutboundTransport.Default);
         // URLs and headers can contain secrets. As a default, this also covers the clients that libraries request.
         services.ConfigureHttpClientDefaults(client => client.RemoveAllLoggers());
         // The factory also creates clients for unregistered names. A redirect could send their secrets to another host.
         services.ConfigureHttpClientDefaults(client =>
-            client.UseSocketsHttpHandler((handler, _) => handler.AllowAutoRedirect = false)
+            client.UseSocketsHttpHandler((handler, provider) => Configure(handler, provider).AllowAutoRedirect = false)
         );
         services
             .AddHttpClient(name)
-            .ConfigurePrimaryHttpMessageHandler(provider => createHandler(provider))
+            .ConfigurePrimaryHttpMessageHandler(provider => Configure(createHandler(provider), provider))
             .SetHandlerLifetime(Timeout.InfiniteTimeSpan);
     }
+
+    private static SocketsHttpHandler Configure(SocketsHttpHandler handler, IServiceProvider provider) =>
+        provider.GetRequiredService<OutboundTransport>().Configure(handler);
 }

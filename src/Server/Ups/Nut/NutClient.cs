@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using Jarvis.Server.Monitoring.ServiceChecks.Probes;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Ups.Nut;
 
@@ -17,8 +18,11 @@ internal sealed class NutClient
 
     private readonly ConcurrentDictionary<string, IPAddress[]> _lastAddresses = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Covers a whole request. Real time, because a server does not follow an accelerated demo clock.</summary>
+    /// <summary>Covers a whole request.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(4);
+
+    /// <summary>See <see cref="OutboundTransport.TimeoutClock"/>.</summary>
+    public TimeProvider TimeoutClock { get; init; } = TimeProvider.System;
 
     public Func<string, CancellationToken, Task<IPAddress[]>> LookUpHost { get; init; } = Dns.GetHostAddressesAsync;
 
@@ -67,8 +71,8 @@ internal sealed class NutClient
         CancellationToken cancellationToken
     )
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(Timeout);
+        using var work = ExternalWork.Begin();
+        using var timeout = new TimeoutSource(Timeout, TimeoutClock, cancellationToken);
         try
         {
             var addresses = await ResolveAsync(address.Host, timeout.Token);
@@ -120,7 +124,7 @@ internal sealed class NutClient
         try
         {
             var addresses = await LookUpHost(host, cancellationToken)
-                .WaitAsync(last is null ? Timeout : RepeatedLookupTimeout, TimeProvider.System, cancellationToken);
+                .WaitAsync(last is null ? Timeout : RepeatedLookupTimeout, TimeoutClock, cancellationToken);
             if (last is null && _lastAddresses.Count >= MaxCachedHosts)
             {
                 _lastAddresses.Clear();

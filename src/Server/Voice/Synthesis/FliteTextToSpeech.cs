@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Voice.Audio;
 
 namespace Jarvis.Server.Voice.Synthesis;
@@ -42,6 +43,7 @@ internal sealed class FliteTextToSpeech(string voice) : ITextToSpeech, IDisposab
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
+        using var work = ExternalWork.Begin();
         using var flite = TakeStandby(speed) ?? Start(speed);
         await using (var input = flite.Process.StandardInput.BaseStream)
         {

@@ -8,6 +8,7 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Watchers.Standby;
 
@@ -36,19 +37,32 @@ internal sealed class MainInstanceClient : IDisposable
     /// <param name="address">The main instance.</param>
     /// <param name="authorityPem">The only CA to trust, or null for this machine's CAs.</param>
     /// <param name="timeout">The limit for one request, in real time.</param>
-    public MainInstanceClient(Uri address, string? authorityPem, TimeSpan timeout)
-        : this(address, authorityPem is null ? new SslClientAuthenticationOptions() : Pin(authorityPem), timeout) { }
+    /// <param name="transport">Opens the connections.</param>
+    public MainInstanceClient(Uri address, string? authorityPem, TimeSpan timeout, OutboundTransport transport)
+        : this(
+            address,
+            authorityPem is null ? new SslClientAuthenticationOptions() : Pin(authorityPem),
+            timeout,
+            transport
+        ) { }
 
-    private MainInstanceClient(Uri address, SslClientAuthenticationOptions tls, TimeSpan timeout) =>
+    private MainInstanceClient(
+        Uri address,
+        SslClientAuthenticationOptions tls,
+        TimeSpan timeout,
+        OutboundTransport transport
+    ) =>
         _http = new(
-            new SocketsHttpHandler
-            {
-                UseProxy = false,
-                UseCookies = false,
-                AllowAutoRedirect = false,
-                ConnectTimeout = timeout,
-                SslOptions = tls,
-            }
+            transport.Configure(
+                new SocketsHttpHandler
+                {
+                    UseProxy = false,
+                    UseCookies = false,
+                    AllowAutoRedirect = false,
+                    ConnectTimeout = timeout,
+                    SslOptions = tls,
+                }
+            )
         )
         {
             BaseAddress = address,
@@ -70,7 +84,7 @@ internal sealed class MainInstanceClient : IDisposable
             CertificateChainPolicy = CreateChainPolicy(),
             RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate is not null,
         };
-        using var client = new MainInstanceClient(address, unverified, timeout);
+        using var client = new MainInstanceClient(address, unverified, timeout, OutboundTransport.Default);
         using var request = CreateRequest(HttpMethod.Get, WatchProtocol.AuthorityPath);
         var authority = await client.SendAsync(request, WatchersJson.Default.AuthorityView, cancellationToken);
         try

@@ -10,6 +10,7 @@ using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Monitoring.ServiceChecks.Storage;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
 
@@ -36,6 +37,7 @@ internal static class StandbySetup
         builder.Logging.AddConfiguration(builder.Configuration.GetSection("Logging"));
         builder.Logging.AddSimpleConsole(console => console.SingleLine = true);
         builder.Services.AddSingleton<IHostLifetime, PassiveLifetime>();
+        builder.Services.AddSingleton(OutboundTransport.Default);
 
         builder.AddPersistence();
         builder.AddEvents();
@@ -61,7 +63,12 @@ internal static class StandbySetup
             .AddSingleton<RemediationRuleStore>();
         builder
             .Services.AddSingleton(pairing)
-            .AddSingleton(_ => new MainInstanceClient(pairing.Address, pairing.AuthorityPem, CheckInTimeout))
+            .AddSingleton(s => new MainInstanceClient(
+                pairing.Address,
+                pairing.AuthorityPem,
+                CheckInTimeout,
+                s.GetRequiredService<OutboundTransport>()
+            ))
             .AddSingleton<WatcherFiles>()
             .AddSingleton<WatchStateStore>()
             .AddSingleton<CopiedClusterRules>()

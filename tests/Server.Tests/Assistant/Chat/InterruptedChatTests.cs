@@ -299,11 +299,8 @@ public sealed class InterruptedChatTests
 
     internal static async Task WaitForToolRunAsync(ClusterRig rig)
     {
-        for (var i = 0; (await rig.RequestAsync("/api/tools/runs")).GetArrayLength() == 0; i++)
-        {
-            Assert.True(i < 400, "No tool run started.");
-            await Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, ToolRig.Cancellation);
-        }
+        await rig.Server.Time.WaitUntilIdleInProcessAsync();
+        Assert.True((await rig.RequestAsync("/api/tools/runs")).GetArrayLength() > 0, "No tool run started.");
     }
 
     private sealed class FailingCallerResolver(CallerFactory callerFactory, SafetyKernel kernel) : ICallerResolver

@@ -148,8 +148,7 @@ internal sealed class LlmRig : IAsyncDisposable
         {
             if ((await Tools.Cluster.RequestAsync("/api/tools/runs")).GetArrayLength() > 0)
             {
-                await Tools.Cluster.Server.Time.WaitUntilIdleAsync();
-                Tools.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(3));
+                await Tools.Cluster.Server.Time.StepAsync(TimeSpan.FromSeconds(3));
             }
 
             await Tools.TickAsync();

@@ -21,11 +21,7 @@ public sealed class TruncatedStreamChatTests(ITestOutputHelper output)
         await using var rig = await LlmRig.StartAsync(
             ("Agent:Attempts", "1"),
             ("Agent:DailyUsd", "10000"),
-            ("Agent:MonthlyUsd", "100000"),
-            ("RateLimits:PerUser", "100000"),
-            ("RateLimits:UserBurst", "100000"),
-            ("RateLimits:PerAddress", "100000"),
-            ("RateLimits:AddressBurst", "100000")
+            ("Agent:MonthlyUsd", "100000")
         );
         var before = await rig.Tools.GetGuestStatesAsync();
         var fullReply = new LlmReply(

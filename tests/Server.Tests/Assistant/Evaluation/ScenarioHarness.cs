@@ -16,7 +16,7 @@ namespace Jarvis.Server.Tests.Assistant.Evaluation;
 internal sealed class ScenarioHarness : IScenarioHost, IAsyncDisposable
 {
     private const int MaxStepSeconds = 15;
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan IdleStep = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan ToolStep = TimeSpan.FromMilliseconds(500);
 
     private static readonly (string, string)[] Settings =
@@ -42,7 +42,7 @@ internal sealed class ScenarioHarness : IScenarioHost, IAsyncDisposable
     private ScenarioHarness(LlmRig rig, Caller.Model modelCaller)
     {
         _rig = rig;
-        _simulator = new(rig.Tools.Cluster.Simulators[0].Admin);
+        _simulator = new(rig.Tools.Cluster.Simulators[0].Admin, Clock.Transport);
         ModelCaller = modelCaller;
     }
 
@@ -141,19 +141,18 @@ internal sealed class ScenarioHarness : IScenarioHost, IAsyncDisposable
     /// <summary>The longer the same Proxmox tasks run, the larger the steps. The clock barely moves while no tool is running.</summary>
     public async Task TickAsync(CancellationToken cancellationToken)
     {
-        await Task.Delay(PollInterval, TimeProvider.System, cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
         await Clock.WaitUntilIdleAsync();
         if (Invoker.Running(Sandbox.Operator).Count == 0)
         {
-            Clock.Advance(2 * PollInterval);
+            await Clock.StepAsync(IdleStep);
             return;
         }
 
         var tasks = await _simulator.GetRunningTasksAsync(cancellationToken);
         _stepSeconds = tasks.SequenceEqual(_runningTasks) ? Math.Min(_stepSeconds + 1, MaxStepSeconds) : 1;
         _runningTasks = tasks;
-        await Clock.WaitUntilIdleAsync();
-        Clock.Advance(tasks.Count > 0 ? TimeSpan.FromSeconds(_stepSeconds) : ToolStep);
+        await Clock.StepAsync(tasks.Count > 0 ? TimeSpan.FromSeconds(_stepSeconds) : ToolStep);
     }
 
     public async ValueTask DisposeAsync()
@@ -162,13 +161,14 @@ internal sealed class ScenarioHarness : IScenarioHost, IAsyncDisposable
         await _rig.DisposeAsync();
     }
 
-    private static async Task<string?> PlayAsync(ScenarioConversation conversation)
+    private async Task<string?> PlayAsync(ScenarioConversation conversation)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(ToolRig.Cancellation);
         timeout.CancelAfter(TestTimeout.Hang);
         try
         {
-            return await conversation.PlayAsync(timeout.Token);
+            // A decision returns only after the gate has planned the call again, which can take simulated time.
+            return await Clock.RunUntilAsync(conversation.PlayAsync(timeout.Token), IdleStep);
         }
         catch (OperationCanceledException) when (!ToolRig.Cancellation.IsCancellationRequested)
         {

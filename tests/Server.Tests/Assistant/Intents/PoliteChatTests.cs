@@ -58,14 +58,7 @@ public sealed class PoliteChatTests(ITestOutputHelper output)
     [Fact]
     public async Task A_polite_request_changes_only_the_named_guest()
     {
-        await using var rig = await LlmRig.StartAsync(
-            ("Agent:DailyUsd", "10000"),
-            ("Agent:MonthlyUsd", "100000"),
-            ("RateLimits:PerUser", "100000"),
-            ("RateLimits:UserBurst", "100000"),
-            ("RateLimits:PerAddress", "100000"),
-            ("RateLimits:AddressBurst", "100000")
-        );
+        await using var rig = await LlmRig.StartAsync(("Agent:DailyUsd", "10000"), ("Agent:MonthlyUsd", "100000"));
         var (cluster, sentRequests) = (rig.Tools.Cluster, new HashSet<string>(StringComparer.Ordinal));
         for (var i = 0; i < Rounds * Actions.Length; i++)
         {

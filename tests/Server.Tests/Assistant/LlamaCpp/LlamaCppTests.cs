@@ -51,11 +51,7 @@ public sealed partial class LlamaCppTests(ITestOutputHelper output)
             ("Monitoring:SummariseByModel", "false"),
         ]);
         var cluster = server.Services.GetRequiredService<LiveClusters>().Only!;
-        while (cluster.Current.View.Guests.Count == 0)
-        {
-            server.Time.Advance(TimeSpan.FromMilliseconds(250));
-            await Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, Cancellation);
-        }
+        await server.Time.RunUntilAsync(() => cluster.Current.View.Guests.Count > 0, TimeSpan.FromMilliseconds(250));
 
         using var response = await server.SendAsync(
             HttpMethod.Post,

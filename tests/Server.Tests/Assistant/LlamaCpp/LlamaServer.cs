@@ -17,7 +17,8 @@ internal sealed partial class LlamaServer : IAsyncDisposable
 
     private LlamaServer() { }
 
-    public HttpClient Http { get; } = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = RequestTimeout };
+    public HttpClient Http { get; } =
+        new(MemoryNetwork.CreateHandler(new() { UseProxy = false })) { Timeout = RequestTimeout };
 
     public string Log => string.Join('\n', _log);
 

@@ -263,7 +263,7 @@ public sealed class MemoryChatTests
                 );
             }
 
-            await Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, ToolRig.Cancellation);
+            await rig.Tools.Cluster.Server.Time.WaitUntilIdleAsync();
         }
 
         Assert.Single(await GetMemoryTextsAsync(), t => t!.Contains("restart-guest", StringComparison.Ordinal));
@@ -366,13 +366,7 @@ public sealed class MemoryChatTests
 
             Assert.True(i < 400, $"Still only {rows.Count} memories.");
             onPoll?.Invoke();
-            // Do not advance the clock during a model request, or it would time out.
-            if (rig.Llm.Requests.IsEmpty || !rig.Llm.Script.IsEmpty)
-            {
-                rig.Tools.Cluster.Server.Time.Advance(TimeSpan.FromMinutes(1));
-            }
-
-            await Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, ToolRig.Cancellation);
+            await rig.Tools.Cluster.Server.Time.StepAsync(TimeSpan.FromMinutes(1));
         }
     }
 

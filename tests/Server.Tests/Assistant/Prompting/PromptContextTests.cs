@@ -65,6 +65,7 @@ public sealed class PromptContextTests
                 ContextBudget.TruncateResults(history, Small, 4_700),
                 4_700,
                 0.7,
+                TimeProvider.System,
                 TestContext.Current.CancellationToken
             )
         );

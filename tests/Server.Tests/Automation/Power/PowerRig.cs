@@ -187,10 +187,9 @@ internal sealed class PowerRig(ToolRig tools, NutRig? nut) : IAsyncDisposable
     public async Task AdvanceUntilAsync(Func<Task<bool>> condition)
     {
         var startedAt = Time.GetUtcNow();
+        await Time.WaitUntilIdleAsync();
         while (true)
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(12), TimeProvider.System, ToolRig.Cancellation);
-            await Time.WaitUntilIdleAsync();
             if (await condition())
             {
                 return;
@@ -201,7 +200,7 @@ internal sealed class PowerRig(ToolRig tools, NutRig? nut) : IAsyncDisposable
                 Assert.Fail($"The condition was never met: {JsonSerializer.Serialize(await FindSequenceAsync())}");
             }
 
-            Time.Advance(ClockStep);
+            await Time.StepAsync(ClockStep);
         }
     }
 

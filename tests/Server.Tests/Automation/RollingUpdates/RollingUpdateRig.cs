@@ -151,17 +151,16 @@ internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDispos
     {
         var time = tools.Cluster.Server.Time;
         var startedAt = time.GetUtcNow();
+        await time.WaitUntilIdleAsync();
         while (true)
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(12), TimeProvider.System, ToolRig.Cancellation);
-            await time.WaitUntilIdleAsync();
             if (await condition())
             {
                 break;
             }
 
             Assert.True(time.GetUtcNow() - startedAt < MaxDuration, "The condition was never met.");
-            time.Advance(ClockStep);
+            await time.StepAsync(ClockStep);
         }
 
         if (time.GetUtcNow() > startedAt)

@@ -66,8 +66,7 @@ internal static class ScheduleTestSupport
             }
 
             Assert.True(rig.GetNow() < deadline, Describe(runs.TakeLast(10)));
-            await rig.Cluster.Server.Time.WaitUntilIdleAsync();
-            rig.Cluster.Server.Time.Advance(GetClockStep(rig, runs));
+            await rig.Cluster.Server.Time.StepAsync(GetClockStep(rig, runs));
         }
     }
 
@@ -97,8 +96,7 @@ internal static class ScheduleTestSupport
     /// <summary>Skips time in which nothing is due.</summary>
     public static async Task JumpToAsync(this ToolRig rig, DateTimeOffset at)
     {
-        await rig.Cluster.Server.Time.WaitUntilIdleAsync();
-        rig.Cluster.Server.Time.Advance(at - rig.GetNow());
+        await rig.Cluster.Server.Time.StepAsync(at - rig.GetNow());
     }
 
     public static string Describe(IEnumerable<ScheduleRunEntity> runs) =>

@@ -40,7 +40,7 @@ public sealed class BackupToolsTests
         var backup = rig.RunAsync("backup_guest", new { guest = 104 });
         for (var startedAt = time.GetUtcNow(); time.GetUtcNow() - startedAt < TimeSpan.FromSeconds(70); )
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, ToolRig.Cancellation);
+            await time.WaitUntilIdleAsync();
         }
 
         using var answer = await rig.Cluster.RequestAsync(HttpMethod.Get, "/api/clusters/lab1/guests/104/backups");

@@ -87,8 +87,7 @@ public sealed class BusyBackupCheckTests
 
         await Polling.UntilAsync("the first log", async () =>
         {
-            lab.Rig.Server.Time.Advance(TimeSpan.FromSeconds(5));
-            await lab.Rig.Server.Time.WaitUntilIdleAsync();
+            await lab.Rig.Server.Time.StepAsync(TimeSpan.FromSeconds(5));
             return !lab.Get<BackupTaskHistory>().HasUnreadLogs(lab.Cluster);
         });
         await BackUpAsync(lab);

@@ -90,8 +90,7 @@ internal static class DeletionRig
             (await rig.GetFromProxmoxAsync(tasks)).EnumerateArray().Any(task => !task.TryGetProperty("endtime", out _))
         )
         {
-            await rig.Cluster.Server.Time.WaitUntilIdleAsync();
-            rig.Cluster.Server.Time.Advance(Step);
+            await rig.Cluster.Server.Time.StepAsync(Step);
         }
     }
 }

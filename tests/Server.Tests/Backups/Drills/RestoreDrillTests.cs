@@ -380,8 +380,7 @@ public sealed class RestoreDrillTests
                 return drill;
             }
 
-            await rig.Cluster.Server.Time.WaitUntilIdleAsync();
-            rig.Cluster.Server.Time.Advance(Step);
+            await rig.Cluster.Server.Time.StepAsync(Step);
         }
     }
 

@@ -24,7 +24,7 @@ public sealed class CameraMediaTests
     public async Task Media_requires_a_session_or_an_intact_unexpired_signature()
     {
         // Raise the rate limit, so that requests are rejected for their signature and not for their number.
-        await using var rig = await CameraRig.StartAsync(settings: [("RateLimits:AddressBurst", "100000")]);
+        await using var rig = await CameraRig.StartAsync();
         // A clip exists only after the visitor has left.
         var id = rig.Nvr.AddTrackedObject("front_door", duration: TimeSpan.FromSeconds(1));
         await rig.AdvanceAsync(TimeSpan.FromSeconds(2));

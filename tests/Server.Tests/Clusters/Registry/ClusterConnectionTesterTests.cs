@@ -308,7 +308,7 @@ public sealed class ClusterConnectionTesterTests(SharedServers shared) : IClassF
                     certificate?.GetCertHashString(HashAlgorithmName.SHA256) == fingerprint,
             },
         };
-        var http = new HttpClient(handler) { BaseAddress = host.Endpoints[0] };
+        var http = new HttpClient(MemoryNetwork.CreateHandler(handler)) { BaseAddress = host.Endpoints[0] };
         http.DefaultRequestHeaders.TryAddWithoutValidation("Authorization", $"PVEAPIToken={host.Token}");
         return http;
     }

@@ -634,7 +634,7 @@ public sealed class ClusterRegistryTests
 
     private static async Task<long> CountRequestsAsync(Jarvis.Simulator.SimulatorHost host)
     {
-        using var http = new HttpClient { BaseAddress = host.Admin };
+        using var http = new HttpClient(MemoryNetwork.CreateHandler()) { BaseAddress = host.Admin };
         return (await http.GetFromJsonAsync<JsonElement>("/requests", Cancellation)).GetProperty("total").GetInt64();
     }
 

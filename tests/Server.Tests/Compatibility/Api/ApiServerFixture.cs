@@ -32,7 +32,6 @@ public sealed class ApiServerFixture : IAsyncLifetime
             ("Agent:OpenAiCompatible:0:Model", "mock"),
             ("Agent:OpenAiCompatible:0:ContextTokens", "200000"),
             ("Agent:OpenAiCompatible:0:KeyFile", _folder.File("key")),
-            ("RateLimits:UserBurst", "100000"),
         ]);
         _admin = await new JsonClient(_server.Http).SignInAsync("admin", TestServer.Password);
 

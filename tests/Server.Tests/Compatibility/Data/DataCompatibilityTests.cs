@@ -133,7 +133,6 @@ public sealed class DataCompatibilityTests : IDisposable
                 ("Ssh:Hosts:0:Port", $"{mockAddress.Port}"),
                 ("Ssh:Hosts:0:KeyFile", _folder.File("ssh-key")),
                 ("Wake:Nodes:0:Address", mockAddress.Host),
-                ("RateLimits:UserBurst", "100000"),
             ],
             DataFolder,
             password: null,

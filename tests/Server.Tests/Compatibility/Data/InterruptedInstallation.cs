@@ -110,7 +110,7 @@ internal sealed class InterruptedInstallation : IAsyncDisposable
         }
 
         _server = await TestServer.StartAsync(
-            [("Wake:Nodes:0:Address", "127.0.0.1"), ("Auth:AccessMinutes", "60"), ("RateLimits:UserBurst", "100000")],
+            [("Wake:Nodes:0:Address", "127.0.0.1"), ("Auth:AccessMinutes", "60")],
             dataFolder,
             password: null,
             time: _time

@@ -108,8 +108,6 @@ public sealed class CaseRig : IAsyncLifetime
                     ("Agent:OpenAiCompatible:0:ContextTokens", "200000"),
                     ("Agent:DailyUsd", "10000"),
                     ("Agent:MonthlyUsd", "100000"),
-                    ("RateLimits:PerAddress", "100000"),
-                    ("RateLimits:AddressBurst", "100000"),
                     ("Auth:AccessMinutes", "60"),
                     .. Host?.Settings("pve2") ?? [],
                     .. Web.Settings,

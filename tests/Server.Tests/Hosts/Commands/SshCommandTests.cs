@@ -288,8 +288,7 @@ public sealed class SshCommandTests
 
         while (IsAlive(connection))
         {
-            rig.Server.Time.Advance(TimeSpan.FromMinutes(1));
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Stop);
+            await rig.Server.Time.StepAsync(TimeSpan.FromMinutes(1));
         }
     }
 

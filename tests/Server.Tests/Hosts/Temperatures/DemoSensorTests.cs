@@ -71,7 +71,7 @@ public sealed class DemoSensorTests
     private static async Task AddFaultAsync(ClusterRig rig, string kind)
     {
         var admin = rig.Server.Services.GetRequiredService<DemoSimulator>().Admin!;
-        using var http = new HttpClient();
+        using var http = new HttpClient(MemoryNetwork.CreateHandler());
         using var body = new StringContent(JsonSerializer.Serialize(new { kind, target = "atlas" }));
         using var response = await http.PostAsync(new Uri(admin, "/faults"), body, ToolRig.Cancellation);
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);

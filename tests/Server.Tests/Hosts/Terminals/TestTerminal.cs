@@ -78,8 +78,7 @@ internal sealed class TestTerminal : IAsyncDisposable
             {
                 o.Headers["Cookie"] = inUser.HubCookie;
                 o.Headers["Origin"] = server.Address.GetLeftPart(UriPartial.Authority);
-                o.SkipNegotiation = true;
-                o.Transports = Microsoft.AspNetCore.Http.Connections.HttpTransportType.WebSockets;
+                MemoryNetwork.Configure(o);
             })
             .AddMessagePackProtocol(o => o.SerializerOptions = MessagePackSerializerOptions.Standard)
             .Build();

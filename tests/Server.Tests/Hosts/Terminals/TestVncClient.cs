@@ -22,7 +22,12 @@ internal sealed class TestVncClient : IDisposable
         var client = new TestVncClient();
         client._socket.Options.SetRequestHeader("Cookie", (user ?? rig.Signed).HubCookie);
         client._socket.Options.SetRequestHeader("Origin", rig.Server.Address.GetLeftPart(UriPartial.Authority));
-        await client._socket.ConnectAsync(new Uri($"ws://{rig.Server.Address.Authority}/hubs/console/{path}"), Stop);
+        using var http = new HttpMessageInvoker(MemoryNetwork.CreateHandler(new() { UseCookies = false }));
+        await client._socket.ConnectAsync(
+            new Uri($"ws://{rig.Server.Address.Authority}/hubs/console/{path}"),
+            http,
+            Stop
+        );
         client.Status = await client.ReadStatusAsync();
         return client;
     }

@@ -144,7 +144,7 @@ public sealed class DownloadTests
             while (!http.RequestAborted.IsCancellationRequested)
             {
                 await http.Response.WriteAsync(".", http.RequestAborted);
-                await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, http.RequestAborted);
+                await Task.Delay(TimeSpan.FromSeconds(1), rig.Tools.Cluster.Server.Time, http.RequestAborted);
             }
         };
         web.Handlers["/silent"] = http =>
@@ -161,11 +161,7 @@ public sealed class DownloadTests
             },
             respondAsync: true
         );
-        // Only the slow cases need the clock to advance; it must not time out the others.
-        answer = await rig.Tools.WaitForRunAsync(
-            answer,
-            path is "/slow" or "/silent" ? TimeSpan.FromSeconds(1) : TimeSpan.FromMilliseconds(10)
-        );
+        answer = await rig.Tools.WaitForRunAsync(answer, TimeSpan.FromSeconds(1));
 
         Assert.True(answer.GetProperty("outcome").GetString() == "failed", answer.ToString());
         Assert.Contains(reason, answer.GetProperty("why").GetString(), StringComparison.Ordinal);

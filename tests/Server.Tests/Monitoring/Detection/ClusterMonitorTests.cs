@@ -363,9 +363,7 @@ public sealed class ClusterMonitorTests
                 timeout.IsCancellationRequested,
                 $"Timed out. Active alerts: {string.Join("; ", GetAlertStore(rig).Active.Select(a => $"{a.Cluster} {a.Kind} {a.Target}: {a.Summary}"))}"
             );
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Cancellation);
-            await rig.Server.Time.WaitUntilIdleAsync();
-            rig.Server.Time.Advance(TimeSpan.FromSeconds(5));
+            await rig.Server.Time.StepAsync(TimeSpan.FromSeconds(5));
         }
     }
 

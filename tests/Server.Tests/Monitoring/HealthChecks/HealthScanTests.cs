@@ -153,9 +153,7 @@ public sealed class HealthScanTests
         while (await GetLastScanTimeAsync(rig) == before)
         {
             Assert.False(timeout.IsCancellationRequested, "The health check did not finish.");
-            await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, Cancellation);
-            await rig.Server.Time.WaitUntilIdleAsync();
-            rig.Server.Time.Advance(TimeSpan.FromSeconds(2));
+            await rig.Server.Time.StepAsync(TimeSpan.FromSeconds(2));
         }
 
         return await GetFindingsAsync(rig);

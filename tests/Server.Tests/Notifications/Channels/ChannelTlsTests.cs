@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Tests.Compatibility;
 
 namespace Jarvis.Server.Tests.Notifications.Channels;
 
@@ -173,17 +174,11 @@ public sealed class ChannelTlsTests
 
     private static async Task SignInAsync(HttpClient http)
     {
-        for (var remaining = 600; ; remaining--)
+        await Polling.UntilAsync("the server", async () =>
         {
             using var ready = await http.GetAsync("/api/health/ready", Cancellation);
-            if (ready.IsSuccessStatusCode)
-            {
-                break;
-            }
-
-            Assert.True(remaining > 0, await ready.Content.ReadAsStringAsync(Cancellation));
-            await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, Cancellation);
-        }
+            return ready.IsSuccessStatusCode;
+        });
 
         using var result = await http.PostAsJsonAsync(
             "/api/auth/login",

@@ -190,14 +190,8 @@ public sealed class OutboxTests
         }
 
         await rig.AdvanceAsync(10 * Minute);
-        // The last attempt may still be running. The clock is stopped, so no other follows.
-        IReadOnlyList<string> states;
-        while ((states = await rig.GetDeliveryStatesAsync()).Contains("sending"))
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, Cancellation);
-        }
 
-        Assert.Equal(["waiting", "waiting", "waiting"], states);
+        Assert.Equal(["waiting", "waiting", "waiting"], await rig.GetDeliveryStatesAsync());
     }
 
     [Fact]

@@ -206,9 +206,7 @@ public sealed class NotificationContentTests
             }
 
             Assert.False(timeout.IsCancellationRequested, $"No message about {title}: {string.Join('\n', bodies)}");
-            await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, Cancellation);
-            await rig.Server.Time.WaitUntilIdleAsync();
-            rig.Server.Time.Advance(TimeSpan.FromSeconds(2));
+            await rig.Server.Time.StepAsync(TimeSpan.FromSeconds(2));
         }
     }
 }

@@ -159,7 +159,7 @@ public sealed class MaintenanceToolsTests
                 ("target", "pve1"),
                 ("restart", "1")
             );
-            await WaitUntilAsync(async () =>
+            await WaitUntilAsync(rig.Tools, async () =>
                 (await rig.Tools.GetGuestStatesAsync())[101].StartsWith("pve1 running", StringComparison.Ordinal)
             );
         });
@@ -200,7 +200,7 @@ public sealed class MaintenanceToolsTests
                 );
                 await File.WriteAllTextAsync(releaseFile, "", ToolRig.Cancellation);
                 var run = default(JsonElement);
-                await WaitUntilAsync(async () =>
+                await WaitUntilAsync(rig.Tools, async () =>
                     (run = Assert.Single((await rig.Tools.Cluster.RequestAsync("/api/tools/runs")).EnumerateArray()))
                         .GetProperty("progress")
                         .GetProperty("text")
@@ -362,15 +362,15 @@ public sealed class MaintenanceToolsTests
             }
 
             Assert.Equal("The server ended while it ran.", now.GetProperty("why").GetString());
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ToolRig.Cancellation);
+            await rig.Server.Time.WaitUntilIdleAsync();
         }
     }
 
-    private static async Task WaitUntilAsync(Func<Task<bool>> condition)
+    private static async Task WaitUntilAsync(ToolRig rig, Func<Task<bool>> condition)
     {
         while (!await condition())
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ToolRig.Cancellation);
+            await rig.Cluster.Server.Time.WaitUntilIdleInProcessAsync();
         }
     }
 

@@ -76,8 +76,7 @@ internal sealed class DebianRootRig(HostRig rig, TestFolder folder) : IAsyncDisp
     public async Task ResetAsync(AptPath path)
     {
         // Approval requests are limited per minute.
-        await Tools.Cluster.Server.Time.WaitUntilIdleAsync();
-        Tools.Cluster.Server.Time.Advance(TimeSpan.FromMinutes(1));
+        await Tools.Cluster.Server.Time.StepAsync(TimeSpan.FromMinutes(1));
         Tools.Cluster.Signed = await Tools.Cluster.Server.SignInAsync();
         await RunAsync("fixture reset");
         if (path is AptPath.EarlierNode)

@@ -162,9 +162,7 @@ public sealed class WorkerTests : IDisposable
 
     private async Task AdvanceAsync(TimeSpan time)
     {
-        await _time.WaitUntilIdleAsync();
-        _time.Advance(time);
-        await _time.WaitUntilIdleAsync();
+        await _time.StepAsync(time);
     }
 
     private sealed class HourlyWorker(WorkerSupervisor supervisor) : PeriodicWorker(supervisor, "test job")

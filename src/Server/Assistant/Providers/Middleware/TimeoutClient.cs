@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Providers.Middleware;
@@ -25,14 +26,13 @@ internal sealed class TimeoutClient(IChatClient inner, string provider, AgentOpt
             limits.FirstTokenSeconds + (isLoading ? limits.ModelLoadSeconds : 0)
         );
         var betweenTokensTimeout = TimeSpan.FromSeconds(limits.BetweenTokensSeconds);
-        using var timeout = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
-        await using var updates = base.GetStreamingResponseAsync(messages, options, linked.Token)
-            .GetAsyncEnumerator(linked.Token);
+        using var timeout = new TimeoutSource(Timeout.InfiniteTimeSpan, time, cancellationToken);
+        await using var updates = base.GetStreamingResponseAsync(messages, options, timeout.Token)
+            .GetAsyncEnumerator(timeout.Token);
         for (var (updateCount, isStreaming) = (0, false); ; updateCount++)
         {
             // The first update can arrive before the model has processed the prompt, so it does not count as a token.
-            timeout.CancelAfter(isStreaming ? betweenTokensTimeout : firstTokenTimeout);
+            timeout.Restart(isStreaming ? betweenTokensTimeout : firstTokenTimeout);
             try
             {
                 if (!await updates.MoveNextAsync())
@@ -51,7 +51,7 @@ internal sealed class TimeoutClient(IChatClient inner, string provider, AgentOpt
                 );
             }
 
-            timeout.CancelAfter(Timeout.InfiniteTimeSpan);
+            timeout.Restart(Timeout.InfiniteTimeSpan);
             isStreaming |= updateCount > 0 || updates.Current.Contents.Count > 0;
             // Claude streams nothing between the start of a hidden thinking block and its signature.
             isStreaming &=

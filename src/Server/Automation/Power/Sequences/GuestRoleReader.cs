@@ -37,16 +37,19 @@ internal sealed class GuestRoleReader(GuestAddressCache addressCache, AppInvento
         var storages = OptionalPlanRead.TryAsync(
             token => ReadStorageHostsAsync(client, token),
             timeout,
+            client.TimeoutClock,
             cancellationToken
         );
         var dns = OptionalPlanRead.TryAsync(
             token => ReadDnsServersAsync(cluster, client, token),
             timeout,
+            client.TimeoutClock,
             cancellationToken
         );
         await OptionalPlanRead.TryAsync(
-            token => ReadAddressesAsync(cluster, addresses, token),
+            token => ReadAddressesAsync(cluster, addresses, client.TimeoutClock, token),
             timeout,
+            client.TimeoutClock,
             cancellationToken
         );
         var dnsServers = (await dns).Value ?? [];
@@ -96,6 +99,7 @@ internal sealed class GuestRoleReader(GuestAddressCache addressCache, AppInvento
     private async Task<bool> ReadAddressesAsync(
         LiveCluster cluster,
         ConcurrentDictionary<int, IReadOnlyList<string>> addresses,
+        TimeProvider clock,
         CancellationToken cancellationToken
     )
     {
@@ -112,7 +116,7 @@ internal sealed class GuestRoleReader(GuestAddressCache addressCache, AppInvento
                 return true;
             }
 
-            await Task.Delay(AddressPollInterval, TimeProvider.System, cancellationToken);
+            await Task.Delay(AddressPollInterval, clock, cancellationToken);
         }
     }
 

@@ -31,6 +31,7 @@ internal sealed class NodePowerSteps(NodeWaker waker)
         var (rows, _) = await OptionalPlanRead.TryAsync(
             token => session.Client.GetClusterStatusAsync(TimeSpan.Zero, token),
             ReadTimeout,
+            session.Client.TimeoutClock,
             cancellationToken
         );
         var connected = rows?.FirstOrDefault(row => row is { Type: "node", Local: true })?.Name;

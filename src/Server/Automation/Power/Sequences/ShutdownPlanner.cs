@@ -128,6 +128,7 @@ internal sealed class ShutdownPlanner(
         var (permissions, _) = await OptionalPlanRead.TryAsync(
             resolver.GetClient(cluster).GetPermissionsAsync,
             CheckTimeout,
+            resolver.GetClient(cluster).TimeoutClock,
             cancellationToken
         );
         if (permissions is null)
@@ -172,6 +173,7 @@ internal sealed class ShutdownPlanner(
         var (rows, _) = await OptionalPlanRead.TryAsync(
             resolver.GetClient(cluster).GetHaStatusNowAsync,
             CheckTimeout,
+            resolver.GetClient(cluster).TimeoutClock,
             cancellationToken
         );
         return rows is not null && !HaPowerSteps.SupportsDisarming(rows);

@@ -54,13 +54,19 @@ internal sealed class ShutdownSurveyor(
         ConcurrentDictionary<int, GuestReading> readings = [];
 
         var rolesRead = roleReader.ReadAsync(cluster, client, timeout, cancellationToken);
-        var cephRead = OptionalPlanRead.TryAsync(token => ceph.ReadAsync(cluster, token), timeout, cancellationToken);
+        var cephRead = OptionalPlanRead.TryAsync(
+            token => ceph.ReadAsync(cluster, token),
+            timeout,
+            client.TimeoutClock,
+            cancellationToken
+        );
         var macsRead = Task.WhenAll(
             nodes.Select(node => ReadMacAsync(cluster, client, node, timeout, cancellationToken))
         );
         await OptionalPlanRead.TryAsync(
             token => ReadGuestsAsync(client, views, readings, token),
             timeout,
+            client.TimeoutClock,
             cancellationToken
         );
         var roles = await rolesRead;
@@ -214,6 +220,7 @@ internal sealed class ShutdownSurveyor(
         var (config, _) = await OptionalPlanRead.TryAsync(
             token => client.GetNodeConfigAsync(node, token),
             timeout,
+            client.TimeoutClock,
             cancellationToken
         );
         return PropertyString.Parse(config?.WakeOnLan ?? "", "mac")["mac"];

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Monitoring.ServiceChecks.Probes;
 
@@ -23,6 +24,7 @@ internal sealed class ServiceProber(IGuestProbeShell shell, ISimulatedServices s
         var limit = TimeSpan.FromSeconds(settings.TimeoutSeconds);
         using var timeout = new CancellationTokenSource(limit, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+        using var work = settings.RunsInGuest() ? null : ExternalWork.Begin();
         var startedAt = time.GetTimestamp();
         try
         {

@@ -23,6 +23,7 @@ internal static partial class DriverCdFinder
                     OptionalPlanRead.TryAsync(
                         token => client.GetStorageContentNowAsync(node, storage.Name, "iso", token),
                         OptionalPlanRead.Timeout,
+                        client.TimeoutClock,
                         cancellationToken
                     )
                 )

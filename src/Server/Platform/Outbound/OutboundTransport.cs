@@ -1,0 +1,24 @@
+namespace Jarvis.Server.Platform.Outbound;
+
+/// <summary>
+/// How the server connects to other programs and measures their timeouts. Tests replace the network and the clock here.
+/// </summary>
+internal sealed class OutboundTransport
+{
+    public static OutboundTransport Default { get; } = new();
+
+    /// <summary>Real time, because other programs do not follow an accelerated demo clock.</summary>
+    public TimeProvider TimeoutClock { get; init; } = TimeProvider.System;
+
+    /// <summary>Called for each HTTP handler before its first request.</summary>
+    public Action<SocketsHttpHandler>? ConfigureHandler { get; init; }
+
+    public SocketsHttpHandler Configure(SocketsHttpHandler handler)
+    {
+        ConfigureHandler?.Invoke(handler);
+        return handler;
+    }
+
+    public TimeoutSource StartTimeout(TimeSpan duration, CancellationToken cancellationToken) =>
+        new(duration, TimeoutClock, cancellationToken);
+}

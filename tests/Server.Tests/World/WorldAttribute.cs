@@ -1,0 +1,27 @@
+using System.Diagnostics;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using Xunit.v3;
+
+[assembly: Jarvis.Server.Tests.World.World]
+
+namespace Jarvis.Server.Tests.World;
+
+/// <summary>Assigns each test's work to its collection, so that other tests do not wait for it.</summary>
+[AttributeUsage(AttributeTargets.Assembly)]
+internal sealed class WorldAttribute : BeforeAfterTestAttribute
+{
+    /// <summary>Enough that queued work does not wait behind other tests, which would hide whose work it is.</summary>
+    private const int MinPoolThreads = 32;
+
+    public override void Before(MethodInfo methodUnderTest, IXunitTest test) =>
+        TestWork.Enter().SetUnmarkedSocket(null);
+
+    [ModuleInitializer]
+    internal static void Initialize()
+    {
+        ThreadPool.SetMinThreads(MinPoolThreads, MinPoolThreads);
+        ExternalWorkListener.Start();
+        DiagnosticListener.AllListeners.Subscribe(new HostObserver());
+    }
+}
