@@ -152,6 +152,12 @@ internal sealed partial class BackgroundActionService(
         }
         else
         {
+            // A later message may have taken the request back in words that only the model understands.
+            if (request.Actions.IsSuperseded && step.IsFromModel)
+            {
+                request.Turn.RevokeRequests();
+            }
+
             // If the server dies during the call, the next start must not report it as not run.
             var unknown = queued.Call with { Status = ToolStatus.Unknown };
             await store.UpdateAsync(queued with { Call = unknown }, cancellationToken);
@@ -291,7 +297,7 @@ internal sealed partial class BackgroundActionService(
         }
         else if (steps.Any(s => s.Answer.Verdict == Verdict.NameOf(VerdictCode.DenyExpired)))
         {
-            reason = "The request stopped, because an approval request expired.";
+            reason = ChatContinuationService.ExpiredReason;
         }
 
         if (reason is null)

@@ -30,6 +30,7 @@ internal sealed class ChatContinuationService(
 {
     /// <summary>The most answers to one request. Stops a model that would start actions forever.</summary>
     internal const int MaxAnswers = 25;
+    internal const string ExpiredReason = "The request stopped, because an approval request expired.";
     private const int MaxSpokenLength = 500;
     private const decimal MicrosPerUsd = 1_000_000;
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
@@ -68,6 +69,10 @@ internal sealed class ChatContinuationService(
                 [.. answer.Tools.Select(call => call.ApprovalId).OfType<string>()]
             );
         }
+        else if (FindInterruption(request, answer) is { } reason)
+        {
+            await EndAsync(request.Session, request.Caller.User, request.Progress.AfterLine, reason);
+        }
     }
 
     /// <summary>
@@ -79,6 +84,7 @@ internal sealed class ChatContinuationService(
         string session,
         string userName,
         string channel,
+        bool hasExpired,
         CancellationToken cancellationToken
     )
     {
@@ -99,6 +105,12 @@ internal sealed class ChatContinuationService(
             return;
         }
 
+        if (hasExpired)
+        {
+            await EndAsync(session, userName, start, ExpiredReason);
+            return;
+        }
+
         var message = lines.FirstOrDefault(line => line.Number == start)?.Text ?? "";
         var turn = new Turn(channel, session) { ConfirmsUnrequestedCalls = true, AnswerAtOnce = true };
         var actions = actionSequences.Create(message, singleResponse: false);
@@ -113,6 +125,18 @@ internal sealed class ChatContinuationService(
         var changes = RequestLog.GetChanges(lines, afterLine, kernel.Invoker.Catalogue);
         var summary = RequestLog.Summarize(changes, actionHistory.Describe);
         await announcer.PostNoticeAsync(session, userName, $"{reason} {summary}".TrimEnd());
+    }
+
+    /// <summary>Returns why an answer broke off. A model's own error and a retraction are reported elsewhere.</summary>
+    private static string? FindInterruption(BackgroundRequest request, AnswerBuilder answer)
+    {
+        if (answer.Error == ChatRunRegistry.InternalErrorEvent.Code)
+        {
+            return "The request stopped with an internal error.";
+        }
+
+        var isStoppedByUser = answer.Details is { Stopped: true, Cut: not ChatTruncationReason.ServerStopped };
+        return isStoppedByUser && !request.Actions.IsCancelled ? "You stopped the request." : null;
     }
 
     private async Task<string?> FindObstacleAsync(
@@ -226,7 +250,8 @@ internal sealed class ChatContinuationService(
             : "";
         return $"""
             The actions above have ended. The user's request was: "{actions.Request}"{laterMessages}
-            Continue with its remaining steps. Do not repeat an action that completed or that the user denied, and skip the steps that depend on one that did not succeed.
+            Continue with its remaining steps. Do not repeat an action that completed or that the user denied,
+            and skip the steps that depend on one that did not succeed.
             If nothing remains, give one short summary of the whole request: what was done and verified, and what was not.
             """;
     }

@@ -434,7 +434,8 @@ internal sealed partial class ChatOutcomeReporter(
         }
 
         // Nothing waits for a call from before a restart.
-        if (!Release(id, answer) && !endsRequest)
+        var hasExpired = answer?.Verdict == Verdict.NameOf(VerdictCode.DenyExpired);
+        if (!Release(id, answer) && (!endsRequest || hasExpired))
         {
             using var timeout = new CancellationTokenSource(MaxTrackingTime, time);
             await continuations.ContinueAfterRestartAsync(
@@ -442,6 +443,7 @@ internal sealed partial class ChatOutcomeReporter(
                 destination.Session,
                 destination.UserName,
                 destination.Channel,
+                hasExpired,
                 timeout.Token
             );
         }

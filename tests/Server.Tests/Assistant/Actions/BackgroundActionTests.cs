@@ -155,6 +155,21 @@ public sealed class BackgroundActionTests
     }
 
     [Fact]
+    public async Task A_models_queued_step_asks_after_the_user_sent_another_message()
+    {
+        await using var rig = await LlmRig.StartWithBackgroundActionsAsync();
+        rig.Llm.Add(new LlmReply(BackUpCache, StartSpare));
+        var answer = await AskForLongActionAsync(rig, "please back up cache, then start spare", "Claude");
+
+        await GreetAsync(rig, answer);
+
+        await rig.SettleAsync(answer);
+        var approval = Assert.Single((await rig.Tools.Cluster.RequestAsync("/api/approvals")).EnumerateArray());
+        Assert.Equal("start_vm", approval.GetProperty("tool").GetString());
+        Assert.Contains(" stopped ", (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task No_withdraws_an_approval_that_was_requested_in_the_background()
     {
         await using var rig = await LlmRig.StartWithBackgroundActionsAsync();
@@ -228,9 +243,7 @@ public sealed class BackgroundActionTests
         var asking = cluster.RequestAsync(HttpMethod.Post, "/api/chat", new { message, provider });
         await InterruptedChatTests.WaitForToolRunAsync(cluster);
 
-        // The run is visible before the chat starts its wait, which would then never end.
-        await cluster.Server.Time.WaitUntilIdleAsync();
-        cluster.Server.Time.Advance(TimeSpan.FromSeconds(1.9));
+        await cluster.Server.Time.StepAsync(TimeSpan.FromSeconds(1.9));
         using var response = await asking;
         return await response.Content.ReadFromJsonAsync<JsonElement>(ToolRig.Cancellation);
     }

@@ -53,6 +53,21 @@ public sealed class RequestContinuationTests
     }
 
     [Fact]
+    public async Task The_built_in_assistant_plans_a_second_step_on_a_guest_after_the_first_has_run()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var answer = await rig.AskAsync("give ci 3 GB of memory and restart it");
+
+        await rig.DecideAsync(answer, "approve");
+        await rig.SettleAsync(answer);
+        var restart = Assert.Single((await rig.Tools.Cluster.RequestAsync("/api/approvals")).EnumerateArray());
+        await rig.DecideAsync(answer, "approve", restart.GetProperty("id").GetString());
+
+        Assert.Equal("restart_vm", restart.GetProperty("tool").GetString());
+        Assert.Empty(rig.Llm.Requests);
+    }
+
+    [Fact]
     public async Task Several_decisions_lead_to_one_turn()
     {
         await using var rig = await LlmRig.StartAsync();
@@ -264,6 +279,44 @@ public sealed class RequestContinuationTests
             GetText((await rig.SettleAsync(answer))[^1])
         );
         Assert.Equal(4, rig.Llm.Requests.Count);
+    }
+
+    [Fact]
+    public async Task An_approval_that_expires_after_a_restart_ends_the_request_with_the_servers_summary()
+    {
+        await using var rig = await LlmRig.StartAsync(("Auth:AccessMinutes", "60"));
+        rig.Llm.Add(new LlmReply(StopCi), Say("Waiting."), new LlmReply(StartSpare), Say("Waiting again."));
+        var answer = await rig.AskAsync(Job, provider: "Claude");
+        await rig.DecideAsync(answer, "approve");
+        await rig.SettleAsync(answer);
+
+        await rig.Tools.Cluster.RestartAsync();
+        await rig.Tools.Cluster.Server.Time.RunForAsync(TimeSpan.FromMinutes(20), TimeSpan.FromSeconds(30));
+
+        Assert.Matches(
+            @"^The request stopped, because an approval request expired\. Done and verified: .*104",
+            GetText((await rig.SettleAsync(answer))[^1])
+        );
+    }
+
+    [Fact]
+    public async Task Stopping_the_answer_that_continues_a_request_leaves_the_servers_summary()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(new LlmReply(StopCi), Say("Waiting."), Say("Next is the spare one.") with { PauseAfter = "Next" });
+        var answer = await rig.AskAsync(Job, provider: "Claude");
+        await rig.DecideAsync(answer, "approve");
+
+        await rig.Tools.Cluster.Server.Time.WaitUntilIdleAsync();
+        using var stopped = await rig.Tools.Cluster.RequestAsync(
+            HttpMethod.Post,
+            $"/api/chat/runs/{await rig.GetActiveRunIdAsync()}/cancel"
+        );
+
+        Assert.Matches(
+            @"^You stopped the request\. Done and verified: .*104",
+            GetText((await rig.SettleAsync(answer))[^1])
+        );
     }
 
     [Fact]
