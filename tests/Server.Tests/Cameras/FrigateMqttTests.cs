@@ -5,6 +5,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Tests.Cameras.Streaming;
+using Jarvis.Server.Tests.Compatibility;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using MQTTnet;
@@ -174,6 +175,8 @@ public sealed class FrigateMqttTests
             CreateEventMessage("1.5-last", "driveway", "Anna", rig.Server.Time.GetUtcNow()),
             cancellationToken: Stop
         );
+        // A step does not wait for the broker's messages, so the clock stands still until the last one has arrived.
+        await Polling.UntilAsync("the last event", async () => (await rig.GetEventsAsync("camera.person")).Count > 0);
         await rig.UntilAsync(async () => (await rig.GetEventsAsync("camera.person")).Count >= 2);
         await rig.AdvanceAsync(TimeSpan.FromSeconds(10));
 

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Tests.Notifications;
 using MQTTnet;
 
@@ -99,6 +100,7 @@ internal sealed class Mosquitto : IAsyncDisposable
     /// <summary>Connects another client to the broker.</summary>
     public async Task<IMqttClient> ConnectAsync()
     {
+        using var work = ExternalWork.Begin();
         var client = new MqttClientFactory().CreateMqttClient();
         await client.ConnectAsync(
             new MqttClientOptionsBuilder()

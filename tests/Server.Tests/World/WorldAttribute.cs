@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using Microsoft.IdentityModel.Tokens;
 using Xunit.v3;
 
 [assembly: Jarvis.Server.Tests.World.World]
@@ -21,6 +22,8 @@ internal sealed class WorldAttribute : BeforeAfterTestAttribute
     internal static void Initialize()
     {
         ThreadPool.SetMinThreads(MinPoolThreads, MinPoolThreads);
+        // Each server adds its key to this process-wide cache. Once full, it sleeps on a pool thread for two minutes.
+        CryptoProviderFactory.Default.CacheSignatureProviders = false;
         ExternalWorkListener.Start();
         DiagnosticListener.AllListeners.Subscribe(new HostObserver());
     }

@@ -11,6 +11,12 @@ internal sealed class RecordedDelays : TimeProvider
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
+        // The simulator checks its listeners periodically. That delays no response.
+        if (period != Timeout.InfiniteTimeSpan)
+        {
+            return System.CreateTimer(callback, state, dueTime, period);
+        }
+
         All.Enqueue(dueTime);
         return System.CreateTimer(callback, state, TimeSpan.Zero, period);
     }

@@ -231,7 +231,7 @@ public sealed class InterruptedChatTests
         var lines = await rig.WaitForLinesAsync(session, l =>
         {
             rig.Tools.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(5));
-            return l.Count(IsOutcome) == 2;
+            return l.Count(IsCallOutcome) == 2;
         });
 
         Assert.Equal("serverStopped", lines[1].GetProperty("details").GetProperty("cut").GetString());
@@ -243,7 +243,7 @@ public sealed class InterruptedChatTests
         );
         // The restart can come before or after Proxmox accepts the task, so the call may end in any state.
         Assert.Single(lines, l =>
-            IsOutcome(l)
+            IsCallOutcome(l)
             && l.GetProperty("text").GetString() is { } text
             && (
                 text.StartsWith("Created a snapshot ", StringComparison.Ordinal)
@@ -296,6 +296,10 @@ public sealed class InterruptedChatTests
     }
 
     private static bool IsOutcome(JsonElement line) => line.GetProperty("role").GetString() == "outcome";
+
+    /// <summary>The server's summary of a request is also an outcome, but names no call.</summary>
+    private static bool IsCallOutcome(JsonElement line) =>
+        IsOutcome(line) && line.GetProperty("tools").GetArrayLength() > 0;
 
     internal static async Task WaitForToolRunAsync(ClusterRig rig)
     {
