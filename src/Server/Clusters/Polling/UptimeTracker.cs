@@ -29,7 +29,10 @@ internal sealed class UptimeTracker
     /// <summary>When the statistics last advanced, if they are stale. Lasts until a new uptime is reported.</summary>
     public DateTimeOffset? StaleSince { get; private set; }
 
-    /// <summary>Whether the latest reading had a new uptime.</summary>
+    /// <summary>
+    /// Whether the latest reading had a new uptime that fits the start time. The last statistics from before an outage
+    /// do not, even if no poll has seen them.
+    /// </summary>
     public bool HasAdvanced { get; private set; }
 
     /// <param name="uptime">The reported uptime in seconds.</param>
@@ -56,7 +59,7 @@ internal sealed class UptimeTracker
         }
 
         UpdateStartTime(started, hasFallen: uptime < _uptime);
-        HasAdvanced = uptime != _uptime;
+        HasAdvanced = uptime != _uptime && _laterStart is null;
         StaleSince = null;
         _uptime = uptime;
         _changedAt = at;

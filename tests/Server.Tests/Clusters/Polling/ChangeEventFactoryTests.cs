@@ -164,15 +164,17 @@ public sealed class ChangeEventFactoryTests
                 .Select(e => e.Type)
         );
 
-    [Fact]
-    public void A_node_that_rejoins_with_its_old_statistics_is_offline_until_they_advance()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(10)]
+    public void A_node_that_rejoins_with_its_old_statistics_is_offline_until_they_advance(int unseenSeconds)
     {
         ClusterReading[] rejoined =
         [
-            Reading(0, Node("pve1")),
-            Reading(10, Node("pve1", "offline")),
+            Reading(0, Node("pve1") with { Uptime = 1000 }),
+            Reading(12, Node("pve1", "offline")),
             Reading(90, Node("pve1", "offline")),
-            Reading(100, Node("pve1")),
+            Reading(100, Node("pve1") with { Uptime = 1000 + unseenSeconds }),
         ];
 
         Assert.Empty(EventsOfLastReading(rejoined));
