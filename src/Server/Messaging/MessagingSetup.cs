@@ -15,6 +15,7 @@ internal static class MessagingSetup
     public static IHostApplicationBuilder AddMessaging(this IHostApplicationBuilder builder)
     {
         builder.AddPersonalTable<MessengerLinkEntity>().AddPersonalTable<PromptEntity>();
+        TelegramMessenger.AddHttpClients(builder.Services);
         builder
             .Services.AddSingleton<IMessenger, TelegramMessenger>()
             .AddSingleton<MessengerStore>()

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Platform.Http;
 using Telegram.Bot;
 using Telegram.Bot.Exceptions;
 using Telegram.Bot.Requests;
@@ -15,6 +16,8 @@ namespace Jarvis.Server.Messaging;
 /// <remarks>No field or public member has a type of Telegram.Bot, so the library is loaded only when it is used.</remarks>
 internal sealed class TelegramMessenger(IHttpClientFactory httpClients) : IMessenger
 {
+    private const string ClientName = "Telegram";
+    private const string PollClientName = "Telegram updates";
     private const int PollSeconds = 30;
     private const int MaxUpdates = 50;
     private const int MaxResponseBytes = 8 * 1024 * 1024;
@@ -48,11 +51,7 @@ internal sealed class TelegramMessenger(IHttpClientFactory httpClients) : IMesse
         {
             Offset = cursor is null ? null : long.Parse(cursor, CultureInfo.InvariantCulture),
         };
-        var received = await CallAsync(
-            channel,
-            bot => bot.SendRequest(request, cancellationToken),
-            RequestTimeout + TimeSpan.FromSeconds(PollSeconds)
-        );
+        var received = await CallAsync(channel, bot => bot.SendRequest(request, cancellationToken), PollClientName);
         List<MessengerUpdate> updates = [];
         string? nextCursor = null;
         foreach (var json in received)
@@ -134,16 +133,24 @@ internal sealed class TelegramMessenger(IHttpClientFactory httpClients) : IMesse
         return CallAsync(channel, bot => bot.SendRequest(request, cancellationToken));
     }
 
+    /// <summary>Registers the named HTTP clients that this class uses. The bot token is part of every URL.</summary>
+    public static void AddHttpClients(IServiceCollection services)
+    {
+        services
+            .AddNamedHttpClient(ClientName, _ => ChannelHttpClient.CreateHandler())
+            .LimitResponses(RequestTimeout, MaxResponseBytes);
+        services
+            .AddNamedHttpClient(PollClientName, _ => ChannelHttpClient.CreateHandler())
+            .LimitResponses(RequestTimeout + TimeSpan.FromSeconds(PollSeconds), MaxResponseBytes);
+    }
+
     private async Task<T> CallAsync<T>(
         ChannelValues channel,
         Func<ITelegramBotClient, Task<T>> call,
-        TimeSpan? timeout = null
+        string clientName = ClientName
     )
     {
-        // The token is part of every URL. This client's handler neither logs nor traces requests, and follows no redirects.
-        using var http = httpClients.CreateClient(nameof(ChannelHttpClient));
-        http.Timeout = timeout ?? RequestTimeout;
-        http.MaxResponseContentBufferSize = MaxResponseBytes;
+        using var http = httpClients.CreateClient(clientName);
         var (server, token) = (GetServer(channel), channel["token"]);
         try
         {

@@ -43,13 +43,15 @@ internal sealed partial class SpeechServerClient(
 
     /// <summary>Registers the named HTTP client that this class uses.</summary>
     public static void AddHttpClient(IServiceCollection services) =>
-        services.AddNamedHttpClient(nameof(SpeechServerClient), _ => new()
-            {
-                AllowAutoRedirect = false,
-                UseCookies = false,
-                ConnectTimeout = TimeSpan.FromSeconds(3),
-                PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-            });
+        services
+            .AddNamedHttpClient(nameof(SpeechServerClient), _ => new()
+                {
+                    AllowAutoRedirect = false,
+                    UseCookies = false,
+                    ConnectTimeout = TimeSpan.FromSeconds(3),
+                    PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+                })
+            .LimitResponses(TimeSpan.FromSeconds(20), MaxResponseBytes);
 
     /// <summary>Sends the first form that the server supports, within the spending caps. The price is in millionths of a US dollar.</summary>
     /// <exception cref="HttpRequestException">The server cannot be reached, refuses, or would cost too much.</exception>
@@ -94,8 +96,6 @@ internal sealed partial class SpeechServerClient(
     {
         var http = httpClients.CreateClient(nameof(SpeechServerClient));
         http.BaseAddress = new(address.AbsoluteUri.TrimEnd('/') + "/");
-        http.Timeout = TimeSpan.FromSeconds(20);
-        http.MaxResponseContentBufferSize = MaxResponseBytes;
         return http;
     }
 

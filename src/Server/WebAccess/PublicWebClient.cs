@@ -55,7 +55,6 @@ internal sealed class PublicWebClient : IDisposable
         _policy = new(options.Value.Internal);
         MaxDownloadBytes = (long)options.Value.MostMib << 20;
         _http = httpClients.CreateClient(nameof(PublicWebClient));
-        _http.Timeout = Timeout.InfiniteTimeSpan;
         _http.DefaultRequestHeaders.UserAgent.Add(new("Jarvis", null));
     }
 

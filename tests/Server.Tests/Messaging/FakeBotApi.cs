@@ -259,7 +259,7 @@ internal sealed class FakeBotApi : IAsyncDisposable
         }
 
         await ((Task)poll.Task)
-            .WaitAsync(timeout, TimeProvider.System, aborted)
+            .WaitAsync(timeout, _clock, aborted)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         lock (_lock)
         {

@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Outbound;
+
 namespace Jarvis.Server.Assistant.Providers;
 
 /// <summary>
@@ -13,7 +15,7 @@ internal sealed class ProviderHeaders(string key, HttpMessageHandler inner) : De
 
     /// <summary>A client for one key, or for none if it is empty. The connection stays the provider's.</summary>
     public static HttpClient CreateClient(HttpMessageHandler connection, string key) =>
-        new(new ProviderHeaders(key, connection), disposeHandler: false) { Timeout = Timeout.InfiniteTimeSpan };
+        new HttpClient(new ProviderHeaders(key, connection), disposeHandler: false).WithoutTimeout();
 
     protected override Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request,

@@ -13,8 +13,8 @@ internal sealed class OidcClient(IHttpClientFactory clients)
     public const string HttpClientName = "oidc";
     private const string CheckClientAdvice =
         "Check the client ID, the client secret, the client authentication and the redirect URI.";
-    private const int MaxResponseBytes = 1024 * 1024;
-    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
+    public const int MaxResponseBytes = 1024 * 1024;
+    public static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Checks the provider and the client's credentials without signing anyone in.</summary>
     public async Task<OidcConnectionTest> TestAsync(
@@ -275,8 +275,6 @@ internal sealed class OidcClient(IHttpClientFactory clients)
     )
     {
         using var http = clients.CreateClient(HttpClientName);
-        http.Timeout = RequestTimeout;
-        http.MaxResponseContentBufferSize = MaxResponseBytes;
         string reason;
         try
         {

@@ -20,13 +20,15 @@ internal static class OidcSetup
             .AddSingleton<IdTokenValidator>()
             .AddSingleton<OidcFlowService>()
             .AddSingleton<OidcAccountService>();
-        services.AddNamedHttpClient(OidcClient.HttpClientName, _ => new()
-            {
-                AllowAutoRedirect = false,
-                UseCookies = false,
-                MaxConnectionsPerServer = MaxConnections,
-                PooledConnectionLifetime = TimeSpan.FromMinutes(2),
-            });
+        services
+            .AddNamedHttpClient(OidcClient.HttpClientName, _ => new()
+                {
+                    AllowAutoRedirect = false,
+                    UseCookies = false,
+                    MaxConnectionsPerServer = MaxConnections,
+                    PooledConnectionLifetime = TimeSpan.FromMinutes(2),
+                })
+            .LimitResponses(OidcClient.RequestTimeout, OidcClient.MaxResponseBytes);
         services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, OidcJson.Default));
     }
 

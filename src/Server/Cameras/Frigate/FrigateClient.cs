@@ -49,6 +49,7 @@ internal sealed class FrigateClient : IDisposable
     private const double DefaultFaceThreshold = 0.9;
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(15);
     private readonly HttpClient _http;
+    private readonly OutboundTransport _transport;
     private readonly PinnedCertificate _certificate;
     private readonly (string User, string Password)? _account;
     private readonly SemaphoreSlim _gate = new(1, 1);
@@ -56,11 +57,12 @@ internal sealed class FrigateClient : IDisposable
 
     public FrigateClient(NvrSettings settings, string? password, OutboundTransport transport)
     {
+        _transport = transport;
         _certificate = new(settings.Fingerprint);
         _account = settings.User is { } user ? (user, password ?? "") : null;
         // Not from IHttpClientFactory: a shared handler would carry one server's session cookie and pinned certificate
         // over to the next settings.
-        _http = new(
+        _http = new HttpClient(
             transport.Configure(
                 new SocketsHttpHandler
                 {
@@ -79,9 +81,8 @@ internal sealed class FrigateClient : IDisposable
         )
         {
             BaseAddress = new($"{settings.Address.AbsoluteUri.TrimEnd('/')}/"),
-            Timeout = RequestTimeout,
             MaxResponseContentBufferSize = MaxResponseBytes,
-        };
+        }.WithoutTimeout();
         // Frigate's API proxy would otherwise serve cached responses up to five seconds old.
         _http.DefaultRequestHeaders.Add("X-Cache-Bypass", "1");
     }
@@ -316,6 +317,7 @@ internal sealed class FrigateClient : IDisposable
                 CollectHttpResponseDetails = true,
             },
         };
+        using var timeout = _transport.StartTimeout(RequestTimeout, cancellationToken);
         try
         {
             // Sharing the HTTP client applies its certificate check and session cookie.
@@ -325,7 +327,7 @@ internal sealed class FrigateClient : IDisposable
                     Scheme = _http.BaseAddress!.Scheme is "https" ? "wss" : "ws",
                 }.Uri,
                 _http,
-                cancellationToken
+                timeout.Token
             );
             return socket;
         }
@@ -422,9 +424,10 @@ internal sealed class FrigateClient : IDisposable
         CancellationToken cancellationToken
     )
     {
+        using var timeout = _transport.StartTimeout(RequestTimeout, cancellationToken);
         try
         {
-            return await _http.SendAsync(request, completion, cancellationToken);
+            return await _http.SendAsync(request, completion, timeout.Token);
         }
         catch (HttpRequestException e)
         {

@@ -36,18 +36,20 @@ internal sealed class HomeAssistantClient(IHttpClientFactory httpClients) : IDis
     private const int MaxResponseBytes = 1024 * 1024;
     private const int MaxErrorLength = 300;
 
-    private readonly HttpClient _http = CreateHttpClient(httpClients);
+    private readonly HttpClient _http = httpClients.CreateClient(nameof(HomeAssistantClient));
 
     /// <summary>Registers the named HTTP client that this class uses.</summary>
     public static void AddHttpClient(IServiceCollection services) =>
-        services.AddNamedHttpClient(nameof(HomeAssistantClient), _ => new()
-            {
-                ConnectTimeout = TimeSpan.FromSeconds(5),
-                PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-                AllowAutoRedirect = false,
-                UseCookies = false,
-                ActivityHeadersPropagator = null,
-            });
+        services
+            .AddNamedHttpClient(nameof(HomeAssistantClient), _ => new()
+                {
+                    ConnectTimeout = TimeSpan.FromSeconds(5),
+                    PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+                    AllowAutoRedirect = false,
+                    UseCookies = false,
+                    ActivityHeadersPropagator = null,
+                })
+            .LimitResponses(TimeSpan.FromSeconds(15), MaxResponseBytes);
 
     /// <exception cref="HomeException">The server is unreachable or is not Home Assistant.</exception>
     public async Task<HomeAssistantConfig> GetConfigAsync(HomeAccess access, CancellationToken cancellationToken)
@@ -131,13 +133,5 @@ internal sealed class HomeAssistantClient(IHttpClientFactory httpClients) : IDis
         {
             throw new HomeException($"{access.Address.Authority} did not respond in time.");
         }
-    }
-
-    private static HttpClient CreateHttpClient(IHttpClientFactory httpClients)
-    {
-        var http = httpClients.CreateClient(nameof(HomeAssistantClient));
-        http.Timeout = TimeSpan.FromSeconds(15);
-        http.MaxResponseContentBufferSize = MaxResponseBytes;
-        return http;
     }
 }

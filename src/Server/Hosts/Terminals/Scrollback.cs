@@ -7,8 +7,8 @@ namespace Jarvis.Server.Hosts.Terminals;
 /// </summary>
 internal sealed class Scrollback(bool useBackpressure)
 {
+    public const int MaxUnacknowledgedBytes = 256 * 1024;
     private const int Size = 1 << 20;
-    private const int MaxUnacknowledgedBytes = 256 * 1024;
     private readonly byte[] _ring = new byte[Size];
     private readonly object _lock = new();
     private long _end;

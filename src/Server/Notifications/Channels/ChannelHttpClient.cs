@@ -25,19 +25,25 @@ internal sealed class ChannelHttpClient(IHttpClientFactory httpClients) : IDispo
         "detail",
     ];
 
-    public HttpClient Client { get; } = CreateHttpClient(httpClients);
+    public HttpClient Client { get; } = httpClients.CreateClient(nameof(ChannelHttpClient));
 
     /// <summary>Registers the named HTTP client that this class uses.</summary>
     public static void AddHttpClient(IServiceCollection services) =>
-        services.AddNamedHttpClient(nameof(ChannelHttpClient), _ => new()
-            {
-                ConnectTimeout = TimeSpan.FromSeconds(10),
-                PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-                AllowAutoRedirect = false,
-                UseCookies = false,
-                // No propagator also means no tracing, which would record the tokens in request paths.
-                ActivityHeadersPropagator = null,
-            });
+        services
+            .AddNamedHttpClient(nameof(ChannelHttpClient), _ => CreateHandler())
+            .LimitResponses(TimeSpan.FromSeconds(20), MaxResponseBytes);
+
+    /// <summary>A handler for URLs that contain a secret. It does not trace requests, and follows no redirects.</summary>
+    public static SocketsHttpHandler CreateHandler() =>
+        new()
+        {
+            ConnectTimeout = TimeSpan.FromSeconds(10),
+            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            // No propagator also means no tracing, which would record the tokens in request paths.
+            ActivityHeadersPropagator = null,
+        };
 
     public void Dispose() => Client.Dispose();
 
@@ -138,13 +144,5 @@ internal sealed class ChannelHttpClient(IHttpClientFactory httpClients) : IDispo
             new SecretRedactor(secrets).Redact(detail.Trim().ReplaceLineEndings(" ")),
             MaxDetailLength
         );
-    }
-
-    private static HttpClient CreateHttpClient(IHttpClientFactory httpClients)
-    {
-        var http = httpClients.CreateClient(nameof(ChannelHttpClient));
-        http.Timeout = TimeSpan.FromSeconds(20);
-        http.MaxResponseContentBufferSize = MaxResponseBytes;
-        return http;
     }
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Platform.Hosting;
 
@@ -41,15 +42,12 @@ internal static class LocalHealthClient
                 },
             },
         };
-        using var client = new HttpClient(handler, disposeHandler: false) { Timeout = Timeout };
+        using var client = new HttpClient(handler, disposeHandler: false).WithoutTimeout();
+        using var timeout = OutboundTransport.Default.StartTimeout(Timeout, cancellationToken);
         var url = new UriBuilder(useTls ? "https" : "http", "localhost", listener.Port, path).Uri;
         try
         {
-            using var response = await client.GetAsync(
-                url,
-                HttpCompletionOption.ResponseHeadersRead,
-                cancellationToken
-            );
+            using var response = await client.GetAsync(url, HttpCompletionOption.ResponseHeadersRead, timeout.Token);
             return response.StatusCode;
         }
         catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)

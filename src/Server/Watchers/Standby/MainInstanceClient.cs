@@ -36,7 +36,7 @@ internal sealed class MainInstanceClient : IDisposable
 
     /// <param name="address">The main instance.</param>
     /// <param name="authorityPem">The only CA to trust, or null for this machine's CAs.</param>
-    /// <param name="timeout">The limit for one request, in real time.</param>
+    /// <param name="timeout">The limit for one request.</param>
     /// <param name="transport">Opens the connections.</param>
     public MainInstanceClient(Uri address, string? authorityPem, TimeSpan timeout, OutboundTransport transport)
         : this(
@@ -52,23 +52,24 @@ internal sealed class MainInstanceClient : IDisposable
         TimeSpan timeout,
         OutboundTransport transport
     ) =>
-        _http = new(
-            transport.Configure(
-                new SocketsHttpHandler
-                {
-                    UseProxy = false,
-                    UseCookies = false,
-                    AllowAutoRedirect = false,
-                    ConnectTimeout = timeout,
-                    SslOptions = tls,
-                }
-            )
+        _http = new HttpClient(
+            new ResponseLimitHandler(transport, timeout, MaxResponseBytes)
+            {
+                InnerHandler = transport.Configure(
+                    new SocketsHttpHandler
+                    {
+                        UseProxy = false,
+                        UseCookies = false,
+                        AllowAutoRedirect = false,
+                        ConnectTimeout = timeout,
+                        SslOptions = tls,
+                    }
+                ),
+            }
         )
         {
             BaseAddress = address,
-            Timeout = timeout,
-            MaxResponseContentBufferSize = MaxResponseBytes,
-        };
+        }.WithoutTimeout();
 
     /// <summary>Downloads the main instance's CA certificate, and returns it as PEM if it has this fingerprint.</summary>
     public static async Task<string> FetchAuthorityAsync(
