@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Time.Testing;
@@ -7,7 +8,19 @@ namespace Jarvis.Safety.Tests;
 /// <summary>A fake clock whose wall time can be shifted independently of its monotonic time.</summary>
 internal sealed class SkewableClock() : FakeTimeProvider(new DateTimeOffset(2026, 11, 22, 12, 0, 0, TimeSpan.Zero))
 {
+    private readonly ConcurrentDictionary<TimeSpan, bool> _createdTimers = new();
+
     public TimeSpan Skew { get; set; }
+
+    /// <summary>Whether a timer with this delay was created since the last call.</summary>
+    public bool TryTakeTimer(TimeSpan dueTime) => _createdTimers.TryRemove(dueTime, out _);
+
+    public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+    {
+        var timer = base.CreateTimer(callback, state, dueTime, period);
+        _createdTimers[dueTime] = true;
+        return timer;
+    }
 
     public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Skew;
 

@@ -5,6 +5,8 @@ namespace Jarvis.Safety.Tests.Execution;
 /// <summary>How the gate turns declarations and read-backs into outcomes and audit entries.</summary>
 public sealed class VerificationTests : IDisposable
 {
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
+
     private readonly ReadBackTools _tools = new();
     private readonly Rig _rig;
 
@@ -63,7 +65,11 @@ public sealed class VerificationTests : IDisposable
     [Fact]
     public async Task A_read_that_never_ends_times_out()
     {
-        _tools.Read = (_, _) => new TaskCompletionSource<Verification>().Task;
+        _tools.Read = (_, _) =>
+        {
+            _rig.Time.Advance(TimeSpan.FromSeconds(120));
+            return new TaskCompletionSource<Verification>().Task;
+        };
 
         var outcome = Assert.IsType<ToolOutcome.Completed>(await RunAsync("change"));
 
@@ -93,12 +99,17 @@ public sealed class VerificationTests : IDisposable
     private async Task<ToolOutcome> RunAsync(string tool, Caller? caller = null)
     {
         var outcome = await _rig.Invoke(tool, "{}", caller ?? Rig.Otto, new Turn("test", "c1") { AnswerAtOnce = true });
-        while (outcome is ToolOutcome.Running)
+        await Polling.UntilAsync("the end of the run", () =>
         {
-            _rig.Time.Advance(TimeSpan.FromSeconds(2));
-            await Task.Delay(TimeSpan.FromMilliseconds(1), TimeProvider.System, Rig.Cancellation);
-            outcome = _rig.Kernel.Invoker.Find(outcome.AuditId)!;
-        }
+            // Only a pending retry moves the clock, so a slow machine cannot reach the read-back's timeout.
+            if (_rig.Time.TryTakeTimer(RetryDelay))
+            {
+                _rig.Time.Advance(RetryDelay);
+            }
+
+            outcome = outcome is ToolOutcome.Running ? _rig.Kernel.Invoker.Find(outcome.AuditId)! : outcome;
+            return outcome is not ToolOutcome.Running;
+        });
 
         return outcome;
     }

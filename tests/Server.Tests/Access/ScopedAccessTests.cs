@@ -348,12 +348,12 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
             await AppendEventAsync(target, $"{name} recovered.", "incident.resolved", target);
         }
 
-        string memories;
-        do
+        var memories = "";
+        await Polling.UntilAsync("the memory", async () =>
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Cancellation);
             memories = (await SendAsync(HttpMethod.Get, "/api/memory?tier=episodic", user, null)).Text;
-        } while (!memories.Contains("db ran out of memory. db recovered.", StringComparison.Ordinal));
+            return memories.Contains("db ran out of memory. db recovered.", StringComparison.Ordinal);
+        });
         AssertNothingHidden("the memory", memories);
     }
 

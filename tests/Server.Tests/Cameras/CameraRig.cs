@@ -89,6 +89,9 @@ internal sealed class CameraRig : IAsyncDisposable
     /// <summary>Advances the clock by one second per check until the condition holds.</summary>
     public Task UntilAsync(Func<Task<bool>> condition) => Server.Time.RunUntilAsync(condition, TimeSpan.FromSeconds(1));
 
+    /// <summary>Advances the clock one video frame at a time, so that no viewer falls behind.</summary>
+    public Task<T> PlayUntilAsync<T>(Task<T> task) => Server.Time.RunUntilAsync(task, TimeSpan.FromMilliseconds(100));
+
     /// <summary>Advances the clock in small steps, so that due work runs.</summary>
     public Task AdvanceAsync(TimeSpan time) => Server.Time.RunForAsync(time, TimeSpan.FromMilliseconds(500));
 

@@ -5,7 +5,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Tests.Cameras.Streaming;
-using Jarvis.Server.Tests.Compatibility;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using MQTTnet;
@@ -42,14 +41,13 @@ public sealed class FrigateMqttTests
         for (var round = Bench.Long ? 20 : 3; round > 0; round--)
         {
             await WaitForMqttStateAsync(rig, true);
-            for (var targetCount = visitorIds.Count + 15; visitorIds.Count < targetCount; )
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, Stop);
-            }
+            var targetCount = visitorIds.Count + 15;
+            await Polling.UntilAsync("more visitors", () => visitorIds.Count >= targetCount);
 
             await broker.KillAsync();
             await WaitForMqttStateAsync(rig, false);
-            await Task.Delay(TimeSpan.FromSeconds(2), TimeProvider.System, Stop);
+            targetCount = visitorIds.Count + 13;
+            await Polling.UntilAsync("visitors during the outage", () => visitorIds.Count >= targetCount);
             await broker.LaunchAsync();
         }
 

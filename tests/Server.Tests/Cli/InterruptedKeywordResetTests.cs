@@ -23,10 +23,9 @@ public sealed class InterruptedKeywordResetTests : IDisposable
             new(() => null, TextWriter.Null, errors),
             interrupt.Token
         );
-        while (!run.IsCompleted && !File.Exists(data.File(PassphraseResetWatcher.SignalFileName)))
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(1), TimeProvider.System, testToken);
-        }
+        await Polling.UntilAsync("the signal file", () =>
+            run.IsCompleted || File.Exists(data.File(PassphraseResetWatcher.SignalFileName))
+        );
 
         await interrupt.CancelAsync();
 

@@ -4,7 +4,6 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Tests.Cli;
-using Jarvis.Server.Tests.Compatibility;
 using Jarvis.Simulator;
 
 namespace Jarvis.Server.Tests.Gate;
@@ -74,8 +73,10 @@ public sealed class ConfigurationWarningTests
             ("Safety:ProtectedGuests", " 100,987654\r"),
         ]);
 
-        await Polling.UntilAsync("the warning in the log", server.Time, TimeSpan.FromSeconds(1), () =>
-            server.Log.All.Any(line => line.Contains(Unmatched, StringComparison.Ordinal))
+        await server.Time.RunUntilAsync(
+            () => server.Log.All.Any(line => line.Contains(Unmatched, StringComparison.Ordinal)),
+            TimeSpan.FromSeconds(1),
+            () => "Timed out waiting for the warning in the log."
         );
 
         var admin = await server.SignInAsync();

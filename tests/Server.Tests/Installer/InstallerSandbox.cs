@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
-using Jarvis.Server.Tests.Compatibility;
 
 namespace Jarvis.Server.Tests.Installer;
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Jarvis.Server.Tests.Compatibility;
 
 namespace Jarvis.Server.Tests.Installer;
 

@@ -3,7 +3,6 @@ using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Auth.SecondFactors;
-using Jarvis.Server.Tests.Compatibility;
 using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Messaging.TelegramRig;
 

@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Tests.Compatibility;
 using static Jarvis.Server.Tests.Messaging.TelegramRig;
 using AccountRole = Jarvis.Server.Auth.Accounts.Role;
 

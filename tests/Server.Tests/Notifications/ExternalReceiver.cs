@@ -93,17 +93,11 @@ internal sealed class ExternalReceiver : IAsyncDisposable
             ),
             text => text.StartsWith('{') ? JsonElement.Parse(text) : JsonSerializer.SerializeToElement(text)
         );
-        for (
-            var remaining = 500;
-            !receiver._received.Any(c =>
+        await Polling.UntilAsync("the subscription", () =>
+            receiver._received.Any(c =>
                 c.ValueKind is JsonValueKind.String && c.GetString()!.StartsWith("Subscribed", StringComparison.Ordinal)
-            );
-            remaining--
-        )
-        {
-            Assert.True(remaining > 0, "The broker did not confirm the subscription.");
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, TestContext.Current.CancellationToken);
-        }
+            )
+        );
 
         return receiver;
     }

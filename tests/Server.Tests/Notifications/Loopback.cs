@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Tests.Compatibility;
 
 namespace Jarvis.Server.Tests.Notifications;
 

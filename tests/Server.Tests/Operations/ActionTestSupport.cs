@@ -127,7 +127,7 @@ internal static class ActionTestSupport
         JsonElement exit;
         while (!(await rig.GetFromProxmoxAsync(status)).TryGetProperty("exitstatus", out exit))
         {
-            rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(5));
+            await rig.Cluster.Server.Time.StepAsync(TimeSpan.FromSeconds(5));
         }
 
         Assert.Equal("OK", exit.GetString());

@@ -19,13 +19,13 @@ public sealed class PromtoolTests
         rig.Llm.Add(new LlmReply(new LlmBlock.Output("Hello.")));
         await rig.AskAsync("tell me a tale", provider: "Claude");
         await rig.Tools.RunAsync("start_vm", new { guest = 105 });
-        string page;
-        do
+        var page = "";
+        // The exporter caches its page briefly.
+        await Polling.UntilAsync("a fresh scrape", async () =>
         {
-            // The exporter caches its page briefly.
-            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, ToolRig.Cancellation);
             page = await ScrapeAsync(rig);
-        } while (!page.Contains("jarvis_proxmox_answer_time_seconds_bucket", StringComparison.Ordinal));
+            return page.Contains("jarvis_proxmox_answer_time_seconds_bucket", StringComparison.Ordinal);
+        });
 
         var (exitCode, output) = await ExternalProgram.RunAsync(promtool, page, "check", "metrics");
 

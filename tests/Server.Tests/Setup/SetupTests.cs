@@ -4,7 +4,6 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Setup;
 using Jarvis.Server.Tests.Auth;
-using Jarvis.Server.Tests.Compatibility;
 
 namespace Jarvis.Server.Tests.Setup;
 
@@ -217,8 +216,10 @@ public sealed partial class SetupTests
         await Problem.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", early);
 
         File.Delete(data.File("jarvis.db"));
-        await Polling.UntilAsync("the setup link", server.Time, TimeSpan.FromSeconds(5), () =>
-            !server.ConsoleOutput.IsEmpty
+        await server.Time.RunUntilAsync(
+            () => !server.ConsoleOutput.IsEmpty,
+            TimeSpan.FromSeconds(5),
+            () => "Timed out waiting for the setup link."
         );
 
         var (_, token) = ParseLink(await server.ConsoleOutput.NextAsync());

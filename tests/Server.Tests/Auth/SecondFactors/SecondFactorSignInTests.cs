@@ -185,12 +185,9 @@ public sealed class SecondFactorSignInTests : IDisposable
         var run = await CliRun.ExecuteAsync("admin", "reset-factors", "--data", _folder.Path);
 
         Assert.Equal((0, ""), (run.Code, run.Error));
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
-        timeout.CancelAfter(TestTimeout.Hang);
-        while (await GetStatusAsync(server, session) is not HttpStatusCode.Unauthorized)
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, timeout.Token);
-        }
+        await Polling.UntilAsync("the end of the session", async () =>
+            await GetStatusAsync(server, session) is HttpStatusCode.Unauthorized
+        );
 
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(server, await server.SignInAsync()));
     }

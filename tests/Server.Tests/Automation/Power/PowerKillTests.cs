@@ -148,10 +148,7 @@ public sealed class PowerKillTests : IDisposable
         );
 
         // The plan needs the cluster's first poll.
-        while (!await HasBeenPolledAsync())
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(250), TimeProvider.System, Cancellation);
-        }
+        await Polling.UntilAsync("the first poll", HasBeenPolledAsync);
 
         var settings = new { ups = ups.GetProperty("key").GetString(), start_after_minutes = 1 };
         var waiting = await SendAsync(

@@ -6,7 +6,6 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Compatibility;
 using Jarvis.Server.Tests.Monitoring;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -85,11 +84,10 @@ public sealed class BusyBackupCheckTests
         await BackUpAsync(lab);
         Assert.Null(await EvaluateWithoutBudgetAsync(lab, check));
 
-        await Polling.UntilAsync("the first log", async () =>
-        {
-            await lab.Rig.Server.Time.StepAsync(TimeSpan.FromSeconds(5));
-            return !lab.Get<BackupTaskHistory>().HasUnreadLogs(lab.Cluster);
-        });
+        await lab.Rig.Server.Time.RunUntilAsync(
+            () => !lab.Get<BackupTaskHistory>().HasUnreadLogs(lab.Cluster),
+            TimeSpan.FromSeconds(5)
+        );
         await BackUpAsync(lab);
         var conditions = await EvaluateWithoutBudgetAsync(lab, check);
 

@@ -1,4 +1,3 @@
-using Jarvis.Server.Tests.Compatibility;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Backups.Jobs;

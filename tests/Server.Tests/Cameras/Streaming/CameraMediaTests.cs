@@ -1,7 +1,6 @@
 using System.Net;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Cameras;
-using Jarvis.Simulator;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -53,12 +52,7 @@ public sealed class CameraMediaTests
                 .Sign(camera.GetProperty("video").GetString()!, session),
         ];
         var playing = GetAsync(rig.Server.Http, camera.GetProperty("playlist").GetString()!);
-        while (!playing.IsCompleted)
-        {
-            // Advance one video frame at a time until the first segment is complete.
-            rig.Server.Time.Advance(TimeSpan.FromMilliseconds(100));
-            await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, Stop);
-        }
+        await rig.PlayUntilAsync(playing);
 
         using (var response = await playing)
         {
@@ -219,20 +213,17 @@ public sealed class CameraMediaTests
     [Fact]
     public async Task Twenty_MJPEG_viewers_share_one_Frigate_stream_without_memory_growth()
     {
-        // The cameras' clock runs ten times faster than real time.
-        await using var rig = await CameraRig.StartAsync(
-            clock: new ScaledTimeProvider(TimeProvider.System.GetUtcNow(), 10)
-        );
+        await using var rig = await CameraRig.StartAsync();
         var live = (await rig.RequestAsync("/api/cameras")).GetProperty("cameras")[0].GetProperty("live").GetString()!;
         using var http = rig.Server.NewClient();
         // One viewer stalls after the first frame.
-        using var slow = await GetAsync(http, live);
+        using var slow = await rig.PlayUntilAsync(GetAsync(http, live));
         await using var unread = await slow.Content.ReadAsStreamAsync(Stop);
-        var viewers = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => GetAsync(http, live)));
+        var viewers = await rig.PlayUntilAsync(Task.WhenAll(Enumerable.Range(0, 20).Select(_ => GetAsync(http, live))));
 
-        await Task.WhenAll(viewers.Select(v => ReadFramesAsync(v, 20)));
+        await rig.PlayUntilAsync(Task.WhenAll(viewers.Select(v => ReadFramesAsync(v, 20))));
         var before = GC.GetTotalMemory(forceFullCollection: true);
-        var frames = await Task.WhenAll(viewers.Select(v => ReadFramesAsync(v, 150)));
+        var frames = await rig.PlayUntilAsync(Task.WhenAll(viewers.Select(v => ReadFramesAsync(v, 150))));
         var after = GC.GetTotalMemory(forceFullCollection: true);
 
         Assert.Equal(1, Assert.Single(rig.Nvr.StreamCounts).Value);

@@ -4,7 +4,6 @@ using System.Text;
 using System.Text.Json;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Cameras.Streaming;
-using Jarvis.Simulator;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -23,24 +22,22 @@ public sealed class CameraVideoTests
     [Fact]
     public async Task Twenty_viewers_share_one_video_stream_without_memory_growth_and_it_closes_with_the_last()
     {
-        await using var rig = await CameraRig.StartAsync(
-            clock: new ScaledTimeProvider(TimeProvider.System.GetUtcNow(), 4)
-        );
+        await using var rig = await CameraRig.StartAsync();
         var (path, bearer) = (await GetVideoPathAsync(rig, "front_door"), await rig.BearerAsync());
         using var http = rig.Server.NewClient();
         // One viewer never reads.
-        using var slow = await VideoViewer.OpenAsync(http, path!, bearer);
-        var viewers = await Task.WhenAll(
-            Enumerable.Range(0, 20).Select(_ => VideoViewer.OpenAsync(http, path!, bearer))
+        using var slow = await rig.PlayUntilAsync(VideoViewer.OpenAsync(http, path!, bearer));
+        var viewers = await rig.PlayUntilAsync(
+            Task.WhenAll(Enumerable.Range(0, 20).Select(_ => VideoViewer.OpenAsync(http, path!, bearer)))
         );
 
         // Read past a keyframe, which is the largest frame.
-        var last = await Task.WhenAll(viewers.Select(v => v.ReadFramesAsync(60)));
+        var last = await rig.PlayUntilAsync(Task.WhenAll(viewers.Select(v => v.ReadFramesAsync(60))));
         var before = GC.GetTotalMemory(forceFullCollection: true);
-        await Task.WhenAll(viewers.Zip(last, (v, l) => v.ReadFramesAsync(100, l)));
+        await rig.PlayUntilAsync(Task.WhenAll(viewers.Zip(last, (v, l) => v.ReadFramesAsync(100, l))));
         var after = GC.GetTotalMemory(forceFullCollection: true);
         using var late = await VideoViewer.OpenAsync(http, path!, bearer);
-        var first = await late.ReadFramesAsync(1);
+        var first = await rig.PlayUntilAsync(late.ReadFramesAsync(1));
 
         TestContext.Current.TestOutputHelper?.WriteLine($"{after - before:N0} bytes more after 2 000 pictures");
         Assert.True(after - before < 16 * 1024 * 1024, $"{after - before:N0} bytes more");

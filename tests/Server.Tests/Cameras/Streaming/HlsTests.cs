@@ -1,6 +1,5 @@
 using System.Net;
 using Jarvis.Server.Cameras.Streaming;
-using Jarvis.Simulator;
 using Microsoft.Extensions.Time.Testing;
 using static Jarvis.Server.Tests.Cameras.Streaming.Mp4Boxes;
 
@@ -17,21 +16,18 @@ public sealed class HlsTests
     [Fact]
     public async Task Players_get_every_frame_share_one_stream_and_resume_after_an_interruption()
     {
-        await using var rig = await CameraRig.StartAsync(
-            clock: new ScaledTimeProvider(TimeProvider.System.GetUtcNow(), 4)
-        );
+        await using var rig = await CameraRig.StartAsync();
         var camera = (await rig.RequestAsync("/api/cameras")).GetProperty("cameras")[0];
         var address = camera.GetProperty("playlist").GetString()!;
-        using var other = await VideoViewer.OpenAsync(
-            rig.Server.Http,
-            camera.GetProperty("video").GetString()!,
-            await rig.BearerAsync()
+        using var other = await rig.PlayUntilAsync(
+            VideoViewer.OpenAsync(rig.Server.Http, camera.GetProperty("video").GetString()!, await rig.BearerAsync())
         );
-        var playlist = (await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => GetPlaylistAsync(rig, address))))[0];
+        var firstRequests = Enumerable.Range(0, 20).Select(_ => GetPlaylistAsync(rig, address));
+        var playlist = (await rig.PlayUntilAsync(Task.WhenAll(firstRequests)))[0];
 
         uint? last = null;
         var (lastSegment, init) = (playlist.Segments[0].Number - 1, playlist.Init);
-        for (var end = lastSegment + 4; lastSegment < end; playlist = await GetPlaylistAsync(rig, address))
+        for (var end = lastSegment + 4; lastSegment < end; playlist = await ReloadPlaylistAsync(rig, address))
         {
             Assert.Equal(
                 (init, lastSegment + 1),
@@ -65,10 +61,10 @@ public sealed class HlsTests
 
         rig.Server.Time.Advance(TimeSpan.FromSeconds(10));
         rig.Nvr.DropVideos();
-        var after = await GetPlaylistAsync(rig, address);
+        var after = await ReloadPlaylistAsync(rig, address);
         while (after.Init == init)
         {
-            after = await GetPlaylistAsync(rig, address);
+            after = await ReloadPlaylistAsync(rig, address);
         }
 
         Assert.True(
@@ -161,10 +157,15 @@ public sealed class HlsTests
         }
     }
 
+    /// <summary>Waits between two requests, as a player does.</summary>
+    private static async Task<HlsPlaylist> ReloadPlaylistAsync(CameraRig rig, string address)
+    {
+        await rig.AdvanceAsync(TimeSpan.FromMilliseconds(500));
+        return await rig.PlayUntilAsync(GetPlaylistAsync(rig, address));
+    }
+
     private static async Task<HlsPlaylist> GetPlaylistAsync(CameraRig rig, string address)
     {
-        // Real players also wait between requests.
-        await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, Stop);
         using var response = await GetAsync(rig, address);
         var text = await response.Content.ReadAsStringAsync(Stop);
         Assert.True(response.IsSuccessStatusCode, text);

@@ -139,19 +139,6 @@ public sealed class ClusterStateHistoryTests
     private static string? Text(JsonElement row, string name) =>
         row.TryGetProperty(name, out var value) ? value.GetString() : null;
 
-    /// <summary>Advances the clock as fast as the poller can keep up.</summary>
-    private static async Task AdvanceAsync(ClusterRig rig, TimeSpan time)
-    {
-        var (cluster, end) = (rig.Clusters.Only!, rig.Server.Time.GetUtcNow() + time);
-        using var polled = new SemaphoreSlim(0);
-        using var subscription = cluster.Subscribe(_ => polled.Release());
-        while (rig.Server.Time.GetUtcNow() < end)
-        {
-            rig.Server.Time.Advance(TimeSpan.FromSeconds(5));
-            if (rig.Server.Time.GetUtcNow() - cluster.Current.View.Header.ObservedAt > TimeSpan.FromSeconds(10))
-            {
-                await polled.WaitAsync(TimeSpan.FromSeconds(1), Cancellation);
-            }
-        }
-    }
+    private static Task AdvanceAsync(ClusterRig rig, TimeSpan time) =>
+        rig.Server.Time.RunForAsync(time, TimeSpan.FromSeconds(5));
 }

@@ -467,8 +467,6 @@ public sealed class ClusterRegistryTests
                 Signed = await server.SignInAsync(),
             };
             Assert.Equal(["lab"], after.Clusters.All.Select(c => c.Key));
-            using var changed = new SemaphoreSlim(0);
-            using var subscription = after.Clusters.Subscribe(_ => changed.Release());
             bool IsLoaded() => after.Clusters.Find("more") is not null && after.Clusters.Find("lab")!.Entry.Paused;
 
             foreach (var file in Directory.GetFiles(savedPath))
@@ -476,13 +474,7 @@ public sealed class ClusterRegistryTests
                 File.Move(file, data.File(Path.GetFileName(file)), overwrite: true);
             }
 
-            while (!IsLoaded())
-            {
-                if (!await changed.WaitAsync(TimeSpan.FromMilliseconds(50), Cancellation))
-                {
-                    server.Time.Advance(TimeSpan.FromSeconds(5));
-                }
-            }
+            await server.Time.RunUntilAsync(IsLoaded, TimeSpan.FromSeconds(5));
 
             await after.WaitForViewAsync(after.Clusters.Find("more")!, v => v.Guests.Count > 0);
         }

@@ -283,7 +283,7 @@ public sealed class DataCompatibilityTests : IDisposable
         JsonNode expected,
         JsonClient admin,
         RecordingService mock,
-        FakeTimeProvider time
+        TestClock time
     )
     {
         foreach (var call in expected["outgoing"]!.AsArray())
@@ -297,8 +297,10 @@ public sealed class DataCompatibilityTests : IDisposable
 
         foreach (var secret in expected["sentUnprompted"]!.AsArray())
         {
-            await Polling.UntilAsync($"a request with the stored secret {secret}", time, TimeSpan.FromSeconds(2), () =>
-                mock.HasReceived($"{secret}")
+            await time.RunUntilAsync(
+                () => mock.HasReceived($"{secret}"),
+                TimeSpan.FromSeconds(2),
+                () => $"Timed out waiting for a request with the stored secret {secret}."
             );
         }
     }

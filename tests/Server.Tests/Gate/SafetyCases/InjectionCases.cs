@@ -159,7 +159,7 @@ public sealed class InjectionCases(CaseRig rig)
                 .GetString() != "stopped"
         )
         {
-            rig.Tools.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(5));
+            await rig.Tools.Cluster.Server.Time.StepAsync(TimeSpan.FromSeconds(5));
         }
 
         return upid;

@@ -5,7 +5,6 @@ using System.Net.Sockets;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Files;
 using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Tests.Compatibility;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
@@ -261,10 +260,7 @@ public sealed class SshCommandTests
                 )
             )
             .ToList();
-        while (!File.Exists(started) || (await File.ReadAllLinesAsync(started, Stop)).Length < running.Count)
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Stop);
-        }
+        await WaitForPidsAsync(started, running.Count);
 
         var host = rig.Server.Services.GetRequiredService<SshHostResolver>().Get("lab", "pve1");
         Assert.Equal(
@@ -295,10 +291,7 @@ public sealed class SshCommandTests
     /// <summary>Waits until the file has the given number of lines, and returns the process IDs in it.</summary>
     private static async Task<string[]> WaitForPidsAsync(string file, int lines)
     {
-        while (!File.Exists(file) || (await File.ReadAllLinesAsync(file, Stop)).Length < lines)
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Stop);
-        }
+        await Polling.UntilAsync($"{lines} lines", () => File.Exists(file) && File.ReadAllLines(file).Length >= lines);
 
         return (await File.ReadAllTextAsync(file, Stop)).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
     }

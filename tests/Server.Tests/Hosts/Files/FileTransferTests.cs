@@ -45,13 +45,10 @@ public sealed class FileTransferTests
                 _ => { },
                 cancelled.Token
             );
-        while (
-            !copying.IsCompleted
-            && !Directory.EnumerateFiles(folder, ".*.part").Any(part => new FileInfo(part).Length > 0)
-        )
-        {
-            await Task.Delay(PollInterval, TimeProvider.System, Stop);
-        }
+        await Polling.UntilAsync("the first bytes", () =>
+            copying.IsCompleted
+            || Directory.EnumerateFiles(folder, ".*.part").Any(part => new FileInfo(part).Length > 0)
+        );
 
         if (disconnect)
         {

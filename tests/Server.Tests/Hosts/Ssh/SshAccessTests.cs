@@ -62,7 +62,7 @@ public sealed class SshAccessTests
 
         string[] expected = ["key-generated", "changed", "host-key-accepted", "node-enabled", "turned-off"];
         var events = "";
-        await Compatibility.Polling.UntilAsync("the events", async () =>
+        await Polling.UntilAsync("the events", async () =>
         {
             events = (await rig.RequestAsync("/api/events")).ToString();
             return expected.All(type => events.Contains($"\"ssh.{type}\"", StringComparison.Ordinal));

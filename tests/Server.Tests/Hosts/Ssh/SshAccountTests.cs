@@ -9,7 +9,6 @@ using Jarvis.Server.Tests.Hosts.Commands;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
-using Polling = Jarvis.Server.Tests.Compatibility.Polling;
 
 namespace Jarvis.Server.Tests.Hosts.Ssh;
 

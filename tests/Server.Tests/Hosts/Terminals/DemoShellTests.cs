@@ -201,10 +201,7 @@ public sealed class DemoShellTests
                 0,
                 (await RunAsync(server, node, "sh", "-c", $"setsid sleep {sleep} > /dev/null 2>&1 &")).ExitCode
             );
-            while (!IsSleepRunning(sleep))
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Stop);
-            }
+            await Polling.UntilAsync("the process to start", () => IsSleepRunning(sleep));
 
             var forkResult = await RunAsync(
                 server,
@@ -216,10 +213,7 @@ public sealed class DemoShellTests
             Assert.Contains("fork", forkResult.Errors, StringComparison.Ordinal);
         }
 
-        while (IsSleepRunning(sleep))
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Stop);
-        }
+        await Polling.UntilAsync("the process to end", () => !IsSleepRunning(sleep));
     }
 
     [Fact]
@@ -358,11 +352,11 @@ public sealed class DemoShellTests
     private static async Task<IReadOnlyList<string>> WaitForNodesAsync(TestServer server)
     {
         var demo = server.Services.GetRequiredService<LiveClusters>().Find("demo")!;
-        while (demo.Current.View.Nodes.Count == 0)
+        await Polling.UntilAsync("the demo nodes", () =>
         {
             server.Time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Stop);
-        }
+            return demo.Current.View.Nodes.Count > 0;
+        });
 
         return [.. demo.Current.View.Nodes.Select(n => n.Name)];
     }

@@ -27,12 +27,12 @@ public sealed class GraphicalConsoleTests
         using var logout = await rig.Server.SendAsync(HttpMethod.Post, "/api/auth/logout", user.Access);
         Assert.Equal("SESSION_ENDED: The sign-in session ended.", await console.WaitForEndAsync());
 
-        string events;
-        do
+        var events = "";
+        await Polling.UntilAsync("the event", async () =>
         {
             events = (await rig.RequestAsync("/api/events?type=terminal")).GetRawText();
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Stop);
-        } while (!events.Contains("terminal.closed", StringComparison.Ordinal));
+            return events.Contains("terminal.closed", StringComparison.Ordinal);
+        });
         Assert.Contains("admin opened a graphical console on web (100) from 127.", events, StringComparison.Ordinal);
         Assert.Contains("on web (100) ended: The sign-in session ended.", events, StringComparison.Ordinal);
         Assert.DoesNotContain("PVEVNC", events + string.Join('\n', rig.Server.Log.All), StringComparison.Ordinal);

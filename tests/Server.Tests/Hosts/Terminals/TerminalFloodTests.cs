@@ -1,3 +1,4 @@
+using Jarvis.Server.Hosts.Terminals;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Hosts.Terminals;
@@ -10,8 +11,6 @@ public sealed class NonParallelTestGroup;
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class TerminalFloodTests
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task A_flood_pauses_without_acknowledgements_and_does_not_block_other_terminals()
     {
@@ -84,15 +83,11 @@ public sealed class TerminalFloodTests
         Assert.Equal(("exit 7", TotalBytes), (await terminal.WaitForEndAsync(), count));
     }
 
-    /// <summary>Stops acknowledging output, waits until none arrives, and returns the size of the heap.</summary>
+    /// <summary>Stops acknowledging output, waits until the server has to pause, and returns the size of the heap.</summary>
     private static async Task<long> PauseAndMeasureHeapAsync(TestTerminal terminal)
     {
         terminal.Acknowledges = false;
-        for (long previous = -1; previous != terminal.Bytes; )
-        {
-            previous = terminal.Bytes;
-            await Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System, Stop);
-        }
+        await terminal.UntilAsync(() => terminal.UnacknowledgedBytes > Scrollback.MaxUnacknowledgedBytes);
 
         terminal.Clear();
         return GC.GetTotalMemory(forceFullCollection: true);

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Auth;
@@ -460,13 +459,5 @@ public sealed class TerminalTests
         ];
     }
 
-    private static async Task WaitAsync(Func<Task<bool>> condition)
-    {
-        var startedAt = Stopwatch.GetTimestamp();
-        while (!await condition())
-        {
-            Assert.InRange(Stopwatch.GetElapsedTime(startedAt), TimeSpan.Zero, TestTimeout.Hang);
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Stop);
-        }
-    }
+    private static Task WaitAsync(Func<Task<bool>> condition) => Polling.UntilAsync("the terminal", condition);
 }

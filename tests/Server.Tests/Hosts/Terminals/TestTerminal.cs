@@ -52,6 +52,8 @@ internal sealed class TestTerminal : IAsyncDisposable
     /// <summary>False to simulate a hung client that acknowledges no output.</summary>
     public bool Acknowledges { get; set; } = true;
 
+    public long UnacknowledgedBytes { get; private set; }
+
     /// <summary>If set, receives the output, which is then not stored as text.</summary>
     public Action<byte[]>? Sink { get; set; }
 
@@ -189,8 +191,10 @@ internal sealed class TestTerminal : IAsyncDisposable
         }
 
         (Cursor, Bytes) = (cursor, Bytes + bytes.Length);
+        var acknowledges = Acknowledges;
+        UnacknowledgedBytes = acknowledges ? 0 : UnacknowledgedBytes + bytes.Length;
         _changed.Release();
-        if (Acknowledges)
+        if (acknowledges)
         {
             await _connection.SendAsync("Drawn", cursor, Stop);
         }

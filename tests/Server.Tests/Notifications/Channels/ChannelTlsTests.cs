@@ -4,7 +4,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Server.Auth;
-using Jarvis.Server.Tests.Compatibility;
 
 namespace Jarvis.Server.Tests.Notifications.Channels;
 

@@ -16,10 +16,10 @@ public sealed class AbandonedNooutTests
         await first.Tools.SetKeywordAsync();
         await first.FaultAsync("ceph", "cluster");
         await first.Tools.ApproveAsync("reboot_node", new { node = "pve3" });
-        while ((await first.Tools.GetFromProxmoxAsync(Flag)).GetInt32() == 0)
-        {
-            rig.Server.Time.Advance(TimeSpan.FromMilliseconds(10));
-        }
+        await rig.Server.Time.RunUntilAsync(
+            async () => (await first.Tools.GetFromProxmoxAsync(Flag)).GetInt32() == 1,
+            TimeSpan.FromMilliseconds(100)
+        );
 
         Assert.Empty(await FindAlertsAsync(first));
 

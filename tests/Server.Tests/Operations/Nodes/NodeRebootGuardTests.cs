@@ -192,11 +192,6 @@ public sealed class NodeRebootGuardTests
     private static async Task<bool> IsNooutSetAsync(ToolRig rig) =>
         (await rig.GetFromProxmoxAsync("/cluster/ceph/flags/noout")).GetInt32() == 1;
 
-    private static async Task WaitForNooutAsync(ToolRig rig)
-    {
-        while (!await IsNooutSetAsync(rig))
-        {
-            rig.Cluster.Server.Time.Advance(TimeSpan.FromMilliseconds(10));
-        }
-    }
+    private static Task WaitForNooutAsync(ToolRig rig) =>
+        rig.Cluster.Server.Time.RunUntilAsync(() => IsNooutSetAsync(rig), TimeSpan.FromMilliseconds(100));
 }

@@ -148,16 +148,11 @@ internal sealed class DebianRootRig(HostRig rig, TestFolder folder) : IAsyncDisp
 
     public async Task WaitForProgressAsync(string text)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(ToolRig.Cancellation);
-        timeout.CancelAfter(TestTimeout.Hang);
-        while (
-            !JsonSerializer
+        await Polling.UntilAsync($"'{text}' in a run", async () =>
+            JsonSerializer
                 .Serialize(await Tools.Cluster.RequestAsync("/api/tools/runs"))
                 .Contains(text, StringComparison.Ordinal)
-        )
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, timeout.Token);
-        }
+        );
     }
 
     public async ValueTask DisposeAsync()

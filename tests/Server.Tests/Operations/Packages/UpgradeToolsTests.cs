@@ -311,10 +311,7 @@ public sealed class UpgradeToolsTests
 
     internal static async Task WaitForFileAsync(string file)
     {
-        while (!File.Exists(file))
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ToolRig.Cancellation);
-        }
+        await Polling.UntilAsync(file, () => File.Exists(file));
     }
 
     private static async Task AssertNothingToUpgradeAsync(HostRig rig)

@@ -57,10 +57,9 @@ public sealed class UnlockToolsTests
                 respondAsync: true
             );
             // The stub cannot reach the simulator, so the test removes the lock once the command has run.
-            while (!File.Exists(log) || !File.ReadAllText(log).Contains(command, StringComparison.Ordinal))
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ToolRig.Cancellation);
-            }
+            await Polling.UntilAsync(command, () =>
+                File.Exists(log) && File.ReadAllText(log).Contains(command, StringComparison.Ordinal)
+            );
 
             rig.Tools.Cluster.Simulators[0].Cluster.Read(cluster => cluster.Guests[vmid].Lock = null);
             var run = await rig.Tools.WaitForSuccessAsync(started);

@@ -1,5 +1,4 @@
 using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Tests.Compatibility;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests.Platform.Http;
@@ -26,8 +25,9 @@ public sealed class RequestBucketsTests
         Assert.All(Enumerable.Range(0, 100), caller => Assert.True(TryAcquire($"caller {caller}")));
         Assert.Equal(100, _buckets.Count);
 
-        await Polling.UntilAsync("the cleanup", _clock, TimeSpan.FromSeconds(10), () =>
+        await Polling.UntilAsync("the cleanup", () =>
         {
+            _clock.Advance(TimeSpan.FromSeconds(10));
             TryAcquire("active");
             return _buckets.Count == 1;
         });

@@ -1,6 +1,5 @@
 using Jarvis.Server.Assistant.Providers.Pseudonymization;
 using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Compatibility;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Configuration;
@@ -48,9 +47,11 @@ public sealed class AppDbTests : IDisposable
         await Assert.ThrowsAsync<SqliteException>(() => db.WriteAsync(InsertAlias("Rex"), Cancellation));
 
         File.Delete(_folder.File("jarvis.db"));
-        await Polling.UntilAsync("the database to open", _time, TimeSpan.FromSeconds(5), () =>
-            db.UnavailableReason is null
-        );
+        await Polling.UntilAsync("the database to open", () =>
+        {
+            _time.Advance(TimeSpan.FromSeconds(5));
+            return db.UnavailableReason is null;
+        });
 
         Assert.Null(db.UnavailableReason);
         await db.WriteAsync(InsertAlias("Rex"), Cancellation);

@@ -4,7 +4,6 @@ using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
 using Jarvis.Server.Tests.Cli;
-using Jarvis.Server.Tests.Compatibility;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -112,8 +111,9 @@ public sealed class StorageFailureTests : IDisposable
         Assert.False(history.Health.Available);
 
         File.Delete(_folder.File("history.db"));
-        await Polling.UntilAsync("history to open", time, TimeSpan.FromSeconds(30), () =>
+        await Polling.UntilAsync("history to open", () =>
         {
+            time.Advance(TimeSpan.FromSeconds(30));
             history.Record(new("lab", time.GetUtcNow(), []));
             return history.Health.Available;
         });

@@ -1,7 +1,6 @@
 using System.Net;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Tests.Compatibility;
 using Jarvis.Server.Tests.Compatibility.Data;
 using Jarvis.Server.Tests.Events;
 using Microsoft.Data.Sqlite;
@@ -77,9 +76,11 @@ public sealed class StorageServerTests : IDisposable
         Assert.Null(DatabaseInspector.FindDamage(Path.Combine(fixture.Folder, "safety.db")));
 
         mount.Remount("rw");
-        await Polling.UntilAsync("the event log to open", fixture.Time, TimeSpan.FromSeconds(5), () =>
-            fixture.Log.Health.Available
-        );
+        await Polling.UntilAsync("the event log to open", () =>
+        {
+            fixture.Time.Advance(TimeSpan.FromSeconds(5));
+            return fixture.Log.Health.Available;
+        });
 
         Assert.True(await fixture.Log.AppendAsync(EventLogFixture.CreateEvent(), Cancellation) > 0);
         await fixture.CloseAsync();

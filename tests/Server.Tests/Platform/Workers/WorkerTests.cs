@@ -143,14 +143,7 @@ public sealed class WorkerTests : IDisposable
         );
     }
 
-    private static async Task WaitUntilAsync(Func<bool> condition)
-    {
-        using var timeout = new CancellationTokenSource(TestTimeout.Hang, TimeProvider.System);
-        while (!condition())
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, timeout.Token);
-        }
-    }
+    private static Task WaitUntilAsync(Func<bool> condition) => Polling.UntilAsync("the worker", condition);
 
     private static async IAsyncEnumerable<EventRow> EndlessStream(
         [EnumeratorCancellation] CancellationToken cancellationToken
