@@ -18,7 +18,7 @@ Without options: build, lint, unit and integration tests, and the main browser j
                the journey from the built package, and the tests against real third-party programs
   --long       also soak, chaos, kill loops, gate patches, and full counts instead of samples
   PATTERN      only the tests that contain this text in their .NET namespace, class or method,
-               Vitest file name, or Playwright file name or title; skips linting and
+               Vitest file name, or Playwright file name or title; skips analyzers and linting, and
                searches the --full level, unless --quick or --long is given
   -h, --help   this text
 

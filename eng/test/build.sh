@@ -4,7 +4,7 @@
 
 build_dotnet() {
   local options=()
-  if [[ $level == quick ]]; then
+  if [[ $level == quick || -n ${pattern:-} ]]; then
     options=(-p:RunAnalyzers=false "-p:CustomAfterMicrosoftCommonTargets=$root/eng/test/quick.targets")
   fi
   step "dotnet restore" dotnet restore Jarvis.slnx --locked-mode -v quiet &&
