@@ -9,6 +9,7 @@ using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Cameras;
@@ -23,6 +24,7 @@ internal sealed partial class CameraMonitor(
     CameraSettingsStore store,
     VisitorAlertDebouncer debouncer,
     EventLog events,
+    OutboundTransport transport,
     TimeProvider time,
     ILogger<CameraMonitor> log,
     WorkerSupervisor supervisor
@@ -373,6 +375,7 @@ internal sealed partial class CameraMonitor(
                     connection.Settings.Broker!,
                     connection.BrokerPassword,
                     message => HandleMessageAsync(message, cancellationToken),
+                    transport,
                     cancellationToken
                 );
                 delay = TimeSpan.FromSeconds(0.5);

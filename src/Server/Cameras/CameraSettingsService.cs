@@ -305,6 +305,7 @@ internal sealed partial class CameraSettingsService(
                 settings.Broker,
                 brokerPassword,
                 _ => Task.CompletedTask,
+                transport,
                 timeout.Token
             );
             return null;

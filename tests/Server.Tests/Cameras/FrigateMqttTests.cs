@@ -7,6 +7,7 @@ using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Tests.Cameras.Streaming;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Time.Testing;
 using MQTTnet;
 using MQTTnet.Exceptions;
 
@@ -75,17 +76,19 @@ public sealed class FrigateMqttTests
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
 
-        var error = await Assert.ThrowsAsync<NvrException>(() =>
-            FrigateMqttSubscriber
-                .OpenAsync(
-                    new(new($"mqtt://{silent.LocalEndpoint}"), null, null, "frigate"),
-                    null,
-                    _ => Task.CompletedTask,
-                    Stop
-                )
-                .WaitAsync(TestTimeout.Hang, TimeProvider.System, Stop)
+        var clock = new FakeTimeProvider();
+        var connecting = FrigateMqttSubscriber.OpenAsync(
+            new(new($"mqtt://{silent.LocalEndpoint}"), null, null, "frigate"),
+            null,
+            _ => Task.CompletedTask,
+            new() { TimeoutClock = clock, MinRealTimeout = TestTimeout.Hang * 2 },
+            Stop
         );
+        using var connection = await silent.AcceptSocketAsync(Stop);
 
+        clock.Advance(TimeSpan.FromSeconds(10));
+
+        var error = await Assert.ThrowsAsync<NvrException>(() => connecting.WaitAsync(TestTimeout.Hang, Stop));
         Assert.Contains("did not respond in time", error.Message, StringComparison.Ordinal);
     }
 

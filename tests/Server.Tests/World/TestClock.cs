@@ -20,7 +20,13 @@ internal sealed class TestClock(DateTimeOffset start) : CoalescingClock(start)
     public CoalescingClock Timeouts { get; } = new(start);
 
     /// <summary>Connects in memory, and times out on <see cref="Timeouts"/>.</summary>
-    public OutboundTransport Transport => new() { TimeoutClock = Timeouts, ConfigureHandler = MemoryNetwork.Configure };
+    public OutboundTransport Transport =>
+        new()
+        {
+            TimeoutClock = Timeouts,
+            MinRealTimeout = TestTimeout.Hang,
+            ConfigureHandler = MemoryNetwork.Configure,
+        };
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 

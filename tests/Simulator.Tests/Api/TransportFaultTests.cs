@@ -94,11 +94,18 @@ public sealed class TransportFaultTests
     {
         await using var rig = await Rig.StartAsync();
         var id = await rig.AddFaultAsync("node-hang", "pve2");
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Rig.TestCancellation);
-        timeout.CancelAfter(TimeSpan.FromSeconds(.7));
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            rig.Http.SendAsync(rig.Request("GET", "/version", 1), timeout.Token)
-        );
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(Rig.TestCancellation);
+        var hung = rig.Http.SendAsync(rig.Request("GET", "/version", 1), cancellation.Token);
+
+        // These later requests take as long as a response would, however slow the machine is.
+        for (var i = 0; i < 20; i++)
+        {
+            Assert.Equal(200, (await rig.GetAsync("/version", 2)).Status);
+        }
+
+        Assert.False(hung.IsCompleted);
+        await cancellation.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => hung);
         await rig.AdminAsync("DELETE", "/faults/" + id);
         rig.AdvanceSeconds(10);
         Assert.Equal(200, (await rig.GetAsync("/version", 1)).Status);

@@ -19,7 +19,6 @@ test.afterAll(async () => {
 })
 
 test('verifies the update of a guest that has no service check', async ({ page }) => {
-  test.setTimeout(180_000)
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/automation/guest-updates')
   await expect(page.getByText('No updates installed yet')).toBeVisible()

@@ -130,7 +130,7 @@ test('a row shows its action while it runs, and a selection offers bulk actions'
   await page.getByRole('menuitem', { name: 'Start', exact: true }).click()
   await expect(status).toHaveText('Starting…')
   releaseRequest()
-  await expect(status).toHaveText('Running', { timeout: 30_000 })
+  await expect(status).toHaveText('Running')
 
   await page.getByRole('checkbox', { name: 'Select all' }).check()
   const selection = page.getByRole('region', { name: 'Selected guests' })

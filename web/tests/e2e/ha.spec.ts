@@ -28,7 +28,6 @@ test.afterAll(async () => {
 test('follows the fixes of a prediction until the guest fails over, and removes it from HA', async ({
   page,
 }, testInfo) => {
-  test.setTimeout(180_000)
   const pageErrors = collectPageErrors(page)
   const dialog = page.getByRole('dialog')
   await signIn(page, server.url, '/c/lab')

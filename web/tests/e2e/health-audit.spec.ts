@@ -23,7 +23,7 @@ test('ignores a recommendation with a reason and shows it in the printable repor
   await signIn(page, server.url, '/c/lab/problems')
   await page.getByRole('button', { name: 'Run health check' }).click()
   const panel = page.getByRole('region', { name: 'Recommendations' })
-  await expect(panel).toContainText('Last health check', { timeout: 60_000 })
+  await expect(panel).toContainText('Last health check')
   const showAll = panel.getByRole('button', { name: /^Show all/ })
   if (await showAll.isVisible()) {
     await showAll.click()

@@ -75,7 +75,6 @@ test('sets up a power plan that only reports until it is armed', async ({ page }
 })
 
 test('shuts down a node and offers to start it', async ({ page }) => {
-  test.setTimeout(180_000)
   const dialog = page.getByRole('dialog')
   const shutdowns = page.getByRole('region', { name: 'Shutdown and start' })
   await signIn(page, server.url, '/c/lab/power')

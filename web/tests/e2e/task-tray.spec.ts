@@ -92,7 +92,7 @@ for (const [size, viewport] of [
     await server.api('/api/tools/execute', { tool: 'stop_vm', args: { guest: 104 } })
     await lab.injectFault('guest-crash', '102')
     await expect(trayNotices(page).filter({ hasText: 'Approval needed' }).first()).toBeAttached()
-    await expect(trayNotices(page).filter({ hasText: /\(102\) stopped/ })).toBeAttached({ timeout: 30_000 })
+    await expect(trayNotices(page).filter({ hasText: /\(102\) stopped/ })).toBeAttached()
 
     if (size === 'phone') {
       expect((await getBox(taskTray(page))).height).toBeLessThan(viewport.height / 8)

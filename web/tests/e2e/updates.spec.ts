@@ -96,7 +96,7 @@ test('says that the updates of a VM are unknown, and checks them', async ({ page
   await expect(guest('spare (105)')).toContainText('Unknown Not running')
   await expect(guest('ci (104)')).toContainText('Unknown Not checked')
   await guest('ci (104)').getByRole('button', { name: 'Check' }).click()
-  await expect(guest('ci (104)')).toContainText(/\d+ packages?/, { timeout: 60_000 })
+  await expect(guest('ci (104)')).toContainText(/\d+ packages?/)
   await page.screenshot({ path: testInfo.outputPath('updates.png') })
   await guest('ci (104)').getByRole('button', { name: 'Upgrade…' }).click()
   await expect(page.getByRole('dialog', { name: 'Upgrade ci (104)' })).toContainText('create a snapshot')

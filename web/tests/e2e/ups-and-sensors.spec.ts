@@ -63,7 +63,7 @@ test('shows the temperatures, fans and power of a node', async ({ page }) => {
 
   const temperatures = page.getByRole('region', { name: 'Temperatures' })
   // The first poll can take 30 seconds, and the page refreshes every 15.
-  await expect(temperatures.getByText('Device limits: 82 and 85 °C').first()).toBeVisible({ timeout: 60_000 })
+  await expect(temperatures.getByText('Device limits: 82 and 85 °C').first()).toBeVisible()
   await expect(page.getByRole('region', { name: 'Fans' }).getByText('Not in use')).toBeVisible()
   await expect(page.getByRole('region', { name: 'Power', exact: true })).toContainText('Node (IPMI)')
   await page.getByLabel('Sensor', { exact: true }).selectOption({ label: 'CPU fan' })

@@ -48,7 +48,7 @@ test('pairs a watcher with a Monitor-only token, lists it and removes it', async
     })
   expect((await checkIn()).status()).toBe(200)
   const watchers = page.getByRole('list', { name: 'Watchers' })
-  await expect(watchers).toContainText('Polls Lab', { timeout: 30_000 })
+  await expect(watchers).toContainText('Polls Lab')
   await expect(page.getByText('Paired Attic Pi.')).toBeVisible()
   await press('Done')
 

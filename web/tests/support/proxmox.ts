@@ -30,7 +30,7 @@ export function proxmoxRequest<T>(
       {
         method,
         ca: readFileSync(caFile),
-        timeout: 10_000,
+        timeout: 60_000,
         headers: {
           authorization: `PVEAPIToken=${token}`,
           ...(method !== 'GET' && {

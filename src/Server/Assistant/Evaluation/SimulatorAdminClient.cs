@@ -10,7 +10,18 @@ internal sealed partial class SimulatorAdminClient(Uri? address, OutboundTranspo
     /// <summary>High availability needs a few minutes to react to a failed node.</summary>
     private const int QuietMinutes = 5;
 
-    private readonly HttpClient _http = new(transport.Configure(new() { UseProxy = false })) { BaseAddress = address };
+    private const int MaxResponseBytes = 64 * 1024 * 1024;
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(100);
+
+    private readonly HttpClient _http = new HttpClient(
+        new ResponseLimitHandler(transport, RequestTimeout, MaxResponseBytes)
+        {
+            InnerHandler = transport.Configure(new() { UseProxy = false }),
+        }
+    )
+    {
+        BaseAddress = address,
+    }.WithoutTimeout();
 
     /// <param name="fault">See <see cref="Scenario.Faults"/>.</param>
     /// <param name="cancellationToken">Cancels the request.</param>

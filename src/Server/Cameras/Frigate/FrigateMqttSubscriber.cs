@@ -37,6 +37,7 @@ internal sealed class FrigateMqttSubscriber : IAsyncDisposable
         BrokerSettings settings,
         string? password,
         Func<BrokerMessage, Task> onMessage,
+        OutboundTransport transport,
         CancellationToken cancellationToken
     )
     {
@@ -48,8 +49,8 @@ internal sealed class FrigateMqttSubscriber : IAsyncDisposable
             .WithClientId($"jarvis-{Guid.NewGuid():N}"[..20])
             .WithTcpServer(settings.Address.Host, settings.Address.Port > 0 ? settings.Address.Port : defaultPort)
             // Keep-alive pings detect a half-open connection.
-            .WithKeepAlivePeriod(OperationTimeout)
-            .WithTimeout(OperationTimeout)
+            .WithKeepAlivePeriod(transport.GetRealTimeout(OperationTimeout))
+            .WithTimeout(transport.GetRealTimeout(OperationTimeout))
             .WithMaximumPacketSize(MaxMessageBytes);
         // A private CA publishes no revocation list, and without one MQTTnet would reject every certificate.
         if (encrypted)
@@ -86,7 +87,7 @@ internal sealed class FrigateMqttSubscriber : IAsyncDisposable
         };
         using var work = ExternalWork.Begin();
         // MQTTnet applies its own timeout only when it gets no cancellation token.
-        using var timeout = new TimeoutSource(OperationTimeout, TimeProvider.System, cancellationToken);
+        using var timeout = transport.StartTimeout(OperationTimeout, cancellationToken);
         try
         {
             var connectResult = await client.ConnectAsync(options.Build(), timeout.Token);

@@ -31,7 +31,7 @@ internal sealed class UptimeTracker
 
     /// <summary>
     /// Whether the latest reading had a new uptime that fits the start time. The last statistics from before an outage
-    /// do not, even if no poll has seen them.
+    /// longer than <see cref="StartJitter"/> do not, even if no poll has seen them.
     /// </summary>
     public bool HasAdvanced { get; private set; }
 

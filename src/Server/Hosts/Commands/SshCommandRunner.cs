@@ -1,17 +1,15 @@
 using System.Globalization;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Platform.Outbound;
 using Renci.SshNet;
 
 namespace Jarvis.Server.Hosts.Commands;
 
 /// <summary>Runs commands on hosts. A command that is cancelled or times out is killed on the host.</summary>
-internal sealed class SshCommandRunner(SshConnectionPool pool)
+internal sealed class SshCommandRunner(SshConnectionPool pool, OutboundTransport transport)
 {
     private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxTerminationWait = TimeSpan.FromSeconds(8);
-
-    /// <summary>Times commands out. Real time, because a host does not follow an accelerated demo clock.</summary>
-    public TimeProvider TimeoutClock { get; init; } = TimeProvider.System;
 
     /// <exception cref="SshFailedException">
     /// The command did not run, or (<see cref="SshErrorKind.Lost"/>) the connection was lost while it ran.
@@ -20,15 +18,15 @@ internal sealed class SshCommandRunner(SshConnectionPool pool)
     public async Task<CommandResult> RunAsync(SshHost host, RemoteCommand command, CancellationToken cancellationToken)
     {
         using var channel = await pool.AcquireAsync(host, command.Purpose, cancellationToken);
-        using var running = channel.Client.CreateCommand(command.ToShellLine(host));
+        var onHost = command with { Timeout = transport.GetRealTimeout(command.Timeout) };
+        using var running = channel.Client.CreateCommand(onHost.ToShellLine(host));
         var output = new CommandOutput(command.MaxOutputBytes);
         var errors = new HeadTailBuffer(command.MaxOutputBytes);
-        using var timeout = new CancellationTokenSource(command.Timeout, TimeoutClock);
-        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+        using var timeout = transport.StartTimeout(command.Timeout, cancellationToken);
         var execution = SshClientFactory.RunOnDedicatedThread(() => Execute(running, output, errors));
         try
         {
-            await execution.WaitAsync(cancellation.Token);
+            await execution.WaitAsync(timeout.Token);
         }
         catch (OperationCanceledException)
         {

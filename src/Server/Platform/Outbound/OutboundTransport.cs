@@ -10,6 +10,9 @@ internal sealed class OutboundTransport
     /// <summary>Real time, because other programs do not follow an accelerated demo clock.</summary>
     public TimeProvider TimeoutClock { get; init; } = TimeProvider.System;
 
+    /// <summary>The shortest timeout that a library or a host gets which takes no clock.</summary>
+    public TimeSpan MinRealTimeout { get; init; }
+
     /// <summary>Called for each HTTP handler before its first request.</summary>
     public Action<SocketsHttpHandler>? ConfigureHandler { get; init; }
 
@@ -18,6 +21,8 @@ internal sealed class OutboundTransport
         ConfigureHandler?.Invoke(handler);
         return handler;
     }
+
+    public TimeSpan GetRealTimeout(TimeSpan duration) => duration > MinRealTimeout ? duration : MinRealTimeout;
 
     public TimeoutSource StartTimeout(TimeSpan duration, CancellationToken cancellationToken) =>
         new(duration, TimeoutClock, cancellationToken);

@@ -82,10 +82,10 @@ public sealed class SshCommandTests
         ];
 
         var clock = new FakeTimeProvider();
-        var commands = new SshCommandRunner(rig.Server.Services.GetRequiredService<SshConnectionPool>())
-        {
-            TimeoutClock = clock,
-        };
+        var commands = new SshCommandRunner(
+            rig.Server.Services.GetRequiredService<SshConnectionPool>(),
+            new() { TimeoutClock = clock }
+        );
         var host = rig.Server.Services.GetRequiredService<SshHostResolver>().Get("lab", "pve1");
         // The host enforces the timeout too. It is longer than the test waits, so only the server can end the command.
         var command = new RemoteCommand(ignoresSigterm) { Timeout = TestTimeout.Hang * 2 };
@@ -116,8 +116,16 @@ public sealed class SshCommandTests
         Assert.EndsWith("\n999999\n1000000\n", large.Output, StringComparison.Ordinal);
         Assert.Equal((true, 6_888_896 - 10_000), (large.Output.Length < 10_100, large.BytesLeftOut));
 
-        var endless = await rig.RunAsync(new("yes") { MaxOutputBytes = 10_000, Timeout = TimeSpan.FromSeconds(1) });
-        Assert.Equal((true, true), (endless.TimedOut, endless.Output.Length < 10_100));
+        var started = Path.Combine(rig.Host.StubFolder, "started");
+        var command = new RemoteCommand("sh", "-c", $"seq 1000000; echo $$ > {started}; exec yes")
+        {
+            MaxOutputBytes = 10_000,
+        };
+        var running = rig.RunAsync(command);
+        await WaitForPidsAsync(started, 1);
+        rig.Server.Time.Timeouts.Advance(command.Timeout);
+        var endless = await running;
+        Assert.Equal((true, true, true), (endless.TimedOut, endless.Output.Length < 10_100, endless.BytesLeftOut > 0));
     }
 
     [Fact]
@@ -126,7 +134,10 @@ public sealed class SshCommandTests
         await using var rig = await SshRig.StartAcceptedAsync();
         var (running, log) = (Path.Combine(rig.Host.StubFolder, "running"), Path.Combine(rig.Host.StubFolder, "log"));
         Directory.CreateDirectory(running);
-        var script = $"mkdir {running}/$$; sleep 0.05; ls {running} | wc -l >> {log}; rmdir {running}/$$; echo \"$0\"";
+        // The first command waits for a second one.
+        var script =
+            $"mkdir {running}/$$; until [ -e {log} ] || [ $(ls {running} | wc -l) -gt 1 ]; do sleep 0.05; done; "
+            + $"sleep 0.05; ls {running} | wc -l >> {log}; rmdir {running}/$$; echo \"$0\"";
 
         var results = await Task.WhenAll(
             Enumerable

@@ -105,10 +105,10 @@ public sealed class SshAccountTests
             // A root process must be killed through sudo, because the account itself cannot. The timeout is longer than
             // the test waits, so the host's own time limit cannot end the process.
             var clock = new FakeTimeProvider();
-            var commands = new SshCommandRunner(services.GetRequiredService<SshConnectionPool>())
-            {
-                TimeoutClock = clock,
-            };
+            var commands = new SshCommandRunner(
+                services.GetRequiredService<SshConnectionPool>(),
+                new() { TimeoutClock = clock }
+            );
             var slow = new RemoteCommand("systemctl", "stop", "slow") { AsRoot = true, Timeout = TestTimeout.Hang * 2 };
             var stopping = commands.RunAsync(host, slow, Stop);
             await Polling.UntilAsync("the command to start", () =>

@@ -82,15 +82,21 @@ public sealed class ShellToolsTests
     public async Task Command_that_times_out_is_terminated_and_fails()
     {
         await using var rig = await HostRig.StartAsync();
-        var (_, answer) = await rig.ApproveAsync(
+        var started = Path.Combine(rig.Host.StubFolder, "started");
+        var running = rig.ApproveAsync(
             "execute_command",
             new
             {
                 node = "pve1",
-                command = "echo so far; sleep 600",
+                command = $"echo so far; touch {started}; sleep 600",
                 timeout_s = 1,
             }
         );
+        await Polling.UntilAsync("the command to start", () => File.Exists(started));
+
+        rig.Tools.Cluster.Server.Time.Timeouts.Advance(TimeSpan.FromSeconds(1));
+
+        var (_, answer) = await running;
         Assert.Equal("failed", answer.GetProperty("outcome").GetString());
         Assert.Contains("Output: so far", answer.GetProperty("why").GetString(), StringComparison.Ordinal);
     }

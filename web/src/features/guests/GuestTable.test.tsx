@@ -190,7 +190,5 @@ it('renders only the visible rows of 5,000 guests and requests only their addres
   expect(rendered).toBeLessThan(40)
   expect(document.querySelector('table')?.getAttribute('aria-rowcount')).toBe('5001')
   const getAddressRequest = () => requests.find(({ url }) => url.includes('guest-addresses'))
-  await waitFor(() => expect(getAddressRequest()?.url.split('%2C')).toHaveLength(rendered), {
-    timeout: 5_000,
-  })
+  await waitFor(() => expect(getAddressRequest()?.url.split('%2C')).toHaveLength(rendered))
 })
