@@ -20,14 +20,15 @@ public sealed class TelegramConnectionTests
 
         using (var otherProgram = new HttpClient(MemoryNetwork.CreateHandler()))
         {
-            using var poll = await otherProgram.PostAsync(
+            var polling = otherProgram.PostAsync(
                 new Uri($"{rig.Api.Address}/bot{FakeBotApi.Token}/getUpdates"),
                 JsonContent.Create(new { timeout = 1 }),
                 Cancellation
             );
+            await WaitForErrorAsync(rig, "also reads this bot's messages");
+            using var poll = await rig.Server.Time.RunUntilAsync(polling, TimeSpan.FromSeconds(1));
         }
 
-        await WaitForErrorAsync(rig, "also reads this bot's messages");
         await rig.AskAsync(Admin, "/help", "This chat is linked");
 
         rig.Api.SetWebhook(true);
