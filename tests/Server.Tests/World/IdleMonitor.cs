@@ -61,7 +61,9 @@ internal static class IdleMonitor
             }
 
             return Stopwatch.GetElapsedTime(_started) > TestTimeout.Hang
-                && _ended.TrySetException(new TimeoutException($"The test's work never ended: {work}."));
+                && _ended.TrySetException(
+                    new TimeoutException($"The test's work never ended: {work}.\n{PoolStacks.Describe()}")
+                );
         }
     }
 }
