@@ -62,11 +62,8 @@ run_stages() {
   start_lane run_suites dotnet dotnet-full
   end_stage
 
-  # Alone, because it runs Jarvis in real time and with the product's own timeouts.
+  # The contract suite mostly waits in real time. The others spend most of their time in the compiler.
   start_lane run_suites contract
-  end_stage
-
-  # Both spend most of their time in the compiler.
   start_lane run_suites package
   start_lane run_suites newcomer
   end_stage
