@@ -5,6 +5,7 @@ using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Evaluation;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;
@@ -18,6 +19,7 @@ internal sealed class ScenarioHarness : IScenarioHost, IAsyncDisposable
     private const int MaxStepSeconds = 15;
     private static readonly TimeSpan IdleStep = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan ToolStep = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan MaxRequestTime = TimeSpan.FromHours(2);
 
     private static readonly (string, string)[] Settings =
     [
@@ -163,8 +165,8 @@ internal sealed class ScenarioHarness : IScenarioHost, IAsyncDisposable
 
     private async Task<string?> PlayAsync(ScenarioConversation conversation)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(ToolRig.Cancellation);
-        timeout.CancelAfter(TestTimeout.Hang);
+        // In simulated time, because a long job takes minutes of real time on a busy machine.
+        using var timeout = new TimeoutSource(MaxRequestTime, Clock, ToolRig.Cancellation);
         try
         {
             // A decision returns only after the gate has planned the call again, which can take simulated time.
