@@ -87,7 +87,7 @@ const preloadChunks: Plugin = {
 }
 
 /** Tests that need native modules or Node's own globals, which a VM context lacks. */
-const nodeTests = ['tests/bundle.test.ts', 'src/lib/taskQueue.test.ts']
+const nodeTests = ['tests/bundle.test.ts', 'src/lib/async/taskQueue.test.ts']
 
 export default defineConfig({
   plugins: [react(), appIcons, listServiceWorkerAssets(), precompress(), preloadChunks],

@@ -1,4 +1,4 @@
-// The redirect target of single sign-on. It hands the provider's response to the dashboard (src/lib/sso.ts).
+// The redirect target of single sign-on. It hands the provider's response to the dashboard (src/lib/auth/sso.ts).
 const query = new URLSearchParams(location.search)
 const response = Object.fromEntries(['state', 'code', 'iss', 'error'].map((name) => [name, query.get(name)]))
 history.replaceState(null, '', location.pathname)

@@ -116,11 +116,11 @@ it('gives each page a unique ID and unique paths', () => {
 })
 
 it.each([
-  ['calls fetch only in the HTTP client', /\bfetch\(/, /^lib\/http\.ts$/],
+  ['calls fetch only in the HTTP client', /\bfetch\(/, /^lib\/api\/http\.ts$/],
   [
     'opens sockets only in the hub client and the console',
     /HubConnectionBuilder|new WebSocket/,
-    /^lib\/realtime\.ts$|^features\/console\//,
+    /^lib\/api\/realtime\.ts$|^features\/console\//,
   ],
   ['keeps timers out of components', /\b(?:setInterval|setTimeout|requestAnimationFrame)\(/, /\.ts$/],
   ['uses no API that iOS lacks before 17.4', /AbortSignal\.any|checkVisibility|withResolvers/, undefined],

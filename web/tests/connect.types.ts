@@ -1,5 +1,5 @@
 import type { ClusterClient, ClusterHub } from '../src/contract/hubs.gen.ts'
-import { createHubClient } from '../src/lib/realtime.ts'
+import { createHubClient } from '../src/lib/api/realtime.ts'
 
 const hub = createHubClient<ClusterHub, ClusterClient>('/hubs/cluster')
 hub.on('Snapshot', (view, sequence) => {

@@ -1,8 +1,8 @@
 import { QueryClientProvider } from '@tanstack/react-query'
 import { type AnyRouter, RouterProvider } from '@tanstack/react-router'
 import { useEffect } from 'react'
-import { ErrorBoundary } from '../components/ErrorBoundary.tsx'
-import { queryClient } from '../lib/queryClient.ts'
+import { ErrorBoundary } from '../components/status/ErrorBoundary.tsx'
+import { queryClient } from '../lib/api/queryClient.ts'
 import { Backdrop } from './Backdrop.tsx'
 
 export function App({ router }: { readonly router: AnyRouter }) {

@@ -1,4 +1,4 @@
-import { usePathname } from '../lib/navigation.ts'
+import { usePathname } from '../lib/routing/navigation.ts'
 
 /** The decorative background. The guest table covers it, and without a GPU it would slow down scrolling there. */
 export function Backdrop() {

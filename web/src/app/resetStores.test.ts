@@ -1,7 +1,7 @@
 import { QueryObserver } from '@tanstack/react-query'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { setTaskProgress, useTaskProgressStore } from '../features/clusters/taskProgressStore.ts'
-import { queryClient } from '../lib/queryClient.ts'
+import { queryClient } from '../lib/api/queryClient.ts'
 import { clearClusterData, resetStores } from './resetStores.ts'
 
 const getQueryKeys = () =>

@@ -9,10 +9,10 @@ import { useTrendStore } from '../features/clusters/trendStore.ts'
 import { useEventStore } from '../features/events/store.ts'
 import { useGateStore } from '../features/safety/store.ts'
 import { useSpendingStore } from '../features/spending/store.ts'
-import { endIdentityConfirmation } from '../lib/identityConfirmation.ts'
+import { queryClient } from '../lib/api/queryClient.ts'
+import { endIdentityConfirmation } from '../lib/auth/identityConfirmation.ts'
+import { advanceSessionEpoch } from '../lib/auth/sessionEpoch.ts'
 import { useNoticeStore } from '../lib/noticeStore.ts'
-import { queryClient } from '../lib/queryClient.ts'
-import { advanceSessionEpoch } from '../lib/sessionEpoch.ts'
 import { useAssistantStore, useOverlayStore } from './overlayStore.ts'
 
 function reset<T>(store: StoreApi<T>): void {

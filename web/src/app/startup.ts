@@ -7,7 +7,7 @@ import './pages/setup/setupTokenStore.ts'
 import { initTheme } from '../features/appearance/theme.ts'
 import { initSession } from '../features/auth/session.ts'
 import { onClusterRemoved } from '../lib/clusterRemoval.ts'
-import { watchForNewVersion } from '../lib/versionLive.ts'
+import { watchForNewVersion } from '../lib/version/versionLive.ts'
 import { clearClusterData, resetStores } from './resetStores.ts'
 
 initTheme()

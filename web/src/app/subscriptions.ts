@@ -1,4 +1,4 @@
-import { followWaitingRuns, resumeToolRuns } from '../features/actions/runTool.ts'
+import { followWaitingRuns, resumeToolRuns } from '../features/actions/runs/runTool.ts'
 import { subscribeToChat } from '../features/chat/live.ts'
 import { subscribeToHealth } from '../features/clusters/healthLive.ts'
 import { subscribeToClusters } from '../features/clusters/live.ts'

@@ -1,9 +1,9 @@
 import { useMutation } from '@tanstack/react-query'
 import type { ComponentProps } from 'react'
-import { Badge } from './Badge.tsx'
-import { ErrorMessage } from './ErrorMessage.tsx'
 import { RowButton } from './RowButton.tsx'
-import { StatusIcon } from './StatusIcon.tsx'
+import { Badge } from './status/Badge.tsx'
+import { ErrorMessage } from './status/ErrorMessage.tsx'
+import { StatusIcon } from './status/StatusIcon.tsx'
 
 /** The result of a successful test. */
 export interface TestResult {

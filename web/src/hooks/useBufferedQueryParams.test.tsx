@@ -1,7 +1,7 @@
 import { act, fireEvent, waitFor } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
 import { renderWithProviders } from '../../tests/support/render.tsx'
-import { navigate } from '../lib/navigation.ts'
+import { navigate } from '../lib/routing/navigation.ts'
 import { useBufferedQueryParams } from './useBufferedQueryParams.ts'
 
 let hook: ReturnType<typeof useBufferedQueryParams>

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
-import { browserHistory } from '../lib/navigation.ts'
+import { browserHistory } from '../lib/routing/navigation.ts'
 import { type QueryParams, useQueryParams } from './useQueryParams.ts'
 
 const WRITE_DELAY_MS = 250

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { type SsoFlow, signInWithPopup } from '../lib/sso.ts'
+import { type SsoFlow, signInWithPopup } from '../lib/auth/sso.ts'
 
 /** Runs a sign-in at the provider in a popup. Starting again, or unmounting, abandons the previous attempt. */
 export function useSsoPopup<T>(flow: SsoFlow<T>, onResult: (result: T) => void) {

@@ -1,4 +1,4 @@
-import { saveTextFile } from './saveFile.ts'
+import { saveTextFile } from './browser/saveFile.ts'
 
 export type CsvValue = string | number | boolean | null | undefined
 

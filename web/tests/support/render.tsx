@@ -3,8 +3,8 @@ import { createRootRoute, createRoute, createRouter, Outlet, RouterProvider } fr
 import { cleanup, render } from '@testing-library/react'
 import { createContext, type ReactNode, use } from 'react'
 import { afterEach } from 'vitest'
-import { browserHistory } from '../../src/lib/navigation.ts'
-import { createQueryClient, queryClient } from '../../src/lib/queryClient.ts'
+import { createQueryClient, queryClient } from '../../src/lib/api/queryClient.ts'
+import { browserHistory } from '../../src/lib/routing/navigation.ts'
 
 interface Options {
   /** The URL to start at. Default: the current one. */

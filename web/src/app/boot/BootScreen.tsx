@@ -1,5 +1,5 @@
 import { type ReactNode, useDeferredValue, useEffect, useRef, useState } from 'react'
-import { StatusIcon, type StatusShape, type StatusTone } from '../../components/StatusIcon.tsx'
+import { StatusIcon, type StatusShape, type StatusTone } from '../../components/status/StatusIcon.tsx'
 import { Wordmark } from '../../components/Wordmark.tsx'
 import { formatMilliseconds } from '../../lib/format.ts'
 import { finishBoot, runBootChecks, shouldRunBootChecks } from './bootChecks.ts'

@@ -3,7 +3,7 @@ import { buildClusterView } from '../../../tests/support/clusterFixtures.ts'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { clusterFromView } from '../../features/clusters/clusterState.ts'
 import { setCluster, useClusterStore } from '../../features/clusters/store.ts'
-import { useConnectionStore } from '../../lib/connectionStore.ts'
+import { useConnectionStore } from '../../lib/api/connectionStore.ts'
 import { runBootChecks, shouldRunBootChecks } from './bootChecks.ts'
 import { useBootStore } from './bootStore.ts'
 

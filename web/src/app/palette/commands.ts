@@ -11,7 +11,7 @@ import {
   canNotify,
   setBrowserNotificationsEnabled,
   useBrowserNotificationStore,
-} from '../../lib/browserNotifications.ts'
+} from '../../lib/browser/browserNotifications.ts'
 import { setOverlay, useAssistantStore } from '../overlayStore.ts'
 import { createCommand, type PaletteEntry } from './paletteEntry.ts'
 

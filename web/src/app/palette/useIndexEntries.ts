@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { useDebouncedValue } from '../../hooks/useDebouncedValue.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 import { createIndexEntries, createIndexQuery } from './indexEntries.ts'
 import type { PaletteEntry } from './paletteEntry.ts'
 

@@ -1,5 +1,5 @@
 import type { Role } from '../../features/auth/store.ts'
-import { type ScopedPage, scopedPath } from '../../lib/paths.ts'
+import { type ScopedPage, scopedPath } from '../../lib/routing/paths.ts'
 import type { Searchable } from '../../lib/searchable.ts'
 
 /** A page that the navigation, the command palette and the keyboard shortcuts can open by name. */

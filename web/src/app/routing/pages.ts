@@ -2,7 +2,7 @@ import type { ComponentType } from 'react'
 import type { Role } from '../../features/auth/store.ts'
 import OverviewPage from '../../features/overview/OverviewPage.tsx'
 import { lazyWithPreload } from '../../lib/lazyWithPreload.ts'
-import type { PageProps } from '../../lib/pageProps.ts'
+import type { PageProps } from '../../lib/routing/pageProps.ts'
 
 export interface PageDefinition {
   readonly id: string

@@ -5,7 +5,7 @@ import {
   createRouter,
   type RouterHistory,
 } from '@tanstack/react-router'
-import { browserHistory } from '../../lib/navigation.ts'
+import { browserHistory } from '../../lib/routing/navigation.ts'
 import { BareLayout, RootLayout, ShellLayout } from './layouts.tsx'
 import { DefaultClusterRedirect, PageNotFound, PageRoute } from './PageRoute.tsx'
 import { type PageDefinition, pages, preloadPage } from './pages.ts'

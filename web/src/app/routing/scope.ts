@@ -1,8 +1,8 @@
 import { useClusterListStore } from '../../features/clusters/clusterListStore.ts'
 import { clusterKeyFromPath, getCurrentClusterKey, useClusterKey } from '../../features/clusters/store.ts'
 import { createStore } from '../../lib/createStore.ts'
-import { usePathname } from '../../lib/navigation.ts'
-import type { ScopedPage } from '../../lib/paths.ts'
+import { usePathname } from '../../lib/routing/navigation.ts'
+import type { ScopedPage } from '../../lib/routing/paths.ts'
 
 /** Maps the path segment after the cluster to the list page that it belongs to. */
 const SCOPED_PAGES = new Map<string, ScopedPage>([

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { hasRole, useSessionStore } from '../../features/auth/store.ts'
-import { afterPageLoad } from '../../lib/afterPageLoad.ts'
-import { waitForIdle } from '../../lib/waitForIdle.ts'
+import { afterPageLoad } from '../../lib/async/afterPageLoad.ts'
+import { waitForIdle } from '../../lib/async/waitForIdle.ts'
 import { pages, preloadPage } from './pages.ts'
 
 async function preloadPages(signal: AbortSignal): Promise<void> {

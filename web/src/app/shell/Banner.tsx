@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { StatusIcon, type StatusShape } from '../../components/StatusIcon.tsx'
+import { StatusIcon, type StatusShape } from '../../components/status/StatusIcon.tsx'
 
 interface Props {
   readonly tone: 'info' | 'warn' | 'bad'

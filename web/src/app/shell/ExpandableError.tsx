@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, useState } from 'react'
-import { onResize } from '../../lib/canvas.ts'
+import { onResize } from '../../lib/browser/canvas.ts'
 
 /** A long error message, clamped to two lines until the user expands it. */
 export function ExpandableError({ text }: { readonly text: string }) {

@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router'
 import { Ellipsis } from 'lucide-react'
-import { Popover } from '../../components/Popover.tsx'
+import { Popover } from '../../components/overlays/Popover.tsx'
 import { SpendingChip } from '../../features/spending/SpendingChip.tsx'
 import { type NavigationItem, useNavigationItems } from './useNavigationItems.ts'
 

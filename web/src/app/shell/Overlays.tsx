@@ -1,5 +1,5 @@
 import { type ComponentType, useEffect, useLayoutEffect, useState } from 'react'
-import { ErrorBoundary } from '../../components/ErrorBoundary.tsx'
+import { ErrorBoundary } from '../../components/status/ErrorBoundary.tsx'
 import { closeOverlay, type Overlay, useOverlayStore } from '../overlayStore.ts'
 import { handleShortcut } from '../shortcuts/handleShortcut.ts'
 

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { TitledDialog } from '../../components/TitledDialog.tsx'
+import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import { useTerminalStore } from '../../features/terminal/store.ts'
 import TerminalsPanel from '../../features/terminal/TerminalsPanel.tsx'
 import { closeOverlay } from '../overlayStore.ts'

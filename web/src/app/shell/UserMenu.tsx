@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router'
-import { Badge } from '../../components/Badge.tsx'
-import { Popover } from '../../components/Popover.tsx'
-import { Switch } from '../../components/Switch.tsx'
+import { Switch } from '../../components/forms/Switch.tsx'
+import { Popover } from '../../components/overlays/Popover.tsx'
+import { Badge } from '../../components/status/Badge.tsx'
 import { openBreakGlassDialog } from '../../features/actions/store.ts'
 import { AppearanceControls } from '../../features/appearance/AppearanceControls.tsx'
 import { signOut } from '../../features/auth/session.ts'
@@ -11,7 +11,7 @@ import {
   canNotify,
   setBrowserNotificationsEnabled,
   useBrowserNotificationStore,
-} from '../../lib/browserNotifications.ts'
+} from '../../lib/browser/browserNotifications.ts'
 import { capitalize } from '../../lib/format.ts'
 import { setOverlay } from '../overlayStore.ts'
 

@@ -1,7 +1,7 @@
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { capitalize } from '../../lib/format.ts'
-import { SHARED_STORAGE_NODE } from '../../lib/paths.ts'
-import { matchPath } from '../../lib/urlPath.ts'
+import { SHARED_STORAGE_NODE } from '../../lib/routing/paths.ts'
+import { matchPath } from '../../lib/routing/urlPath.ts'
 import { getScopedPage } from '../routing/scope.ts'
 
 export interface AssistantContext {

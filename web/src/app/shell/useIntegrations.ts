@@ -4,7 +4,7 @@ import { useIsScopedUser } from '../../features/auth/store.ts'
 import { getCameras } from '../../features/cameras/api.ts'
 import { useClusterListStore } from '../../features/clusters/clusterListStore.ts'
 import { getHome } from '../../features/home/api.ts'
-import { usePathname } from '../../lib/navigation.ts'
+import { usePathname } from '../../lib/routing/navigation.ts'
 
 const STALE_TIME_MS = 5 * 60_000
 const QUERY_NAME = 'integrations'

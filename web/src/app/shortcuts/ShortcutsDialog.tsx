@@ -1,5 +1,5 @@
-import { Switch } from '../../components/Switch.tsx'
-import { TitledDialog } from '../../components/TitledDialog.tsx'
+import { Switch } from '../../components/forms/Switch.tsx'
+import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import { useLayoutStore } from '../../features/appearance/layoutStore.ts'
 import { hasRole, useSessionStore } from '../../features/auth/store.ts'
 import { closeOverlay } from '../overlayStore.ts'

@@ -1,9 +1,9 @@
 import { flushSync } from 'react-dom'
 import type { Role } from '../../features/auth/store.ts'
 import { getCurrentClusterKey, useClusterStore } from '../../features/clusters/store.ts'
-import { focusWhenPresent } from '../../lib/focusWhenPresent.ts'
-import { navigate, usePathname } from '../../lib/navigation.ts'
-import { scopedPath } from '../../lib/paths.ts'
+import { focusWhenPresent } from '../../lib/browser/focusWhenPresent.ts'
+import { navigate, usePathname } from '../../lib/routing/navigation.ts'
+import { scopedPath } from '../../lib/routing/paths.ts'
 import { setOverlay, toggleAssistant } from '../overlayStore.ts'
 import {
   allDestinations,

@@ -1,6 +1,6 @@
 import { Columns3 } from 'lucide-react'
-import { Checkbox } from '../Checkbox.tsx'
-import { Popover } from '../Popover.tsx'
+import { Checkbox } from '../forms/Checkbox.tsx'
+import { Popover } from '../overlays/Popover.tsx'
 import type { Column } from './columns.ts'
 
 interface Props<T> {

@@ -1,6 +1,6 @@
-import { ErrorMessage } from '../../components/ErrorMessage.tsx'
-import { describeError } from '../../lib/errors.ts'
-import { formatDenial } from './denialMessages.ts'
+import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
+import { describeError } from '../../lib/api/errors.ts'
+import { formatDenial } from './permissions/denialMessages.ts'
 
 /** Shows why the gate refused a call, and the next step. */
 export function ActionError({ error }: { readonly error: unknown }) {

@@ -1,4 +1,4 @@
-import { Badge, type BadgeTone } from '../../components/Badge.tsx'
+import { Badge, type BadgeTone } from '../../components/status/Badge.tsx'
 import type { Tier } from '../../contract/hubs.gen.ts'
 
 export const tierMeanings: Readonly<Record<Tier, string>> = {

@@ -5,7 +5,7 @@ import type {
   ToolCallResponse,
   ToolView,
 } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 /** The server responds within 15 s; a longer call continues in the background. */
 const TIMEOUT_MS = 30_000

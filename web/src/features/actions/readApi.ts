@@ -1,5 +1,5 @@
-import { ApiError } from '../../lib/http.ts'
-import { api } from '../../lib/request.ts'
+import { ApiError } from '../../lib/api/http.ts'
+import { api } from '../../lib/api/request.ts'
 import { getRun } from './api.ts'
 
 /** The server responds within 15 s; a longer read continues in the background. */

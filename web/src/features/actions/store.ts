@@ -7,7 +7,7 @@ import type {
 } from '../../contract/rest.gen.ts'
 import { createStore } from '../../lib/createStore.ts'
 import { isUnconfirmed } from '../safety/verification.ts'
-import type { GuestStep, UndoCall } from './runReport.ts'
+import type { GuestStep, UndoCall } from './runs/runReport.ts'
 
 export interface ToolRequest {
   /** An imperative phrase, such as "Start web (101)". */

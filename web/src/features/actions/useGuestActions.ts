@@ -1,9 +1,9 @@
-import type { MenuItem } from '../../components/Menu.tsx'
+import type { MenuItem } from '../../components/overlays/Menu.tsx'
 import type { GuestView } from '../../contract/hubs.gen.ts'
-import { startAction } from './startAction.ts'
+import { useActionsBlocked } from './permissions/useActionsBlocked.ts'
+import { isScopeDenial, useDeniedActions } from './permissions/useDeniedActions.ts'
+import { startAction } from './runs/startAction.ts'
 import type { ResourceAction } from './store.ts'
-import { useActionsBlocked } from './useActionsBlocked.ts'
-import { isScopeDenial, useDeniedActions } from './useDeniedActions.ts'
 
 /** Which of a guest's actions are disabled, and why. Privileges are loaded only while `enabled`. */
 export function useGuestActions(cluster: string, guest: GuestView, enabled = true) {

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { Page } from '../../components/Page.tsx'
-import { PageTabs } from '../../components/PageTabs.tsx'
-import { scopedPath } from '../../lib/paths.ts'
+import { Page } from '../../components/layout/Page.tsx'
+import { PageTabs } from '../../components/layout/PageTabs.tsx'
+import { scopedPath } from '../../lib/routing/paths.ts'
 import { useHasRole } from '../auth/store.ts'
 import './activity.css'
 

@@ -1,5 +1,5 @@
-import { Field } from '../../components/Field.tsx'
-import { Select } from '../../components/Select.tsx'
+import { Field } from '../../components/forms/Field.tsx'
+import { Select } from '../../components/forms/Select.tsx'
 import type { ToolView } from '../../contract/rest.gen.ts'
 import { formatToolName } from '../actions/formatTool.ts'
 import { tierMeanings } from '../actions/TierBadge.tsx'

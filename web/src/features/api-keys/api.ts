@@ -1,5 +1,5 @@
 import type { ApiKeyRequest, ApiKeyView, NewApiKey } from '../../contract/rest.gen.ts'
-import { api, confirmingApi } from '../../lib/request.ts'
+import { api, confirmingApi } from '../../lib/api/request.ts'
 
 export const getApiKeys = (): Promise<readonly ApiKeyView[]> => api.get('/api/keys')
 

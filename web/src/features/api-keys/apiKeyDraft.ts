@@ -6,8 +6,8 @@ import type {
   Target,
   ToolView,
 } from '../../contract/rest.gen.ts'
+import { formatTokenLifetime } from '../../lib/auth/tokenLifetime.ts'
 import { formatTimestamp } from '../../lib/format.ts'
-import { formatTokenLifetime } from '../../lib/tokenLifetime.ts'
 import { formatToolName } from '../actions/formatTool.ts'
 import { formatTarget, useClusterStore } from '../clusters/store.ts'
 

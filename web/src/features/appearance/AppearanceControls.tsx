@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { SegmentedControl } from '../../components/SegmentedControl.tsx'
+import { SegmentedControl } from '../../components/forms/SegmentedControl.tsx'
 import { ACCENT_COLORS, COLOR_SCHEMES, DENSITIES, THEME_MODES, useLayoutStore } from './layoutStore.ts'
 
 /** The style, theme, accent and density settings. `hint` describes the selected style. */

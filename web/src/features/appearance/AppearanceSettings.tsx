@@ -1,4 +1,4 @@
-import { Panel } from '../../components/Panel.tsx'
+import { Panel } from '../../components/layout/Panel.tsx'
 import { AppearanceControls } from './AppearanceControls.tsx'
 
 export default function AppearanceSettings() {

@@ -1,6 +1,6 @@
 import { ShieldCheck } from 'lucide-react'
-import { Badge } from '../../components/Badge.tsx'
-import { Popover } from '../../components/Popover.tsx'
+import { Popover } from '../../components/overlays/Popover.tsx'
+import { Badge } from '../../components/status/Badge.tsx'
 import { useClockStore } from '../../lib/clockStore.ts'
 import { useHasRole } from '../auth/store.ts'
 import { proposedFixes, useHealthStore } from '../clusters/healthStore.ts'

@@ -1,6 +1,6 @@
 import { useMutation } from '@tanstack/react-query'
 import { TriangleAlert } from 'lucide-react'
-import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import type { BreakGlassView } from '../../contract/rest.gen.ts'
 import { formatDuration, formatTime } from '../../lib/format.ts'
 import { useHasRole } from '../auth/store.ts'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { DescriptionList } from '../../components/DescriptionList.tsx'
-import { TitledDialog } from '../../components/TitledDialog.tsx'
+import { DescriptionList } from '../../components/layout/DescriptionList.tsx'
+import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import type { AppItem } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 import { AppHealth, AppStatus, AppUpdate, OpenAppLink } from './appCells.tsx'

@@ -1,5 +1,5 @@
 import type { AppDiscoveryRequest, AppDiscoveryStatus, AppItem, AppList } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 import { callReadOnlyTool } from '../actions/readApi.ts'
 
 /** The server gives a guest 75 s. */

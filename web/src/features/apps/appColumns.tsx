@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import type { Column } from '../../components/DataTable.tsx'
+import type { Column } from '../../components/table/DataTable.tsx'
 import type { AppItem } from '../../contract/rest.gen.ts'
 import { AppHealth, AppName, AppStatus, AppUpdate, OpenAppLink } from './appCells.tsx'
 import { formatAppGuest, getAppStatus, guestAppsPath } from './appDisplay.ts'

@@ -1,6 +1,6 @@
 import type { AppItem, AppKind } from '../../contract/rest.gen.ts'
 import { tokenizeQuery } from '../../lib/fuzzy.ts'
-import { guestPath } from '../../lib/paths.ts'
+import { guestPath } from '../../lib/routing/paths.ts'
 import { formatGuest } from '../actions/resourceActions.ts'
 import type { AppGuest } from './useApps.ts'
 

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import type { DiscoveredCluster } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 import { useClusterListStore } from '../clusters/clusterListStore.ts'
 import { useOnEvent } from '../events/useOnEvent.ts'
 

@@ -1,5 +1,5 @@
-import { TitledDialog } from '../../components/TitledDialog.tsx'
-import { endIdentityConfirmation, useIdentityConfirmationStore } from '../../lib/identityConfirmation.ts'
+import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
+import { endIdentityConfirmation, useIdentityConfirmationStore } from '../../lib/auth/identityConfirmation.ts'
 import { ConfirmIdentityForm } from './ConfirmIdentityForm.tsx'
 
 const cancel = () => endIdentityConfirmation(false)

@@ -1,8 +1,8 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { CurrentPasswordField, isPasswordError } from '../../components/CurrentPasswordField.tsx'
-import { Form } from '../../components/Form.tsx'
-import { describeError } from '../../lib/errors.ts'
+import { CurrentPasswordField, isPasswordError } from '../../components/forms/CurrentPasswordField.tsx'
+import { Form } from '../../components/forms/Form.tsx'
+import { describeError } from '../../lib/api/errors.ts'
 import { confirmPassword } from './api.ts'
 
 interface Props {

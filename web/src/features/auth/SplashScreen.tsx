@@ -1,4 +1,4 @@
-import { Notice } from '../../components/Notice.tsx'
+import { Notice } from '../../components/status/Notice.tsx'
 import { Wordmark } from '../../components/Wordmark.tsx'
 import { restoreSession } from './session.ts'
 import { useSessionStore } from './store.ts'

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
-import { ErrorMessage } from '../../components/ErrorMessage.tsx'
-import { api } from '../../lib/request.ts'
-import { redirectToProvider, takeProviderResponse } from '../../lib/sso.ts'
+import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
+import { api } from '../../lib/api/request.ts'
+import { redirectToProvider, takeProviderResponse } from '../../lib/auth/sso.ts'
 import { signInWithSso } from './session.ts'
 
 /** Offers single sign-on, and completes it when the browser returns from the provider. */

@@ -7,7 +7,7 @@ import type {
   UserView,
   WallTokenView,
 } from '../../contract/rest.gen.ts'
-import { api, confirmingApi } from '../../lib/request.ts'
+import { api, confirmingApi } from '../../lib/api/request.ts'
 
 export const getSessions = (all: boolean): Promise<readonly SessionView[]> =>
   api.get('/api/auth/sessions', { query: { all: all ? true : null } })

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { SignInResponse } from '../../contract/rest.gen.ts'
-import { useConnectionStore } from '../../lib/connectionStore.ts'
-import { ApiError } from '../../lib/http.ts'
+import { useConnectionStore } from '../../lib/api/connectionStore.ts'
+import { ApiError } from '../../lib/api/http.ts'
 import { initSession, restoreSession } from './session.ts'
 import { useSessionStore } from './store.ts'
 import { useWallStore } from './wallStore.ts'
@@ -10,8 +10,8 @@ const api = vi.hoisted(() => ({ refresh: vi.fn(), signInWithWallToken: vi.fn() }
 const loadSubscriptions = vi.fn()
 const hooks = { resetStores: () => {}, loadSubscriptions }
 
-vi.mock('../../lib/tokens.ts', async (original) => ({
-  ...(await original<typeof import('../../lib/tokens.ts')>()),
+vi.mock('../../lib/auth/tokens.ts', async (original) => ({
+  ...(await original<typeof import('../../lib/auth/tokens.ts')>()),
   refreshAccessToken: api.refresh,
   getSecondsUntilExpiry: () => 900,
 }))

@@ -1,11 +1,9 @@
 import type { OidcCallbackRequest, SignInResponse } from '../../contract/rest.gen.ts'
-import { anonymousApi } from '../../lib/apiClient.ts'
-import { useConnectionStore } from '../../lib/connectionStore.ts'
-import { ApiError } from '../../lib/http.ts'
-import { navigate } from '../../lib/navigation.ts'
-import { sleep } from '../../lib/sleep.ts'
-import { PROVIDER_TIMEOUT_MS } from '../../lib/sso.ts'
-import { startClock } from '../../lib/startClock.ts'
+import { anonymousApi } from '../../lib/api/apiClient.ts'
+import { useConnectionStore } from '../../lib/api/connectionStore.ts'
+import { ApiError } from '../../lib/api/http.ts'
+import { sleep } from '../../lib/async/sleep.ts'
+import { PROVIDER_TIMEOUT_MS } from '../../lib/auth/sso.ts'
 import {
   getSecondsUntilExpiry,
   getSessionEndReason,
@@ -15,7 +13,9 @@ import {
   refreshAccessToken,
   type SecondFactor,
   storeAccessToken,
-} from '../../lib/tokens.ts'
+} from '../../lib/auth/tokens.ts'
+import { navigate } from '../../lib/routing/navigation.ts'
+import { startClock } from '../../lib/startClock.ts'
 import { createAdmin, signInWithWallToken } from './signInApi.ts'
 import { useSessionStore } from './store.ts'
 import { broadcastToTabs, subscribeToTabs } from './tabSync.ts'

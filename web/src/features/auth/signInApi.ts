@@ -1,6 +1,6 @@
 import type { SignInResponse } from '../../contract/rest.gen.ts'
-import { anonymousApi } from '../../lib/apiClient.ts'
-import { storeAccessToken } from '../../lib/tokens.ts'
+import { anonymousApi } from '../../lib/api/apiClient.ts'
+import { storeAccessToken } from '../../lib/auth/tokens.ts'
 
 /** Exchanges the token of a wall display's link for a read-only session. */
 export const signInWithWallToken = async (token: string): Promise<SignInResponse> =>

@@ -1,5 +1,5 @@
 import { type ComponentType, lazy } from 'react'
-import type { PageProps } from '../../lib/pageProps.ts'
+import type { PageProps } from '../../lib/routing/pageProps.ts'
 import type { Searchable } from '../../lib/searchable.ts'
 
 export interface AutomationTab extends Searchable {

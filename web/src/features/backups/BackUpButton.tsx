@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionButton } from '../actions/ActionButton.tsx'
+import { ActionButton } from '../actions/buttons/ActionButton.tsx'
 import { useClusterStore } from '../clusters/store.ts'
 
 interface Props {

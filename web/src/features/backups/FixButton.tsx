@@ -1,7 +1,7 @@
 import type { BackupCause, GuestBackupCoverage } from '../../contract/rest.gen.ts'
-import { ActionButton } from '../actions/ActionButton.tsx'
+import { ActionButton } from '../actions/buttons/ActionButton.tsx'
+import { useActionsBlocked } from '../actions/permissions/useActionsBlocked.ts'
 import { formatGuest } from '../actions/resourceActions.ts'
-import { useActionsBlocked } from '../actions/useActionsBlocked.ts'
 import type { AddToJobTarget } from './jobs/AddToJobDialog.tsx'
 
 const isFixable = ({ kind, disk }: BackupCause) =>

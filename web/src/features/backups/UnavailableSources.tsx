@@ -1,4 +1,4 @@
-import { Notice } from '../../components/Notice.tsx'
+import { Notice } from '../../components/status/Notice.tsx'
 import type { UnavailableBackupSource } from '../../contract/rest.gen.ts'
 import { useClusterStore } from '../clusters/store.ts'
 

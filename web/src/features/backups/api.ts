@@ -1,5 +1,5 @@
 import type { BackupCoverage, BackupList } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 /** The server may have to list every backup storage first. */
 const TIMEOUT_MS = 60_000

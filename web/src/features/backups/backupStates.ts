@@ -1,4 +1,4 @@
-import type { BadgeTone } from '../../components/Badge.tsx'
+import type { BadgeTone } from '../../components/status/Badge.tsx'
 import type { BackupCoverageState, BackupResult, GuestBackupCoverage } from '../../contract/rest.gen.ts'
 
 interface StateInfo {

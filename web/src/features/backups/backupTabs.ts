@@ -1,5 +1,5 @@
 import { type ComponentType, lazy } from 'react'
-import type { PageProps } from '../../lib/pageProps.ts'
+import type { PageProps } from '../../lib/routing/pageProps.ts'
 import type { Searchable } from '../../lib/searchable.ts'
 import type { Role } from '../auth/store.ts'
 import CoverageTab from './CoverageTab.tsx'

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { CameraSnapshot } from '../../components/CameraSnapshot.tsx'
-import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import type { CameraView, FaceView } from '../../contract/rest.gen.ts'
 import { formatCount, formatTimestamp } from '../../lib/format.ts'
 import { getFaces } from './api.ts'

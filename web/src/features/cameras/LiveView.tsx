@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import type { CameraView } from '../../contract/rest.gen.ts'
-import { sleep } from '../../lib/sleep.ts'
+import { sleep } from '../../lib/async/sleep.ts'
 import { LiveImageStream } from './LiveImageStream.tsx'
 import {
   getMediaSourceClass,

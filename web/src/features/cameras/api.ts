@@ -6,7 +6,7 @@ import type {
   DetectionView,
   FacesView,
 } from '../../contract/rest.gen.ts'
-import { api, fetchMedia } from '../../lib/request.ts'
+import { api, fetchMedia } from '../../lib/api/request.ts'
 
 /** Testing Frigate and its broker can take a while. */
 const CONNECT_TIMEOUT_MS = 45_000

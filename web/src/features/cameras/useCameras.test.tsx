@@ -3,7 +3,7 @@ import { act, cleanup, renderHook, waitFor } from '@testing-library/react'
 import type { ReactNode } from 'react'
 import { afterEach, expect, it, vi } from 'vitest'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
-import { queryClient } from '../../lib/queryClient.ts'
+import { queryClient } from '../../lib/api/queryClient.ts'
 import { useCameras } from './useCameras.ts'
 
 const wrapper = ({ children }: { children: ReactNode }) => (

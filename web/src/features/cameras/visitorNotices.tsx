@@ -1,8 +1,8 @@
-import { StatusIcon } from '../../components/StatusIcon.tsx'
-import { showBrowserNotification } from '../../lib/browserNotifications.ts'
-import { navigate } from '../../lib/navigation.ts'
+import { StatusIcon } from '../../components/status/StatusIcon.tsx'
+import { showBrowserNotification } from '../../lib/browser/browserNotifications.ts'
 import { showNotice } from '../../lib/noticeStore.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { navigate } from '../../lib/routing/navigation.ts'
+import { buildPath } from '../../lib/routing/urlPath.ts'
 import { useEventStore } from '../events/store.ts'
 import { useImageUrl } from './useImageUrl.ts'
 

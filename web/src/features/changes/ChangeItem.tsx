@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { Badge } from '../../components/Badge.tsx'
 import { DiffView } from '../../components/DiffView.tsx'
+import { Badge } from '../../components/status/Badge.tsx'
 import type { ChangeEntry, ChangeEntryKind } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 

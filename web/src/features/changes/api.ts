@@ -1,5 +1,5 @@
 import type { ChangeTimelineResponse } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 export type ChangeTarget = { readonly vmid: number } | { readonly node: string }
 

@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router'
 import { Maximize2, Plus, X } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { buildPath } from '../../lib/urlPath.ts'
+import { buildPath } from '../../lib/routing/urlPath.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import { Conversation } from './Conversation.tsx'
 import { type AssistantContext, toChatContext } from './pageContext.ts'

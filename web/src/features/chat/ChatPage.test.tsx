@@ -4,7 +4,7 @@ import { mockFetch, type RecordedRequest } from '../../../tests/support/mockFetc
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import type { ChatClient, TurnEvent } from '../../contract/hubs.gen.ts'
 import type { ChatLine } from '../../contract/rest.gen.ts'
-import { navigate, usePathname } from '../../lib/navigation.ts'
+import { navigate, usePathname } from '../../lib/routing/navigation.ts'
 import AssistantDrawer from './AssistantDrawer.tsx'
 import ChatPage from './ChatPage.tsx'
 import { subscribeToChat } from './live.ts'
@@ -17,7 +17,7 @@ const hub = vi.hoisted(() => ({
   invoke: vi.fn(),
   onConnected: () => {},
 }))
-vi.mock('../../lib/realtime.ts', () => ({
+vi.mock('../../lib/api/realtime.ts', () => ({
   createHubClient: () => ({
     on: (name: string, handler: (...args: never[]) => void) => {
       hub.handlers[name] = handler

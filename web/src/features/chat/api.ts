@@ -1,5 +1,5 @@
 import type { ChatConversation, ChatProvider, ChatSession } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 export const getConversations = (search: string): Promise<readonly ChatSession[]> =>
   api.get('/api/chat/sessions', { query: { search: search === '' ? null : search } })

@@ -1,9 +1,9 @@
 import type { ChatChange, ChatClient, ChatHub, ChatRequest } from '../../contract/hubs.gen.ts'
-import { describeError } from '../../lib/errors.ts'
-import { type ConnectionCallbacks, createHubClient, type HubClient } from '../../lib/realtime.ts'
-import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
+import { describeError } from '../../lib/api/errors.ts'
+import { type ConnectionCallbacks, createHubClient, type HubClient } from '../../lib/api/realtime.ts'
+import { waitForState } from '../../lib/async/waitForState.ts'
+import { getSessionEpoch } from '../../lib/auth/sessionEpoch.ts'
 import { getTimeZone } from '../../lib/timeZone.ts'
-import { waitForState } from '../../lib/waitForState.ts'
 import { getConversation } from './api.ts'
 import {
   applyRunEvent,

@@ -1,7 +1,7 @@
 import type { RunEvent, TurnEvent } from '../../contract/hubs.gen.ts'
 import type { ChatChoice, ChatLine, ChatProposal, ChatToolLine } from '../../contract/rest.gen.ts'
+import type { ErrorDescription } from '../../lib/api/errors.ts'
 import { createStore } from '../../lib/createStore.ts'
-import type { ErrorDescription } from '../../lib/errors.ts'
 import { formatPercent } from '../../lib/format.ts'
 
 /** An answer in progress. */

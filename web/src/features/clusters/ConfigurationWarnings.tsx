@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
-import { Popover } from '../../components/Popover.tsx'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { Popover } from '../../components/overlays/Popover.tsx'
+import { StatusIcon } from '../../components/status/StatusIcon.tsx'
 import { formatCount } from '../../lib/format.ts'
 import { getConfigurationWarnings } from './api.ts'
 import './configuration-warnings.css'

@@ -7,8 +7,8 @@ import type {
   HealthPage,
   ProbeResponse,
 } from '../../contract/rest.gen.ts'
-import { ApiError } from '../../lib/http.ts'
-import { api } from '../../lib/request.ts'
+import { ApiError } from '../../lib/api/http.ts'
+import { api } from '../../lib/api/request.ts'
 
 /** The server contacts the nodes in turn, each with its own timeout. */
 const CONNECT_TIMEOUT_MS = 60_000

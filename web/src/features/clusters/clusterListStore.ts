@@ -1,6 +1,6 @@
 import type { ClusterEntry } from '../../contract/hubs.gen.ts'
 import { createStore } from '../../lib/createStore.ts'
-import { usePathname } from '../../lib/navigation.ts'
+import { usePathname } from '../../lib/routing/navigation.ts'
 import { clusterKeyFromPath, useClusterStore } from './store.ts'
 
 /** The server's clusters, including those without data yet. Null until the list has arrived. */

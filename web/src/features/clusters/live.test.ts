@@ -17,7 +17,7 @@ const hub = vi.hoisted(() => ({
   invoke: vi.fn(() => Promise.resolve()),
 }))
 
-vi.mock('../../lib/realtime.ts', () => ({
+vi.mock('../../lib/api/realtime.ts', () => ({
   createHubClient: () => ({
     on: (method: string, handler: (...args: never[]) => void) => hub.handlers.set(method, handler),
     invoke: hub.invoke,

@@ -1,5 +1,5 @@
+import { type ConnectionState, useConnectionStore } from '../../lib/api/connectionStore.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
-import { type ConnectionState, useConnectionStore } from '../../lib/connectionStore.ts'
 import { useClusterListStore } from './clusterListStore.ts'
 import type { Cluster } from './clusterState.ts'
 import { useClusterKey, useClusterStore, useLastUpdateStore } from './store.ts'

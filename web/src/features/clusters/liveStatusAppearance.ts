@@ -1,4 +1,4 @@
-import type { StatusShape, StatusTone } from '../../components/StatusIcon.tsx'
+import type { StatusShape, StatusTone } from '../../components/status/StatusIcon.tsx'
 import type { LiveStatus } from './liveStatus.ts'
 
 export const liveStatusAppearance: Readonly<

@@ -1,6 +1,6 @@
 import { createStore } from '../../lib/createStore.ts'
-import { usePathname } from '../../lib/navigation.ts'
-import { matchPath } from '../../lib/urlPath.ts'
+import { usePathname } from '../../lib/routing/navigation.ts'
+import { matchPath } from '../../lib/routing/urlPath.ts'
 import type { Cluster } from './clusterState.ts'
 
 type Clusters = Readonly<Record<string, Cluster>>

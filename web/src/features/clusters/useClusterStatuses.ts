@@ -1,7 +1,7 @@
 import { useDeferredValue, useMemo } from 'react'
 import { useShallow } from 'zustand/react/shallow'
+import { useConnectionStore } from '../../lib/api/connectionStore.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
-import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { useClusterListStore } from './clusterListStore.ts'
 import type { Cluster } from './clusterState.ts'
 import { type HealthSummary, selectHealth, summarizeHealth, useHealthStore } from './healthStore.ts'

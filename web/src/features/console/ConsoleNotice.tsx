@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { CurrentPasswordField, isPasswordError } from '../../components/CurrentPasswordField.tsx'
-import { Form } from '../../components/Form.tsx'
+import { CurrentPasswordField, isPasswordError } from '../../components/forms/CurrentPasswordField.tsx'
+import { Form } from '../../components/forms/Form.tsx'
 import { confirmPassword } from '../auth/api.ts'
 import type { ConsoleState } from './useConsole.ts'
 

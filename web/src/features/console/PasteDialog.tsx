@@ -1,8 +1,8 @@
 import type RFB from '@novnc/novnc'
 import { useEffect, useState } from 'react'
-import { Form } from '../../components/Form.tsx'
-import { TextArea } from '../../components/TextArea.tsx'
-import { TitledDialog } from '../../components/TitledDialog.tsx'
+import { Form } from '../../components/forms/Form.tsx'
+import { TextArea } from '../../components/forms/TextArea.tsx'
+import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import { typeText, validatePaste } from './typeText.ts'
 
 interface Props {

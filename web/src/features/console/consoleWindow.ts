@@ -1,4 +1,4 @@
-import { guestPath } from '../../lib/paths.ts'
+import { guestPath } from '../../lib/routing/paths.ts'
 
 // Without noopener, the window would inherit this tab's session storage and take over its terminals.
 const WINDOW_FEATURES = 'noopener,popup,width=1100,height=800'

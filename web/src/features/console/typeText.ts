@@ -1,5 +1,5 @@
 import type RFB from '@novnc/novnc'
-import { sleep } from '../../lib/sleep.ts'
+import { sleep } from '../../lib/async/sleep.ts'
 
 export const MAX_PASTE_LENGTH = 2_000
 

@@ -1,4 +1,4 @@
-import { Badge, type BadgeTone } from '../../components/Badge.tsx'
+import { Badge, type BadgeTone } from '../../components/status/Badge.tsx'
 import type { RunbookPreview, RunbookPreviewResult } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 

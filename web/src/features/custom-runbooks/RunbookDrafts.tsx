@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { ErrorMessage } from '../../components/ErrorMessage.tsx'
-import { Panel } from '../../components/Panel.tsx'
+import { Panel } from '../../components/layout/Panel.tsx'
+import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import { formatToolName } from '../actions/formatTool.ts'
 import { useLiveQuery } from '../events/useLiveQuery.ts'
 import { getRunbookDrafts } from './api.ts'

@@ -1,5 +1,5 @@
 import type { CustomRunbookView, RunbookDraft, RunbookPreview } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 export const getCustomRunbooks = (): Promise<readonly CustomRunbookView[]> => api.get('/api/custom-runbooks')
 

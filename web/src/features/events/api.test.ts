@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { getRelativeUrl } from '../../../tests/support/mockFetch.ts'
-import { ApiError } from '../../lib/http.ts'
-import { login, refreshAccessToken } from '../../lib/tokens.ts'
+import { ApiError } from '../../lib/api/http.ts'
+import { login, refreshAccessToken } from '../../lib/auth/tokens.ts'
 import { getMetrics } from '../history/api.ts'
 import { getEvents } from './api.ts'
 

@@ -1,6 +1,6 @@
 import type { Severity } from '../../contract/hubs.gen.ts'
 import type { EventPageView } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 /** A null `cluster` selects all clusters. */
 export const getEvents = (

@@ -12,7 +12,7 @@ const hub = vi.hoisted(() => ({
 const api = vi.hoisted(() => ({ getEvents: vi.fn() }))
 vi.mock('./api.ts', () => api)
 
-vi.mock('../../lib/realtime.ts', () => ({
+vi.mock('../../lib/api/realtime.ts', () => ({
   createHubClient: () => ({
     on: (method: string, handler: (...args: never[]) => void) => hub.handlers.set(method, handler),
     invoke: hub.call,

@@ -1,8 +1,8 @@
 import type { EventsClient, EventsHub, EventView } from '../../contract/hubs.gen.ts'
-import { useConnectionStore } from '../../lib/connectionStore.ts'
-import { createHubClient } from '../../lib/realtime.ts'
-import { getSessionEpoch } from '../../lib/sessionEpoch.ts'
-import { sleep } from '../../lib/sleep.ts'
+import { useConnectionStore } from '../../lib/api/connectionStore.ts'
+import { createHubClient } from '../../lib/api/realtime.ts'
+import { sleep } from '../../lib/async/sleep.ts'
+import { getSessionEpoch } from '../../lib/auth/sessionEpoch.ts'
 import { isScopedUser } from '../auth/store.ts'
 import { getEvents } from './api.ts'
 import {

@@ -1,4 +1,4 @@
-import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import { formatPercent } from '../../lib/format.ts'
 import type { FileDownload } from './fileTransfer.ts'
 

@@ -1,5 +1,5 @@
-import { ApiError } from '../../lib/http.ts'
-import { api } from '../../lib/request.ts'
+import { ApiError } from '../../lib/api/http.ts'
+import { api } from '../../lib/api/request.ts'
 import { callReadOnlyTool } from '../actions/readApi.ts'
 
 /** A directory or file on a node. */

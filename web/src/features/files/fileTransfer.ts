@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react'
+import { saveFile } from '../../lib/browser/saveFile.ts'
 import { randomId } from '../../lib/randomId.ts'
-import { saveFile } from '../../lib/saveFile.ts'
-import { sendWhenApproved } from '../actions/browserUpload.ts'
-import { runTool } from '../actions/runTool.ts'
+import { sendWhenApproved } from '../actions/runs/browserUpload.ts'
+import { runTool } from '../actions/runs/runTool.ts'
 import { downloadFile, type FileLocation } from './api.ts'
 
 export const getChildLocation = (directory: FileLocation, name: string): FileLocation => ({

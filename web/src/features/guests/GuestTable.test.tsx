@@ -23,7 +23,7 @@ const actions = vi.hoisted(() => ({
 }))
 
 // Each row calls this hook once per render.
-vi.mock('../actions/useRunningAction.ts', () => actions)
+vi.mock('../actions/runs/useRunningAction.ts', () => actions)
 
 const COVERAGE = 'GET /api/backups/coverage?cluster=lab'
 

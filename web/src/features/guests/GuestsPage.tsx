@@ -1,6 +1,6 @@
-import { Page } from '../../components/Page.tsx'
-import type { PageProps } from '../../lib/pageProps.ts'
-import { CreateButtons } from '../actions/CreateButtons.tsx'
+import { Page } from '../../components/layout/Page.tsx'
+import type { PageProps } from '../../lib/routing/pageProps.ts'
+import { CreateButtons } from '../actions/buttons/CreateButtons.tsx'
 import { DeletedGuestsLink } from '../backups/deleted/DeletedGuestsLink.tsx'
 import { GuestTable } from './GuestTable.tsx'
 

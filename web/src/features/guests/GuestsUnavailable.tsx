@@ -1,4 +1,4 @@
-import { DataUnavailable } from '../../components/DataUnavailable.tsx'
+import { DataUnavailable } from '../../components/status/DataUnavailable.tsx'
 import type { Cluster } from '../clusters/clusterState.ts'
 import { getDataAvailability } from '../clusters/liveStatus.ts'
 

@@ -5,7 +5,7 @@ import type {
   ProxmoxLink,
   SnapshotView,
 } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 /** The server forwards these requests to Proxmox. */
 const TIMEOUT_MS = 60_000

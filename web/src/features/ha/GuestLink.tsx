@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router'
-import { guestPath } from '../../lib/paths.ts'
+import { guestPath } from '../../lib/routing/paths.ts'
 import { formatGuest } from '../actions/resourceActions.ts'
 
 interface Props {

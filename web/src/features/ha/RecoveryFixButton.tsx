@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router'
-import { guestPath } from '../../lib/paths.ts'
-import { ActionButton } from '../actions/ActionButton.tsx'
+import { guestPath } from '../../lib/routing/paths.ts'
+import { ActionButton } from '../actions/buttons/ActionButton.tsx'
 import { useHasRole } from '../auth/store.ts'
 import type { Recovery } from './api.ts'
 import { getRunReplicationRequest } from './requests.ts'

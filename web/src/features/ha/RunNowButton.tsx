@@ -1,5 +1,5 @@
 import type { ReplicationJobView, ReplicationState } from '../../contract/rest.gen.ts'
-import { ActionButton } from '../actions/ActionButton.tsx'
+import { ActionButton } from '../actions/buttons/ActionButton.tsx'
 import { getRunReplicationRequest } from './requests.ts'
 
 const RUNNABLE: readonly ReplicationState[] = ['failed', 'overdue', 'waiting', 'ok']

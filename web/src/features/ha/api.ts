@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import type { GuestRecovery } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 import { callReadOnlyTool } from '../actions/readApi.ts'
 import { useClusterStore } from '../clusters/store.ts'
 

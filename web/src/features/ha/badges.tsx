@@ -1,4 +1,4 @@
-import { Badge, type BadgeTone } from '../../components/Badge.tsx'
+import { Badge, type BadgeTone } from '../../components/status/Badge.tsx'
 import type { HaGuestView, HaHealth, ReplicationState } from '../../contract/rest.gen.ts'
 import { capitalize } from '../../lib/format.ts'
 import type { Recovery } from './api.ts'

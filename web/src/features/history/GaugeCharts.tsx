@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
-import { EmptyState } from '../../components/EmptyState.tsx'
-import { TimeSeriesChart } from '../../components/TimeSeriesChart.tsx'
-import type { AxisUnit } from '../../components/uplotChart.ts'
+import { TimeSeriesChart } from '../../components/charts/TimeSeriesChart.tsx'
+import type { AxisUnit } from '../../components/charts/uplotChart.ts'
+import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { useThemeKey } from '../appearance/theme.ts'
 import './metric-history.css'
 

@@ -1,6 +1,6 @@
 import { defaultPathSerializer } from 'openapi-fetch'
 import type { HistoricalClusterState, MetricsResponse } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 export const getMetrics = (cluster: string, target: string, range: string): Promise<MetricsResponse> =>
   api.get('/api/clusters/{key}/metrics/{target}', {

@@ -1,4 +1,4 @@
-import type { TimeSeries } from '../../components/uplotChart.ts'
+import type { TimeSeries } from '../../components/charts/uplotChart.ts'
 import { formatByteRate, formatBytes, formatPercent } from '../../lib/format.ts'
 
 export interface ChartDefinition {

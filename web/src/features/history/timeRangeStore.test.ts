@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from 'vitest'
-import { navigate } from '../../lib/navigation.ts'
+import { navigate } from '../../lib/routing/navigation.ts'
 import { setTimeRange, useTimeRangeStore } from './timeRangeStore.ts'
 
 const range = () => useTimeRangeStore.getState().range

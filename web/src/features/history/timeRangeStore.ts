@@ -1,5 +1,5 @@
 import { createStore } from '../../lib/createStore.ts'
-import { browserHistory, navigate } from '../../lib/navigation.ts'
+import { browserHistory, navigate } from '../../lib/routing/navigation.ts'
 
 export const TIME_RANGES = ['hour', 'day', 'week', 'month', 'year'] as const
 export type TimeRange = (typeof TIME_RANGES)[number]

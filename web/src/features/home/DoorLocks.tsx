@@ -1,8 +1,8 @@
-import { Panel } from '../../components/Panel.tsx'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { Panel } from '../../components/layout/Panel.tsx'
+import { StatusIcon } from '../../components/status/StatusIcon.tsx'
 import type { LockView } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
-import { ActionButtons } from '../actions/ActionButtons.tsx'
+import { ActionButtons } from '../actions/buttons/ActionButtons.tsx'
 import type { ResourceAction } from '../actions/store.ts'
 import { lockStateDisplay } from './stateDisplay.ts'
 

@@ -1,8 +1,8 @@
 import { useState } from 'react'
-import { Field } from '../../components/Field.tsx'
-import { Panel } from '../../components/Panel.tsx'
+import { Field } from '../../components/forms/Field.tsx'
+import { Panel } from '../../components/layout/Panel.tsx'
 import type { ThermostatView } from '../../contract/rest.gen.ts'
-import { ActionButtons } from '../actions/ActionButtons.tsx'
+import { ActionButtons } from '../actions/buttons/ActionButtons.tsx'
 import { useHasRole } from '../auth/store.ts'
 import { formatTemperature } from './stateDisplay.ts'
 

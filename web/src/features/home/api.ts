@@ -5,7 +5,7 @@ import type {
   HomeView,
   PresenceRow,
 } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 /** Testing the connection can take a while. */
 const CONNECT_TIMEOUT_MS = 45_000

@@ -1,5 +1,5 @@
 import type { ClearMemoriesResponse, MemoryEntry, MemoryPage, MemoryTier } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 export const getMemories = (tier: MemoryTier | null, search: string): Promise<MemoryPage> =>
   api.get('/api/memory', { query: { tier, search: search === '' ? null : search } })

@@ -5,7 +5,7 @@ import type {
   MessengerSettingsRequest,
   MessengerSettingsView,
 } from '../../contract/rest.gen.ts'
-import { api, confirmingApi } from '../../lib/request.ts'
+import { api, confirmingApi } from '../../lib/api/request.ts'
 
 /** The first part of every query key of this feature. */
 export const MESSENGER_KEY = 'messenger'

@@ -1,5 +1,5 @@
 import { useMutation } from '@tanstack/react-query'
-import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import type { AvailableModel } from '../../contract/rest.gen.ts'
 import { getAvailableModels } from './api.ts'
 import type { ModelFormValues } from './modelFormValues.ts'

@@ -1,5 +1,5 @@
-import { Checkbox } from '../../components/Checkbox.tsx'
-import { Field } from '../../components/Field.tsx'
+import { Checkbox } from '../../components/forms/Checkbox.tsx'
+import { Field } from '../../components/forms/Field.tsx'
 import type { ModelFormValues } from './modelFormValues.ts'
 
 interface Props {

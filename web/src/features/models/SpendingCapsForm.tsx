@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { Field } from '../../components/Field.tsx'
-import { Form } from '../../components/Form.tsx'
+import { Field } from '../../components/forms/Field.tsx'
+import { Form } from '../../components/forms/Form.tsx'
 import type { CapsView } from '../../contract/rest.gen.ts'
 import { updateSpendingCaps } from './api.ts'
 

@@ -5,7 +5,7 @@ import type {
   ModelTestResult,
   SpendView,
 } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 /** Covers the server's default timeouts for loading a model and for three test requests. */
 const TEST_TIMEOUT_MS = 660_000

@@ -1,8 +1,8 @@
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import { type Column, DataTable } from '../../components/DataTable.tsx'
-import { Page } from '../../components/Page.tsx'
-import { UsageBar } from '../../components/UsageBar.tsx'
+import { Page } from '../../components/layout/Page.tsx'
+import { UsageBar } from '../../components/status/UsageBar.tsx'
+import { type Column, DataTable } from '../../components/table/DataTable.tsx'
 import type { NodeView } from '../../contract/hubs.gen.ts'
 import type { Problem } from '../../contract/rest.gen.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
@@ -15,8 +15,8 @@ import {
   secondsSince,
   UNKNOWN,
 } from '../../lib/format.ts'
-import type { PageProps } from '../../lib/pageProps.ts'
-import { nodePath, scopedPath } from '../../lib/paths.ts'
+import type { PageProps } from '../../lib/routing/pageProps.ts'
+import { nodePath, scopedPath } from '../../lib/routing/paths.ts'
 import { AvailabilityNotices } from '../clusters/resources/AvailabilityNotices.tsx'
 import { getMemoryFraction } from '../clusters/resources/nodeMemory.ts'
 import { getStatusRowTone } from '../clusters/resources/resourceStatus.ts'

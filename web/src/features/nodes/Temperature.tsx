@@ -1,4 +1,4 @@
-import { Badge } from '../../components/Badge.tsx'
+import { Badge } from '../../components/status/Badge.tsx'
 import { formatCelsius } from '../../lib/format.ts'
 
 const WARNING_CELSIUS = 75

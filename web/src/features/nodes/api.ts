@@ -1,4 +1,4 @@
-import { ApiError } from '../../lib/http.ts'
+import { ApiError } from '../../lib/api/http.ts'
 import { callReadOnlyTool } from '../actions/readApi.ts'
 
 // Tool results are not part of the OpenAPI document, and they can omit null properties.

@@ -1,4 +1,4 @@
-import { nodePath } from '../../lib/paths.ts'
+import { nodePath } from '../../lib/routing/paths.ts'
 
 export const nodeTabs = [
   { id: 'summary', title: 'Summary' },

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import { useHasRole } from '../auth/store.ts'
 import { getNotifications } from './api.ts'
 import { ChannelList } from './ChannelList.tsx'

@@ -1,8 +1,8 @@
 import { useState } from 'react'
-import { Checkbox } from '../../components/Checkbox.tsx'
-import { Field } from '../../components/Field.tsx'
-import { Form } from '../../components/Form.tsx'
-import { Select } from '../../components/Select.tsx'
+import { Checkbox } from '../../components/forms/Checkbox.tsx'
+import { Field } from '../../components/forms/Field.tsx'
+import { Form } from '../../components/forms/Form.tsx'
+import { Select } from '../../components/forms/Select.tsx'
 import type { NotificationRoute, NotificationsView } from '../../contract/rest.gen.ts'
 import { toTimeOfDay } from './timeOfDay.ts'
 

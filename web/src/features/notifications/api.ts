@@ -4,7 +4,7 @@ import type {
   NotificationSettings,
   NotificationsView,
 } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 /** A mail or chat service can take a long time to reject a message. */
 const TEST_TIMEOUT_MS = 45_000

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
-import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import { useDocumentTitle } from '../../hooks/useDocumentTitle.ts'
 import { getConsent } from './api.ts'
 import { ConsentForm } from './ConsentForm.tsx'

@@ -7,7 +7,7 @@ import type {
   OAuthGrantView,
   OAuthRedirect,
 } from '../../contract/rest.gen.ts'
-import { api, confirmingApi } from '../../lib/request.ts'
+import { api, confirmingApi } from '../../lib/api/request.ts'
 
 /** `search` is the query string of the app's authorization request, with its `?`. It is passed on unchanged. */
 export const getConsent = (search: string): Promise<OAuthConsentView> =>

@@ -1,5 +1,5 @@
-import { EmptyState } from '../../components/EmptyState.tsx'
-import { Loading } from '../../components/Notice.tsx'
+import { EmptyState } from '../../components/status/EmptyState.tsx'
+import { Loading } from '../../components/status/Notice.tsx'
 import { getDataAvailability } from '../clusters/liveStatus.ts'
 import { liveStatusAppearance } from '../clusters/liveStatusAppearance.ts'
 import type { ClusterStatus } from '../clusters/useClusterStatuses.ts'

@@ -7,8 +7,8 @@ import { buildFix, buildProblem, problemsReply } from '../../../tests/support/pr
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import type { ClusterView } from '../../contract/hubs.gen.ts'
 import type { Problem } from '../../contract/rest.gen.ts'
+import { useConnectionStore } from '../../lib/api/connectionStore.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
-import { useConnectionStore } from '../../lib/connectionStore.ts'
 import { useSessionStore } from '../auth/store.ts'
 import { useClusterListStore } from '../clusters/clusterListStore.ts'
 import { clusterFromView } from '../clusters/clusterState.ts'
@@ -18,7 +18,7 @@ import { useMapViewStore } from './mapViewStore.ts'
 import OverviewPage from './OverviewPage.tsx'
 
 const runTool = vi.hoisted(() => vi.fn())
-vi.mock('../actions/runTool.ts', () => ({ runTool }))
+vi.mock('../actions/runs/runTool.ts', () => ({ runTool }))
 // The test DOM has no canvas.
 vi.mock('./globe/globeRenderer.ts', () => ({ createGlobeRenderer: () => null }))
 

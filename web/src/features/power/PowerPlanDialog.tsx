@@ -1,4 +1,4 @@
-import { TitledDialog } from '../../components/TitledDialog.tsx'
+import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import type { PowerPlanView, PowerReadiness, UpsStatus } from '../../contract/rest.gen.ts'
 import { ActionForm } from '../actions/form/ActionForm.tsx'
 import { type FormValues, useFormModel } from '../actions/form/FormModel.ts'

@@ -1,11 +1,11 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { Badge } from '../../components/Badge.tsx'
-import { DescriptionList } from '../../components/DescriptionList.tsx'
-import { ErrorMessage } from '../../components/ErrorMessage.tsx'
-import { Notice } from '../../components/Notice.tsx'
-import { Panel } from '../../components/Panel.tsx'
-import { RemoveDialog } from '../../components/RemoveDialog.tsx'
+import { DescriptionList } from '../../components/layout/DescriptionList.tsx'
+import { Panel } from '../../components/layout/Panel.tsx'
+import { RemoveDialog } from '../../components/overlays/RemoveDialog.tsx'
+import { Badge } from '../../components/status/Badge.tsx'
+import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
+import { Notice } from '../../components/status/Notice.tsx'
 import type {
   PowerPlanMode,
   PowerPlanSettings,

@@ -1,8 +1,8 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { Badge, type BadgeTone } from '../../components/Badge.tsx'
-import { Panel } from '../../components/Panel.tsx'
-import { RemoveDialog } from '../../components/RemoveDialog.tsx'
+import { Panel } from '../../components/layout/Panel.tsx'
+import { RemoveDialog } from '../../components/overlays/RemoveDialog.tsx'
+import { Badge, type BadgeTone } from '../../components/status/Badge.tsx'
 import type {
   PowerReadiness,
   PowerSequence,
@@ -10,7 +10,7 @@ import type {
   PowerSequenceStep,
 } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
-import { ActionButton } from '../actions/ActionButton.tsx'
+import { ActionButton } from '../actions/buttons/ActionButton.tsx'
 import { useHasRole } from '../auth/store.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
 import { discardSequence } from './api.ts'

@@ -1,4 +1,4 @@
-import { Panel } from '../../components/Panel.tsx'
+import { Panel } from '../../components/layout/Panel.tsx'
 import type { WakeAdvice } from '../../contract/rest.gen.ts'
 import './power.css'
 

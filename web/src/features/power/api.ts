@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import type { PowerPlanMode, PowerSequence, ShutdownSettings } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 
 const REFRESH_INTERVAL_MS = 3000

@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { StatusIcon } from '../../components/status/StatusIcon.tsx'
 import type { MonitoredCluster } from '../../contract/rest.gen.ts'
 import { useIsScopedUser } from '../auth/store.ts'
 import { useLiveQuery } from '../events/useLiveQuery.ts'

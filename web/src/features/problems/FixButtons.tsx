@@ -1,5 +1,5 @@
 import { useMutation } from '@tanstack/react-query'
-import { ErrorMessage } from '../../components/ErrorMessage.tsx'
+import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import type { Problem } from '../../contract/rest.gen.ts'
 import { getApproval } from '../actions/api.ts'
 import { openApprovalDialog } from '../actions/store.ts'

@@ -1,8 +1,8 @@
 import { Navigate } from '@tanstack/react-router'
 import { useState } from 'react'
 import { useQueryParams } from '../../hooks/useQueryParams.ts'
-import type { PageProps } from '../../lib/pageProps.ts'
-import { scopedPath } from '../../lib/paths.ts'
+import type { PageProps } from '../../lib/routing/pageProps.ts'
+import { scopedPath } from '../../lib/routing/paths.ts'
 import { problemPath } from './problemDisplay.ts'
 
 /** Opens the problem that an `/incidents` URL names. Notifications and bookmarks contain these URLs. */

@@ -1,5 +1,5 @@
-import { StatusIcon } from '../../components/StatusIcon.tsx'
-import { statusAppearance } from '../../components/statusAppearance.ts'
+import { StatusIcon } from '../../components/status/StatusIcon.tsx'
+import { statusAppearance } from '../../components/status/statusAppearance.ts'
 import type { Problem } from '../../contract/rest.gen.ts'
 import { capitalize } from '../../lib/format.ts'
 import { getProblemTone } from './problemDisplay.ts'

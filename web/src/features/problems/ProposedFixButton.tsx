@@ -1,5 +1,5 @@
 import type { ProposedCall } from '../../contract/rest.gen.ts'
-import { ActionButton } from '../actions/ActionButton.tsx'
+import { ActionButton } from '../actions/buttons/ActionButton.tsx'
 
 interface Props {
   readonly cluster: string

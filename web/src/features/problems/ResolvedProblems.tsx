@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
-import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import type { Problem } from '../../contract/rest.gen.ts'
 import { formatDuration, formatTimestamp } from '../../lib/format.ts'
 import { getProblems } from './api.ts'

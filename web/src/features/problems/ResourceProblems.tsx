@@ -1,7 +1,7 @@
-import { Panel } from '../../components/Panel.tsx'
+import { Panel } from '../../components/layout/Panel.tsx'
 import type { Problem } from '../../contract/rest.gen.ts'
-import { describeError } from '../../lib/errors.ts'
-import { BACKUP_SERVER_CLUSTER } from '../../lib/paths.ts'
+import { describeError } from '../../lib/api/errors.ts'
+import { BACKUP_SERVER_CLUSTER } from '../../lib/routing/paths.ts'
 import { ProblemList } from './ProblemList.tsx'
 import { useProblems, useResourceProblems } from './useProblems.ts'
 

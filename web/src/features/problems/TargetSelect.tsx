@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { Select } from '../../components/Select.tsx'
+import { Select } from '../../components/forms/Select.tsx'
 import type { Cluster } from '../clusters/clusterState.ts'
 import { useClusterStore } from '../clusters/store.ts'
 

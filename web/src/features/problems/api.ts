@@ -21,7 +21,7 @@ import type {
   UncheckedPage,
   WindowRequest,
 } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 export const getMonitorStatus = (): Promise<MonitorStatus> => api.get('/api/monitor/status')
 

@@ -1,7 +1,7 @@
 import type { Problem } from '../../contract/rest.gen.ts'
 import { formatCount } from '../../lib/format.ts'
-import { isDeviceCluster } from '../../lib/paths.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { isDeviceCluster } from '../../lib/routing/paths.ts'
+import { buildPath } from '../../lib/routing/urlPath.ts'
 
 /** The key of a problem's cluster. Null for a backup server, a UPS and Jarvis itself. */
 export const getOwnCluster = ({ cluster }: Pick<Problem, 'cluster'>): string | null =>

@@ -1,6 +1,6 @@
 import type { EventView } from '../../contract/hubs.gen.ts'
-import { isDeviceCluster, targetHref } from '../../lib/paths.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { isDeviceCluster, targetHref } from '../../lib/routing/paths.ts'
+import { buildPath } from '../../lib/routing/urlPath.ts'
 import { problemPath } from './problemDisplay.ts'
 
 export interface ProblemToast {

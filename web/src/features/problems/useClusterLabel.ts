@@ -1,4 +1,4 @@
-import { isDeviceCluster } from '../../lib/paths.ts'
+import { isDeviceCluster } from '../../lib/routing/paths.ts'
 import { useClusterStore } from '../clusters/store.ts'
 
 /** The cluster's name if the page's `scope` covers several clusters, otherwise null. */

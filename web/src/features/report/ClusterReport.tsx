@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Panel } from '../../components/Panel.tsx'
+import { Panel } from '../../components/layout/Panel.tsx'
 import type { WeeklyClusterReport, WeeklyFindingGroup } from '../../contract/rest.gen.ts'
 import { formatDate, formatShortTime } from '../../lib/format.ts'
 import { WeekSummary } from './WeekSummary.tsx'

@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router'
 import type { WeeklyAvailability, WeeklyClusterReport } from '../../contract/rest.gen.ts'
 import { formatDate, formatPercent } from '../../lib/format.ts'
-import { scopedPath } from '../../lib/paths.ts'
+import { scopedPath } from '../../lib/routing/paths.ts'
 import { formatAvailability, formatMeasured, formatTrend } from './reportText.ts'
 
 const toAvailabilityRow = (item: WeeklyAvailability) => [

@@ -1,5 +1,5 @@
 import type { WeeklyReport, WeeklyReportRecipients } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 export const getWeeklyReport = (): Promise<WeeklyReport> => api.get('/api/findings/report')
 

@@ -6,7 +6,7 @@ import type {
   Policy,
   PolicyView,
 } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 export const getKillSwitch = (): Promise<KillSwitchView> => api.get('/api/monitor/killswitch')
 

@@ -1,4 +1,4 @@
-import { Badge } from '../../components/Badge.tsx'
+import { Badge } from '../../components/status/Badge.tsx'
 import type { ServiceCheckStatus } from '../../contract/rest.gen.ts'
 import { capitalize } from '../../lib/format.ts'
 

@@ -1,4 +1,4 @@
-import type { PageProps } from '../../lib/pageProps.ts'
+import type { PageProps } from '../../lib/routing/pageProps.ts'
 import { ServiceChecksPanel } from './ServiceChecksPanel.tsx'
 
 export default function ServiceChecksTab({ cluster }: PageProps) {

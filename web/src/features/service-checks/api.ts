@@ -6,7 +6,7 @@ import type {
   ServiceCheckSettings,
   SuggestedCheckList,
 } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 /** A run can wait for a scheduled run of the same check, and each can take 30 s. */
 const RUN_TIMEOUT_MS = 65_000

@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { StatusIcon } from '../../components/status/StatusIcon.tsx'
 import { formatUsd } from '../../lib/format.ts'
 import { getSpendingLevel, useSpendingStore } from './store.ts'
 

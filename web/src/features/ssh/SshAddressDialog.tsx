@@ -1,7 +1,7 @@
 import { useState } from 'react'
-import { Field } from '../../components/Field.tsx'
-import { Form } from '../../components/Form.tsx'
-import { TitledDialog } from '../../components/TitledDialog.tsx'
+import { Field } from '../../components/forms/Field.tsx'
+import { Form } from '../../components/forms/Form.tsx'
+import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import type { SshClusterView, SshHostView, SshSetupRequest } from '../../contract/rest.gen.ts'
 
 interface Props {

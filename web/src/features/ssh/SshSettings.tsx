@@ -1,4 +1,4 @@
-import { Panel } from '../../components/Panel.tsx'
+import { Panel } from '../../components/layout/Panel.tsx'
 import { SshSetup } from './SshSetup.tsx'
 
 export default function SshSettings() {

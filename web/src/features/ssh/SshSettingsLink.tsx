@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router'
-import { describeError } from '../../lib/errors.ts'
-import { buildPath } from '../../lib/urlPath.ts'
+import { describeError } from '../../lib/api/errors.ts'
+import { buildPath } from '../../lib/routing/urlPath.ts'
 import { useHasRole } from '../auth/store.ts'
 
 /** Links an admin to the SSH settings if the error is about SSH. */

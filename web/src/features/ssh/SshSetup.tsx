@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
-import { EmptyState } from '../../components/EmptyState.tsx'
-import { QueryBoundary } from '../../components/QueryBoundary.tsx'
+import { EmptyState } from '../../components/status/EmptyState.tsx'
+import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import { useClusterStore } from '../clusters/store.ts'
 import { getSshClusters, getSshHosts } from './api.ts'
 import { SshClusterSetup } from './SshClusterSetup.tsx'

@@ -1,4 +1,4 @@
-import { TitledDialog } from '../../components/TitledDialog.tsx'
+import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import { useHasRole } from '../auth/store.ts'
 import { SshSetup } from './SshSetup.tsx'
 

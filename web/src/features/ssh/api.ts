@@ -1,5 +1,5 @@
 import type { SshClusterView, SshHostView, SshSetupRequest } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 /** Covers two connection attempts of ten seconds each. */
 const CONNECT_TIMEOUT_MS = 40_000

@@ -1,4 +1,4 @@
-import { Badge } from '../../components/Badge.tsx'
+import { Badge } from '../../components/status/Badge.tsx'
 import type { StorageOutlook } from '../../contract/rest.gen.ts'
 import { describeForecast } from './storageText.ts'
 

@@ -1,5 +1,5 @@
-import { Page } from '../../components/Page.tsx'
-import type { PageProps } from '../../lib/pageProps.ts'
+import { Page } from '../../components/layout/Page.tsx'
+import type { PageProps } from '../../lib/routing/pageProps.ts'
 import { AvailabilityNotices } from '../clusters/resources/AvailabilityNotices.tsx'
 import { useScopedClusters } from '../clusters/useScopedClusters.ts'
 import { StorageTable } from './StorageTable.tsx'

@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
 import type { VolumePage } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 import { callReadOnlyTool } from '../actions/readApi.ts'
 
 const CONTENT_TIMEOUT_MS = 60_000

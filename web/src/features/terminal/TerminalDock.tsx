@@ -1,6 +1,6 @@
 import { Columns2, Plus, X } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { StatusIcon } from '../../components/StatusIcon.tsx'
+import { StatusIcon } from '../../components/status/StatusIcon.tsx'
 import { closeTerminal, startTerminal } from './live.ts'
 import {
   isConsole,

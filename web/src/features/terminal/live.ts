@@ -1,6 +1,6 @@
 import { MessagePackHubProtocol } from '@microsoft/signalr-protocol-msgpack'
 import type { TerminalClient, TerminalHub } from '../../contract/hubs.gen.ts'
-import { createHubClient, type HubClient } from '../../lib/realtime.ts'
+import { createHubClient, type HubClient } from '../../lib/api/realtime.ts'
 import { confirmPassword } from '../auth/api.ts'
 import { useSessionStore } from '../auth/store.ts'
 import { removeTerminal, resetTerminalStore, updateTerminal, useTerminalStore } from './store.ts'

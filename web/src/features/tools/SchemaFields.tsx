@@ -1,6 +1,6 @@
-import { Checkbox } from '../../components/Checkbox.tsx'
-import { Field } from '../../components/Field.tsx'
-import { Select } from '../../components/Select.tsx'
+import { Checkbox } from '../../components/forms/Checkbox.tsx'
+import { Field } from '../../components/forms/Field.tsx'
+import { Select } from '../../components/forms/Select.tsx'
 import { type FormValues, formatDescription, formatFieldLabel, type JsonSchema } from './schema.ts'
 
 interface Props {

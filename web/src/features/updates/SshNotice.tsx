@@ -1,4 +1,4 @@
-import { Notice } from '../../components/Notice.tsx'
+import { Notice } from '../../components/status/Notice.tsx'
 import { formatCount } from '../../lib/format.ts'
 import { useNodesWithoutSsh } from '../actions/ssh/availability.ts'
 import { SshSetupButton } from '../actions/ssh/SshRequired.tsx'

@@ -1,4 +1,4 @@
-import { Badge } from '../../components/Badge.tsx'
+import { Badge } from '../../components/status/Badge.tsx'
 import { formatCount } from '../../lib/format.ts'
 
 export function UpdateCount({ total, security }: { readonly total: number; readonly security: number }) {

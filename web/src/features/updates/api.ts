@@ -1,5 +1,5 @@
 import type { EventPageView } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 import { callReadOnlyTool } from '../actions/readApi.ts'
 
 const MAX_UPGRADE_EVENTS = 100

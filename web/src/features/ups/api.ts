@@ -8,7 +8,7 @@ import type {
   UpsTestRequest,
   UpsTestResult,
 } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 import { useIsScopedUser } from '../auth/store.ts'
 
 /** The prefix of all query keys. A UPS belongs to no cluster. */

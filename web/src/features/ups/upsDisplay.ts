@@ -1,5 +1,5 @@
-import type { BadgeTone } from '../../components/Badge.tsx'
-import type { StatusShape, StatusTone } from '../../components/StatusIcon.tsx'
+import type { BadgeTone } from '../../components/status/Badge.tsx'
+import type { StatusShape, StatusTone } from '../../components/status/StatusIcon.tsx'
 import type { UpsState, UpsStatus, UpsTestResult } from '../../contract/rest.gen.ts'
 import { formatDuration, UNKNOWN } from '../../lib/format.ts'
 

@@ -1,5 +1,5 @@
 import type { Challenge, VoiceView } from '../../contract/rest.gen.ts'
-import { api } from '../../lib/request.ts'
+import { api } from '../../lib/api/request.ts'
 
 export const getVoiceStatus = (): Promise<VoiceView> => api.get('/api/voice')
 

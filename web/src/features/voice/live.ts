@@ -1,9 +1,9 @@
 import { MessagePackHubProtocol } from '@microsoft/signalr-protocol-msgpack'
 import type { VoiceClient, VoiceHub, VoiceMode } from '../../contract/hubs.gen.ts'
-import { anySignal } from '../../lib/anySignal.ts'
-import { describeError } from '../../lib/errors.ts'
-import { createHubClient, type HubClient } from '../../lib/realtime.ts'
-import { waitForState } from '../../lib/waitForState.ts'
+import { describeError } from '../../lib/api/errors.ts'
+import { createHubClient, type HubClient } from '../../lib/api/realtime.ts'
+import { anySignal } from '../../lib/async/anySignal.ts'
+import { waitForState } from '../../lib/async/waitForState.ts'
 import { getVoiceChallenge } from './api.ts'
 import { openMicrophone } from './microphone.ts'
 import {

@@ -1,5 +1,5 @@
-import { anySignal } from '../../lib/anySignal.ts'
-import { waitForState } from '../../lib/waitForState.ts'
+import { anySignal } from '../../lib/async/anySignal.ts'
+import { waitForState } from '../../lib/async/waitForState.ts'
 import { waitForAudioUnlock } from './speechPlayer.ts'
 import { useVoicePreferences } from './store.ts'
 

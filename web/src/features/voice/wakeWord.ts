@@ -1,4 +1,4 @@
-import { usePathname } from '../../lib/navigation.ts'
+import { usePathname } from '../../lib/routing/navigation.ts'
 import { useVoicePreferences } from './store.ts'
 
 const CHAT_PATH = /^\/chat(?:\/|$)/

@@ -1,6 +1,6 @@
-import { StatusIcon } from '../../components/StatusIcon.tsx'
-import { statusAppearance } from '../../components/statusAppearance.ts'
-import { UsageBar } from '../../components/UsageBar.tsx'
+import { StatusIcon } from '../../components/status/StatusIcon.tsx'
+import { statusAppearance } from '../../components/status/statusAppearance.ts'
+import { UsageBar } from '../../components/status/UsageBar.tsx'
 import type { Slide } from './slides.ts'
 
 export const SlideView = ({ slide: { title, rows } }: { slide: Slide }) => (

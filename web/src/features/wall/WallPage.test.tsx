@@ -3,9 +3,9 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { buildClusterView, buildGuest } from '../../../tests/support/clusterFixtures.ts'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
-import { useConnectionStore } from '../../lib/connectionStore.ts'
-import { navigate, usePathname } from '../../lib/navigation.ts'
-import { useVersionStore } from '../../lib/versionStore.ts'
+import { useConnectionStore } from '../../lib/api/connectionStore.ts'
+import { navigate, usePathname } from '../../lib/routing/navigation.ts'
+import { useVersionStore } from '../../lib/version/versionStore.ts'
 import { useSessionStore } from '../auth/store.ts'
 import { clusterFromView } from '../clusters/clusterState.ts'
 import { markClusterUpdated, setCluster, useClusterStore } from '../clusters/store.ts'
@@ -13,7 +13,7 @@ import { useGateStore } from '../safety/store.ts'
 import WallPage from './WallPage.tsx'
 
 const version = vi.hoisted(() => ({ reloadForNewVersion: vi.fn() }))
-vi.mock('../../lib/versionLive.ts', () => version)
+vi.mock('../../lib/version/versionLive.ts', () => version)
 // The test DOM has no canvas.
 vi.mock('../overview/globe/GlobeView.tsx', () => ({ GlobeView: () => null }))
 

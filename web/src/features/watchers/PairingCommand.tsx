@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { CommandSnippet } from '../../components/CommandSnippet.tsx'
-import { SegmentedControl } from '../../components/SegmentedControl.tsx'
+import { SegmentedControl } from '../../components/forms/SegmentedControl.tsx'
 import type { NewWatcherPairing } from '../../contract/rest.gen.ts'
 import { formatShortTime } from '../../lib/format.ts'
 

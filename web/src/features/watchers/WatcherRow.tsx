@@ -1,5 +1,5 @@
-import { Badge, type BadgeTone } from '../../components/Badge.tsx'
 import { RowButton } from '../../components/RowButton.tsx'
+import { Badge, type BadgeTone } from '../../components/status/Badge.tsx'
 import type { WatcherClusterView, WatcherState, WatcherView } from '../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 

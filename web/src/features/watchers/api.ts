@@ -4,7 +4,7 @@ import type {
   WatcherSetupView,
   WatcherView,
 } from '../../contract/rest.gen.ts'
-import { api, confirmingApi } from '../../lib/request.ts'
+import { api, confirmingApi } from '../../lib/api/request.ts'
 
 export const getWatchers = (): Promise<readonly WatcherView[]> => api.get('/api/watchers')
 

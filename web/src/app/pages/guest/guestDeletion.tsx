@@ -1,13 +1,13 @@
 import { Link } from '@tanstack/react-router'
 import { type ReactNode, useEffect } from 'react'
-import { Notice } from '../../../components/Notice.tsx'
+import { Notice } from '../../../components/status/Notice.tsx'
 import { openActionDialog } from '../../../features/actions/dialogStore.ts'
 import { formatGuest } from '../../../features/actions/resourceActions.ts'
 import { useHasRole } from '../../../features/auth/store.ts'
 import { useDeletedGuests } from '../../../features/backups/deleted/useDeletedGuests.ts'
 import { formatBackupTime } from '../../../features/backups/formatBackupTime.ts'
-import { navigate } from '../../../lib/navigation.ts'
-import { deletedGuestsPath, guestPath } from '../../../lib/paths.ts'
+import { navigate } from '../../../lib/routing/navigation.ts'
+import { deletedGuestsPath, guestPath } from '../../../lib/routing/paths.ts'
 
 interface Props {
   readonly cluster: string

@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react'
-import { EmptyState } from '../../../components/EmptyState.tsx'
+import { EmptyState } from '../../../components/status/EmptyState.tsx'
 import type { NodeView } from '../../../contract/hubs.gen.ts'
-import { CreateButtons } from '../../../features/actions/CreateButtons.tsx'
+import { CreateButtons } from '../../../features/actions/buttons/CreateButtons.tsx'
 import { getResourceStatus } from '../../../features/clusters/resources/resourceStatus.ts'
 import { GuestTable } from '../../../features/guests/GuestTable.tsx'
 import { LogsTab } from '../../../features/nodes/logs/LogsTab.tsx'
@@ -18,7 +18,7 @@ import type { NodeTabProps } from '../../../features/nodes/tabs/tabProps.ts'
 import { ZfsTab } from '../../../features/nodes/tabs/ZfsTab.tsx'
 import { NodeUpdatesPanel } from '../../../features/updates/NodeUpdatesPanel.tsx'
 import { SshNotice } from '../../../features/updates/SshNotice.tsx'
-import type { PageProps } from '../../../lib/pageProps.ts'
+import type { PageProps } from '../../../lib/routing/pageProps.ts'
 import { NodeChangesTab } from '../ChangesTabs.tsx'
 
 function GuestsTab({ cluster, node }: NodeTabProps) {

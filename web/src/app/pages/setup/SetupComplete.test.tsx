@@ -6,7 +6,7 @@ import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import type { ClusterOrigin } from '../../../contract/hubs.gen.ts'
 import { clusterFromView } from '../../../features/clusters/clusterState.ts'
 import { setCluster, useClusterStore } from '../../../features/clusters/store.ts'
-import { navigate } from '../../../lib/navigation.ts'
+import { navigate } from '../../../lib/routing/navigation.ts'
 import { SetupComplete } from './SetupComplete.tsx'
 
 const listing = (key: string, origin: ClusterOrigin, paused = false) => ({ key, name: key, origin, paused })

@@ -1,5 +1,5 @@
 import type { SetupState } from '../../../contract/rest.gen.ts'
-import { api } from '../../../lib/request.ts'
+import { api } from '../../../lib/api/request.ts'
 
 export const getSetupState = (): Promise<SetupState> => api.get('/api/setup')
 

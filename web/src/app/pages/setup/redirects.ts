@@ -1,5 +1,5 @@
 import { getClusters, isDemo } from '../../../features/clusters/api.ts'
-import { navigate } from '../../../lib/navigation.ts'
+import { navigate } from '../../../lib/routing/navigation.ts'
 import { getSetupState } from './api.ts'
 
 export const isAtRootPath = (): boolean => location.pathname === '/'

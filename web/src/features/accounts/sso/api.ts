@@ -4,8 +4,8 @@ import type {
   OidcSettingsView,
   OidcSignInTest,
 } from '../../../contract/rest.gen.ts'
-import { api, confirmingApi } from '../../../lib/request.ts'
-import { PROVIDER_TIMEOUT_MS, type SsoFlow } from '../../../lib/sso.ts'
+import { api, confirmingApi } from '../../../lib/api/request.ts'
+import { PROVIDER_TIMEOUT_MS, type SsoFlow } from '../../../lib/auth/sso.ts'
 
 export const SSO_QUERY_KEY = ['sso']
 

@@ -1,8 +1,8 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { Form } from '../../../components/Form.tsx'
-import { ScopeFields } from '../../../components/ScopeFields.tsx'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { Form } from '../../../components/forms/Form.tsx'
+import { ScopeFields } from '../../../components/forms/ScopeFields.tsx'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import type { UserView } from '../../../contract/rest.gen.ts'
 import { updateUser } from '../../auth/api.ts'
 

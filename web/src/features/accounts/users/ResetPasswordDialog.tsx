@@ -1,8 +1,8 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { Form } from '../../../components/Form.tsx'
-import { NewPasswordField } from '../../../components/NewPasswordField.tsx'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { Form } from '../../../components/forms/Form.tsx'
+import { NewPasswordField } from '../../../components/forms/NewPasswordField.tsx'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { updateUser } from '../../auth/api.ts'
 
 interface Props {

@@ -2,7 +2,7 @@ import { fireEvent, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../../tests/support/render.tsx'
-import { useIdentityConfirmationStore } from '../../../lib/identityConfirmation.ts'
+import { useIdentityConfirmationStore } from '../../../lib/auth/identityConfirmation.ts'
 import ConfirmIdentityDialog from '../../auth/ConfirmIdentityDialog.tsx'
 import { SignInPolicyPanel } from './SignInPolicyPanel.tsx'
 

@@ -1,9 +1,9 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import { Badge } from '../../../components/Badge.tsx'
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
-import { Panel } from '../../../components/Panel.tsx'
-import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import { Switch } from '../../../components/Switch.tsx'
+import { Switch } from '../../../components/forms/Switch.tsx'
+import { Panel } from '../../../components/layout/Panel.tsx'
+import { Badge } from '../../../components/status/Badge.tsx'
+import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
+import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import { getSignInPolicy, setSignInPolicy } from '../../auth/api.ts'
 
 const QUERY_KEY = ['sign-in-policy']

@@ -1,10 +1,10 @@
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
+import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import type { ShownPlan } from '../../../contract/rest.gen.ts'
 import { useKillSwitchActive } from '../../safety/store.ts'
 import { formatToolName } from '../formatTool.ts'
 import { PlanDetails } from '../PlanDetails.tsx'
-import { runConfirmedTool } from '../runTool.ts'
+import { runConfirmedTool } from '../runs/runTool.ts'
 import type { ToolRequest } from '../store.ts'
 import { NO_PASSPHRASE, usePassphraseMissing } from '../usePassphraseMissing.ts'
 

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { SegmentedControl } from '../../../components/SegmentedControl.tsx'
+import { SegmentedControl } from '../../../components/forms/SegmentedControl.tsx'
 import { useClusterStore } from '../../clusters/store.ts'
 import { ActionForm } from '../form/ActionForm.tsx'
 import { type FormModel, useFormModel } from '../form/FormModel.ts'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
+import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import type { DownloadableTemplate } from '../../../contract/rest.gen.ts'
 import { ActionForm } from '../form/ActionForm.tsx'
 import { type FormModel, useFormModel } from '../form/FormModel.ts'

@@ -1,5 +1,5 @@
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
+import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import { useClusterStore } from '../../clusters/store.ts'
 import { formatGuest } from '../resourceActions.ts'
 import type { GuestDialog } from '../store.ts'

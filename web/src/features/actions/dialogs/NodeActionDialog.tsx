@@ -1,5 +1,5 @@
-import { Checkbox } from '../../../components/Checkbox.tsx'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { Checkbox } from '../../../components/forms/Checkbox.tsx'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { ActionForm } from '../form/ActionForm.tsx'
 import { useFormModel } from '../form/FormModel.ts'
 import { CheckboxInput } from '../form/inputs.tsx'

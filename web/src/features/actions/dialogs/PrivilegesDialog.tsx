@@ -1,5 +1,5 @@
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import type { DeniedAction } from '../../../contract/rest.gen.ts'
 import { splitCommands } from '../../../lib/commands.ts'
 import { formatToolName } from '../formatTool.ts'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { Select } from '../../../components/Select.tsx'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { Select } from '../../../components/forms/Select.tsx'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { useScopedClusters } from '../../clusters/useScopedClusters.ts'
 import type { ProvisioningDialog } from '../store.ts'
 import { CreateContainerForm } from './CreateContainerForm.tsx'

@@ -1,5 +1,5 @@
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
+import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import type { BackupView } from '../../../contract/rest.gen.ts'
 import { formatBytes, formatShortDate, formatShortTime } from '../../../lib/format.ts'
 import { useClusterStore } from '../../clusters/store.ts'

@@ -1,11 +1,11 @@
 import { useMutation } from '@tanstack/react-query'
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
-import { Notice } from '../../../components/Notice.tsx'
+import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
+import { Notice } from '../../../components/status/Notice.tsx'
 import type { ToolCallResponse } from '../../../contract/rest.gen.ts'
 import { ActionError } from '../ActionError.tsx'
 import { usePlan } from '../form/usePlan.ts'
-import { isPermitted } from '../isPermitted.ts'
-import { submitToolCall } from '../runTool.ts'
+import { isPermitted } from '../permissions/isPermitted.ts'
+import { submitToolCall } from '../runs/runTool.ts'
 import type { ToolRequest } from '../store.ts'
 
 interface Props {

@@ -1,5 +1,5 @@
-import { EmptyState } from '../../../components/EmptyState.tsx'
-import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { EmptyState } from '../../../components/status/EmptyState.tsx'
+import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import type { SnapshotView } from '../../../contract/rest.gen.ts'
 import { formatDate, formatTime, formatTimestamp } from '../../../lib/format.ts'
 import { ActionForm } from '../form/ActionForm.tsx'

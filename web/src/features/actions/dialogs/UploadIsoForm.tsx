@@ -1,11 +1,11 @@
 import { useState } from 'react'
-import { Field } from '../../../components/Field.tsx'
+import { Field } from '../../../components/forms/Field.tsx'
 import { randomId } from '../../../lib/randomId.ts'
-import { sendWhenApproved } from '../browserUpload.ts'
 import { ActionForm } from '../form/ActionForm.tsx'
 import { useFormModel } from '../form/FormModel.ts'
 import { useField } from '../form/formContext.ts'
 import { TextInput } from '../form/inputs.tsx'
+import { sendWhenApproved } from '../runs/browserUpload.ts'
 import { readChecksum } from './DownloadForm.tsx'
 import {
   getStorages,

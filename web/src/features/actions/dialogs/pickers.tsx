@@ -1,5 +1,5 @@
 import type { UseQueryResult } from '@tanstack/react-query'
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import type { NodeView } from '../../../contract/hubs.gen.ts'
 import type { MediaOption, ProvisioningChoices, StorageOption } from '../../../contract/rest.gen.ts'
 import { formatBytes } from '../../../lib/format.ts'

@@ -1,9 +1,9 @@
 import type { ComponentProps } from 'react'
-import { Checkbox } from '../../../components/Checkbox.tsx'
-import { Field } from '../../../components/Field.tsx'
-import { type Option, OptionList } from '../../../components/OptionList.tsx'
-import { Select } from '../../../components/Select.tsx'
-import { TextArea } from '../../../components/TextArea.tsx'
+import { Checkbox } from '../../../components/forms/Checkbox.tsx'
+import { Field } from '../../../components/forms/Field.tsx'
+import { type Option, OptionList } from '../../../components/forms/OptionList.tsx'
+import { Select } from '../../../components/forms/Select.tsx'
+import { TextArea } from '../../../components/forms/TextArea.tsx'
 import { useField } from './formContext.ts'
 
 type Named<Props> = Omit<Props, 'name' | 'value' | 'checked' | 'onChange' | 'error'> & {

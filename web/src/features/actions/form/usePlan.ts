@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react'
 import { useDebouncedValue } from '../../../hooks/useDebouncedValue.ts'
 import { randomId } from '../../../lib/randomId.ts'
 import { planToolCall, type ToolCallRequest } from '../api.ts'
-import { useOnToolRunFinished } from '../useOnToolRunFinished.ts'
+import { useOnToolRunFinished } from '../runs/useOnToolRunFinished.ts'
 
 /**
  * Requests the gate's plan for a call, shortly after each edit and after each action of this browser.

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Loading, Notice } from '../../../components/Notice.tsx'
+import { Loading, Notice } from '../../../components/status/Notice.tsx'
 import { useHasRole } from '../../auth/store.ts'
 import { openSshSetup, useNeedsSshSetup, useNodesWithoutSsh } from './availability.ts'
 

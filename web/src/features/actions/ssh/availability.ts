@@ -1,7 +1,7 @@
 import { queryOptions, useQuery } from '@tanstack/react-query'
 import type { SshNodeAvailability } from '../../../contract/rest.gen.ts'
-import { queryClient } from '../../../lib/queryClient.ts'
-import { api } from '../../../lib/request.ts'
+import { queryClient } from '../../../lib/api/queryClient.ts'
+import { api } from '../../../lib/api/request.ts'
 import { setActionDialog } from '../store.ts'
 
 const availabilityQuery = queryOptions({

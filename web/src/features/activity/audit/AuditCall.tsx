@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
-import { EmptyState } from '../../../components/EmptyState.tsx'
-import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { EmptyState } from '../../../components/status/EmptyState.tsx'
+import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import { AuditEntries } from './AuditEntries.tsx'
 import { getAuditEntriesForCall } from './api.ts'
 

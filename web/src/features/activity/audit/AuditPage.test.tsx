@@ -7,7 +7,7 @@ import type { AuditAction } from '../../../contract/rest.gen.ts'
 import AuditPage from './AuditPage.tsx'
 
 const save = vi.hoisted(() => vi.fn())
-vi.mock('../../../lib/saveFile.ts', () => ({ saveTextFile: save }))
+vi.mock('../../../lib/browser/saveFile.ts', () => ({ saveTextFile: save }))
 
 const buildAction = (seq: number): AuditAction => ({
   seq,

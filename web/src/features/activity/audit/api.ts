@@ -1,5 +1,5 @@
 import type { AuditActionPage, AuditPage, AuditVerification } from '../../../contract/rest.gen.ts'
-import { api } from '../../../lib/request.ts'
+import { api } from '../../../lib/api/request.ts'
 
 /** Export and verification read the whole log. */
 const FULL_SCAN_TIMEOUT_MS = 120_000

@@ -1,7 +1,7 @@
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { useEffect, useMemo, useRef } from 'react'
 import type { ActivityPage, ActivityRow } from '../../../contract/rest.gen.ts'
-import { api } from '../../../lib/request.ts'
+import { api } from '../../../lib/api/request.ts'
 import type { SeverityFilter } from '../../events/store.ts'
 import { useOnEvent } from '../../events/useOnEvent.ts'
 import type { EventFilters } from './feedUrlFilters.ts'

@@ -1,6 +1,6 @@
 import { Fragment } from 'react'
 import type { TaskExplanation } from '../../../contract/rest.gen.ts'
-import { ActionButton } from '../../actions/ActionButton.tsx'
+import { ActionButton } from '../../actions/buttons/ActionButton.tsx'
 
 interface Props {
   readonly cluster: string

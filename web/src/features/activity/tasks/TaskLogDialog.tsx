@@ -1,6 +1,6 @@
 import { useInfiniteQuery } from '@tanstack/react-query'
-import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
+import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import { formatDuration, formatTimestamp } from '../../../lib/format.ts'
 import { getTaskLog } from './api.ts'
 import { TaskFailure } from './TaskFailure.tsx'

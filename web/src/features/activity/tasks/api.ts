@@ -1,5 +1,5 @@
 import type { TaskActor, TaskLog } from '../../../contract/rest.gen.ts'
-import { api } from '../../../lib/request.ts'
+import { api } from '../../../lib/api/request.ts'
 
 /** The server forwards the request to Proxmox. */
 const TIMEOUT_MS = 60_000

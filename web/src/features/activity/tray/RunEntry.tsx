@@ -2,9 +2,9 @@ import { Link } from '@tanstack/react-router'
 import { Ban, CircleAlert, CircleCheck, Hourglass, LoaderCircle, TriangleAlert } from 'lucide-react'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { splitCommands } from '../../../lib/commands.ts'
-import { buildPath } from '../../../lib/urlPath.ts'
-import { formatStepOutcome, type GuestStep } from '../../actions/runReport.ts'
-import { cancelToolRun, runTool } from '../../actions/runTool.ts'
+import { buildPath } from '../../../lib/routing/urlPath.ts'
+import { formatStepOutcome, type GuestStep } from '../../actions/runs/runReport.ts'
+import { cancelToolRun, runTool } from '../../actions/runs/runTool.ts'
 import {
   isRunFailure,
   isRunFinished,

@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { type KeyboardEvent, lazy, Suspense, useState } from 'react'
-import { Badge } from '../../../components/Badge.tsx'
+import { Badge } from '../../../components/status/Badge.tsx'
 import { useNoticeStore } from '../../../lib/noticeStore.ts'
 import {
   isRunFailure,

@@ -1,5 +1,5 @@
 import { capitalize } from '../../../lib/format.ts'
-import { formatCancellation, formatRunTitle } from '../../actions/actionTitles.ts'
+import { formatCancellation, formatRunTitle } from '../../actions/runs/actionTitles.ts'
 import type { ToolRun } from '../../actions/store.ts'
 import { formatCompletion, isUnconfirmed } from '../../safety/verification.ts'
 

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import type { RecoveryCodesResponse } from '../../../contract/rest.gen.ts'
-import { isSsoSession } from '../../../lib/tokens.ts'
+import { isSsoSession } from '../../../lib/auth/tokens.ts'
 import { AddPasskeyDialog } from './AddPasskeyDialog.tsx'
 import { AddTotpDialog } from './AddTotpDialog.tsx'
 import { getPasskeyProblem } from './passkeys.ts'

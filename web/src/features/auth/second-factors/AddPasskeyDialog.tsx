@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { Field } from '../../../components/Field.tsx'
+import { Field } from '../../../components/forms/Field.tsx'
 import type { RecoveryCodesResponse } from '../../../contract/rest.gen.ts'
 import { addPasskey, beginPasskey } from './api.ts'
 import { PasswordDialog } from './PasswordDialog.tsx'

@@ -1,6 +1,6 @@
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import { Wordmark } from '../../../components/Wordmark.tsx'
-import { useConnectionStore } from '../../../lib/connectionStore.ts'
+import { useConnectionStore } from '../../../lib/api/connectionStore.ts'
 import { restoreSession, signOut } from '../session.ts'
 import { useSessionStore } from '../store.ts'
 import { AddFactorButtons } from './AddFactorButtons.tsx'

@@ -1,5 +1,5 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
+import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import type { ApprovalView, PasskeyResponse } from '../../../contract/rest.gen.ts'
 import { createApprovalChallenge, factorsQuery } from './api.ts'
 import { getPasskeyProblem, signWithPasskey } from './passkeys.ts'

@@ -1,8 +1,8 @@
 import { useMutation } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
-import { CurrentPasswordField, isPasswordError } from '../../../components/CurrentPasswordField.tsx'
-import { Form } from '../../../components/Form.tsx'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { CurrentPasswordField, isPasswordError } from '../../../components/forms/CurrentPasswordField.tsx'
+import { Form } from '../../../components/forms/Form.tsx'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 
 interface Props {
   readonly title: string

@@ -1,5 +1,5 @@
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
-import { saveTextFile } from '../../../lib/saveFile.ts'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
+import { saveTextFile } from '../../../lib/browser/saveFile.ts'
 
 interface Props {
   readonly codes: readonly string[]

@@ -1,9 +1,9 @@
 import { useMutation } from '@tanstack/react-query'
 import { useId, useState } from 'react'
-import { ErrorMessage } from '../../../components/ErrorMessage.tsx'
-import { Field } from '../../../components/Field.tsx'
+import { Field } from '../../../components/forms/Field.tsx'
+import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import type { SecondFactorPrompt } from '../../../contract/problem.ts'
-import { ApiError } from '../../../lib/http.ts'
+import { ApiError } from '../../../lib/api/http.ts'
 import { signIn } from '../session.ts'
 import { getPasskeyProblem, signWithPasskey } from './passkeys.ts'
 

@@ -7,7 +7,7 @@ import type {
   SecondFactorsView,
   TotpSetupResponse,
 } from '../../../contract/rest.gen.ts'
-import { api } from '../../../lib/request.ts'
+import { api } from '../../../lib/api/request.ts'
 
 export const factorsQuery = {
   queryKey: ['second-factors'],

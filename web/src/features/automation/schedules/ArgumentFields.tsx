@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { Select } from '../../../components/Select.tsx'
+import { Select } from '../../../components/forms/Select.tsx'
 import { formatGuest } from '../../actions/resourceActions.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 import { SchemaFields } from '../../tools/SchemaFields.tsx'

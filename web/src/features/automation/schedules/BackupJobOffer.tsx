@@ -1,6 +1,6 @@
-import { Notice } from '../../../components/Notice.tsx'
-import { navigate } from '../../../lib/navigation.ts'
-import { buildPath } from '../../../lib/urlPath.ts'
+import { Notice } from '../../../components/status/Notice.tsx'
+import { navigate } from '../../../lib/routing/navigation.ts'
+import { buildPath } from '../../../lib/routing/urlPath.ts'
 import { useHasWholeClusters } from '../../auth/store.ts'
 
 interface Props {

@@ -1,9 +1,9 @@
-import { type Column, DataTable } from '../../../components/DataTable.tsx'
-import { Panel } from '../../../components/Panel.tsx'
-import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { Panel } from '../../../components/layout/Panel.tsx'
+import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
+import { type Column, DataTable } from '../../../components/table/DataTable.tsx'
 import type { ScheduleRunView, ScheduleView } from '../../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../../lib/format.ts'
-import type { PageProps } from '../../../lib/pageProps.ts'
+import type { PageProps } from '../../../lib/routing/pageProps.ts'
 import { useScheduleRuns, useSchedules } from './api.ts'
 import { describeRunState, formatCall, RunStatusBadge } from './scheduleDisplay.tsx'
 

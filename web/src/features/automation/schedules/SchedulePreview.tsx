@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useDebouncedValue } from '../../../hooks/useDebouncedValue.ts'
-import { describeError } from '../../../lib/errors.ts'
+import { describeError } from '../../../lib/api/errors.ts'
 import { capitalize } from '../../../lib/format.ts'
 import { previewSchedule, type ScheduleKind } from './api.ts'
 

@@ -1,5 +1,5 @@
-import { Field } from '../../../components/Field.tsx'
-import { Select } from '../../../components/Select.tsx'
+import { Field } from '../../../components/forms/Field.tsx'
+import { Select } from '../../../components/forms/Select.tsx'
 import { SchedulePreview } from './SchedulePreview.tsx'
 import { type Frequency, type Timing, toSchedule } from './timing.ts'
 

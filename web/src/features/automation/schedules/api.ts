@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ScheduleList, SchedulePreview, ScheduleRunList } from '../../../contract/rest.gen.ts'
-import { api } from '../../../lib/request.ts'
+import { api } from '../../../lib/api/request.ts'
 
 const REFRESH_MS = 10_000
 

@@ -1,4 +1,4 @@
-import type { SelectOption } from '../../../components/Select.tsx'
+import type { SelectOption } from '../../../components/forms/Select.tsx'
 import type { GuestView } from '../../../contract/hubs.gen.ts'
 import type { ToolView } from '../../../contract/rest.gen.ts'
 import { getToolGuestType } from '../../actions/toolGuestType.ts'

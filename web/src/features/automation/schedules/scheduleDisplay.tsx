@@ -1,4 +1,4 @@
-import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
+import { Badge, type BadgeTone } from '../../../components/status/Badge.tsx'
 import type { ScheduleRunStatus, ScheduleRunView } from '../../../contract/rest.gen.ts'
 import { capitalize, formatCount } from '../../../lib/format.ts'
 import { formatToolName } from '../../actions/formatTool.ts'

@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router'
-import { deletedGuestsPath } from '../../../lib/paths.ts'
+import { deletedGuestsPath } from '../../../lib/routing/paths.ts'
 import { useDeletedGuests } from './useDeletedGuests.ts'
 
 /** Hidden until a guest has been deleted. */

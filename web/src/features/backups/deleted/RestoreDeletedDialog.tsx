@@ -1,4 +1,4 @@
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import type { DeletedGuest } from '../../../contract/rest.gen.ts'
 import {
   getStorages,

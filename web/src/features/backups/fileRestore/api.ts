@@ -1,5 +1,5 @@
 import type { BackupDirectory } from '../../../contract/rest.gen.ts'
-import { api } from '../../../lib/request.ts'
+import { api } from '../../../lib/api/request.ts'
 
 /** Proxmox may have to boot a temporary VM to read a disk image. */
 const LIST_TIMEOUT_MS = 60_000

@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { useEffect, useRef } from 'react'
 import type { BackupEntry } from '../../../contract/rest.gen.ts'
-import { saveFile } from '../../../lib/saveFile.ts'
+import { saveFile } from '../../../lib/browser/saveFile.ts'
 import { downloadBackupFile } from './api.ts'
 
 /** Downloads one entry at a time. Unmounting cancels the download. */

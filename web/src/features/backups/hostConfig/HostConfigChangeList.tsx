@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
 import { DiffView } from '../../../components/DiffView.tsx'
+import { Badge, type BadgeTone } from '../../../components/status/Badge.tsx'
 import type {
   HostConfigChangeKind,
   HostConfigChanges,

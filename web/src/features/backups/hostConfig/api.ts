@@ -4,8 +4,8 @@ import type {
   HostConfigNode,
   HostConfigVersion,
 } from '../../../contract/rest.gen.ts'
-import { api } from '../../../lib/request.ts'
-import { saveFile } from '../../../lib/saveFile.ts'
+import { api } from '../../../lib/api/request.ts'
+import { saveFile } from '../../../lib/browser/saveFile.ts'
 
 /** A backup takes up to a minute, and may have to wait for another one. */
 const TIMEOUT_MS = 150_000

@@ -1,4 +1,4 @@
-import type { BadgeTone } from '../../../components/Badge.tsx'
+import type { BadgeTone } from '../../../components/status/Badge.tsx'
 import type { HostConfigNode } from '../../../contract/rest.gen.ts'
 
 /** A day, plus time for the hourly check and one retry. */

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
+import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import type { BackupJobView } from '../../../contract/rest.gen.ts'
 import { formatCount } from '../../../lib/format.ts'
 import { ActionForm } from '../../actions/form/ActionForm.tsx'

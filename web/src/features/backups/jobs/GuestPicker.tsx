@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { Checkbox } from '../../../components/Checkbox.tsx'
-import { Field } from '../../../components/Field.tsx'
+import { Checkbox } from '../../../components/forms/Checkbox.tsx'
+import { Field } from '../../../components/forms/Field.tsx'
 import { formatCount } from '../../../lib/format.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 import './jobs.css'

@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
-import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
-import { type Column, DataTable } from '../../../components/DataTable.tsx'
+import { Badge, type BadgeTone } from '../../../components/status/Badge.tsx'
+import { type Column, DataTable } from '../../../components/table/DataTable.tsx'
 import type { PbsJobStatus, PbsJobType, PbsJobView, PbsServerView } from '../../../contract/rest.gen.ts'
 import { capitalize, formatTimestamp, UNKNOWN } from '../../../lib/format.ts'
-import { ActionButton } from '../../actions/ActionButton.tsx'
+import { ActionButton } from '../../actions/buttons/ActionButton.tsx'
 import { formatRetention } from '../formatRetention.ts'
 
 const titlePrefixes: Readonly<Record<PbsJobType, string>> = {

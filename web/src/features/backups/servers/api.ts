@@ -6,7 +6,7 @@ import type {
   PbsServerView,
   PbsSnapshotPage,
 } from '../../../contract/rest.gen.ts'
-import { api } from '../../../lib/request.ts'
+import { api } from '../../../lib/api/request.ts'
 
 /** The prefix of all query keys. Backup servers belong to no cluster, so every finished action refreshes them. */
 export const PBS_QUERY_KEY = ['pbs', ''] as const

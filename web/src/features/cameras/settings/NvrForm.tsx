@@ -1,10 +1,10 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { Checkbox } from '../../../components/Checkbox.tsx'
-import { Field } from '../../../components/Field.tsx'
-import { Form } from '../../../components/Form.tsx'
+import { Checkbox } from '../../../components/forms/Checkbox.tsx'
+import { Field } from '../../../components/forms/Field.tsx'
+import { Form } from '../../../components/forms/Form.tsx'
 import type { NvrView } from '../../../contract/rest.gen.ts'
-import { describeError } from '../../../lib/errors.ts'
+import { describeError } from '../../../lib/api/errors.ts'
 import { type ServerConnection, updateNvr } from '../api.ts'
 
 interface Draft {

@@ -1,6 +1,6 @@
 import { lazy, type ReactNode, Suspense } from 'react'
-import { ErrorBoundary } from '../../../components/ErrorBoundary.tsx'
-import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import { ErrorBoundary } from '../../../components/status/ErrorBoundary.tsx'
+import { StatusIcon } from '../../../components/status/StatusIcon.tsx'
 import type { ChatDetails, ChatLine, ChatProposal, ChatTruncationReason } from '../../../contract/rest.gen.ts'
 import { formatCount, formatElapsed, formatUsd } from '../../../lib/format.ts'
 import { formatToolArguments, formatToolName } from '../../actions/formatTool.ts'

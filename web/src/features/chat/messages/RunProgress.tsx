@@ -1,8 +1,8 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import type { ToolCallResponse } from '../../../contract/rest.gen.ts'
-import { describeError } from '../../../lib/errors.ts'
+import { describeError } from '../../../lib/api/errors.ts'
 import { cancelRun, getRun } from '../../actions/api.ts'
-import { formatProgress } from '../../actions/runReport.ts'
+import { formatProgress } from '../../actions/runs/runReport.ts'
 
 const POLL_INTERVAL_MS = 1_000
 

@@ -10,7 +10,7 @@ import { ToolCard } from './ToolCard.tsx'
 import ToolChart from './ToolChart.tsx'
 
 // happy-dom has no canvas. The tests check the accessible description.
-vi.mock('../../../components/uplotChart.ts', () => ({
+vi.mock('../../../components/charts/uplotChart.ts', () => ({
   createChart: () => new Proxy({}, { get: () => () => {} }),
 }))
 

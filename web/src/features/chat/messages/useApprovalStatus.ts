@@ -1,8 +1,8 @@
 import { skipToken, useQuery } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import type { ApprovalState, ApprovalView } from '../../../contract/rest.gen.ts'
+import { describeError } from '../../../lib/api/errors.ts'
 import { useClockStore } from '../../../lib/clockStore.ts'
-import { describeError } from '../../../lib/errors.ts'
 import { getApproval } from '../../actions/api.ts'
 import { useGateStore } from '../../safety/store.ts'
 

@@ -1,6 +1,6 @@
 import { useMutation } from '@tanstack/react-query'
-import { Field } from '../../../components/Field.tsx'
-import { Form } from '../../../components/Form.tsx'
+import { Field } from '../../../components/forms/Field.tsx'
+import { Form } from '../../../components/forms/Form.tsx'
 import { probeCluster } from '../api.ts'
 import type { StageProps } from './connectionDraft.ts'
 

@@ -1,6 +1,6 @@
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
-import { DescriptionList } from '../../../components/DescriptionList.tsx'
-import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import { DescriptionList } from '../../../components/layout/DescriptionList.tsx'
+import { StatusIcon } from '../../../components/status/StatusIcon.tsx'
 import type { ConnectionTestResponse } from '../../../contract/rest.gen.ts'
 import { formatCount } from '../../../lib/format.ts'
 import { formatGuestTotal } from '../formatResourceCounts.ts'

@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { Form } from '../../../components/Form.tsx'
-import { OptionList } from '../../../components/OptionList.tsx'
+import { Form } from '../../../components/forms/Form.tsx'
+import { OptionList } from '../../../components/forms/OptionList.tsx'
 import type { ClusterListing } from '../../../contract/rest.gen.ts'
 import { startDemo } from '../api.ts'
 

@@ -1,7 +1,7 @@
-import { Checkbox } from '../../../components/Checkbox.tsx'
-import { DescriptionList } from '../../../components/DescriptionList.tsx'
-import { Form } from '../../../components/Form.tsx'
-import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import { Checkbox } from '../../../components/forms/Checkbox.tsx'
+import { Form } from '../../../components/forms/Form.tsx'
+import { DescriptionList } from '../../../components/layout/DescriptionList.tsx'
+import { StatusIcon } from '../../../components/status/StatusIcon.tsx'
 import { formatDate } from '../../../lib/format.ts'
 import { isCertificateTrusted, type StageProps } from './connectionDraft.ts'
 

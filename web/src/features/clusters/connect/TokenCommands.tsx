@@ -1,8 +1,8 @@
-import { Checkbox } from '../../../components/Checkbox.tsx'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
-import { OptionList } from '../../../components/OptionList.tsx'
-import { SegmentedControl } from '../../../components/SegmentedControl.tsx'
-import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import { Checkbox } from '../../../components/forms/Checkbox.tsx'
+import { OptionList } from '../../../components/forms/OptionList.tsx'
+import { SegmentedControl } from '../../../components/forms/SegmentedControl.tsx'
+import { StatusIcon } from '../../../components/status/StatusIcon.tsx'
 import type { TokenExtra } from '../../../contract/rest.gen.ts'
 import type { ConnectionDraft, UpdateDraft } from './connectionDraft.ts'
 

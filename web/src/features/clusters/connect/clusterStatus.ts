@@ -1,4 +1,4 @@
-import type { StatusShape, StatusTone } from '../../../components/StatusIcon.tsx'
+import type { StatusShape, StatusTone } from '../../../components/status/StatusIcon.tsx'
 import { formatResourceCounts } from '../formatResourceCounts.ts'
 import type { LiveStatus } from '../liveStatus.ts'
 import { useClusterStore } from '../store.ts'

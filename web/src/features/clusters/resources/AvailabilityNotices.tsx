@@ -1,5 +1,5 @@
-import { DataUnavailable } from '../../../components/DataUnavailable.tsx'
-import { Loading } from '../../../components/Notice.tsx'
+import { DataUnavailable } from '../../../components/status/DataUnavailable.tsx'
+import { Loading } from '../../../components/status/Notice.tsx'
 import type { Cluster } from '../clusterState.ts'
 import { getDataAvailability } from '../liveStatus.ts'
 

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { ExternalLink } from 'lucide-react'
-import { api } from '../../../lib/request.ts'
+import { api } from '../../../lib/api/request.ts'
 
 interface Props {
   readonly cluster: string

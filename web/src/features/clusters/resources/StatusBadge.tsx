@@ -1,4 +1,4 @@
-import { Badge } from '../../../components/Badge.tsx'
+import { Badge } from '../../../components/status/Badge.tsx'
 import { capitalize } from '../../../lib/format.ts'
 import { getStatusRowTone } from './resourceStatus.ts'
 

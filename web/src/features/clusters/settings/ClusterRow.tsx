@@ -1,9 +1,9 @@
 import { Link } from '@tanstack/react-router'
-import { Badge } from '../../../components/Badge.tsx'
 import { RowButton } from '../../../components/RowButton.tsx'
-import { StatusIcon } from '../../../components/StatusIcon.tsx'
+import { Badge } from '../../../components/status/Badge.tsx'
+import { StatusIcon } from '../../../components/status/StatusIcon.tsx'
 import type { ClusterListing } from '../../../contract/rest.gen.ts'
-import { scopedPath } from '../../../lib/paths.ts'
+import { scopedPath } from '../../../lib/routing/paths.ts'
 import { clusterStatusDisplay, useResourceCounts } from '../connect/clusterStatus.ts'
 import { useLiveStatus } from '../liveStatus.ts'
 

@@ -1,5 +1,5 @@
 import { ChevronDown, Monitor } from 'lucide-react'
-import { Menu } from '../../../components/Menu.tsx'
+import { Menu } from '../../../components/overlays/Menu.tsx'
 import { useNeedsSshSetup } from '../../actions/ssh/availability.ts'
 import { openConsoleWindow } from '../../console/consoleWindow.ts'
 import { focusOrOpenTerminal } from '../../terminal/store.ts'

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { ExternalLink } from 'lucide-react'
 import { useIsPhone } from '../../../hooks/useIsPhone.ts'
-import { GuestActions } from '../../actions/GuestActions.tsx'
+import { GuestActions } from '../../actions/buttons/GuestActions.tsx'
 import { useHasRole } from '../../auth/store.ts'
 import { isRunning } from '../../clusters/resources/guestFacts.ts'
 import { getProxmoxLink } from '../api.ts'

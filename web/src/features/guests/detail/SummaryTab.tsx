@@ -1,10 +1,10 @@
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import { DescriptionList } from '../../../components/DescriptionList.tsx'
 import { Elapsed } from '../../../components/Elapsed.tsx'
-import { Panel } from '../../../components/Panel.tsx'
-import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
-import { UsageBar } from '../../../components/UsageBar.tsx'
+import { DescriptionList } from '../../../components/layout/DescriptionList.tsx'
+import { Panel } from '../../../components/layout/Panel.tsx'
+import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
+import { UsageBar } from '../../../components/status/UsageBar.tsx'
 import {
   formatByteRate,
   formatBytes,
@@ -13,7 +13,7 @@ import {
   formatUsage,
   safeRatio,
 } from '../../../lib/format.ts'
-import { guestPath, nodePath } from '../../../lib/paths.ts'
+import { guestPath, nodePath } from '../../../lib/routing/paths.ts'
 import { LastBackup } from '../../backups/LastBackup.tsx'
 import { useBackupCoverage } from '../../backups/useBackupCoverage.ts'
 import { getDiskUsed, isActive } from '../../clusters/resources/guestFacts.ts'

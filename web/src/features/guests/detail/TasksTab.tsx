@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { Panel } from '../../../components/Panel.tsx'
+import { Panel } from '../../../components/layout/Panel.tsx'
 import { TaskList } from '../../activity/tasks/TaskList.tsx'
 import { useClusterStore } from '../../clusters/store.ts'
 import type { GuestProps } from './guestProps.ts'

@@ -1,5 +1,5 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
-import { useOnToolRunFinished } from '../../actions/useOnToolRunFinished.ts'
+import { useOnToolRunFinished } from '../../actions/runs/useOnToolRunFinished.ts'
 import { useRefetchOnTasks } from '../../clusters/useRefetchOnTasks.ts'
 
 /** Loads data of one guest, and loads it again after an action or a Proxmox task of that guest. */

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../lib/format.ts'
-import { BulkActions } from '../../actions/BulkActions.tsx'
+import { BulkActions } from '../../actions/buttons/BulkActions.tsx'
 import type { GuestRow } from './guestRows.ts'
 
 interface Props {

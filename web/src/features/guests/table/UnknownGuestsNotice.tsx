@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { Notice } from '../../../components/Notice.tsx'
+import { Notice } from '../../../components/status/Notice.tsx'
 import { formatCount } from '../../../lib/format.ts'
 import { getGuestStatus } from '../../clusters/resources/guestFacts.ts'
 import type { GuestRow } from './guestRows.ts'

@@ -1,5 +1,5 @@
 import { PlainLink } from '../../../components/PlainLink.tsx'
-import { UsageBar } from '../../../components/UsageBar.tsx'
+import { UsageBar } from '../../../components/status/UsageBar.tsx'
 import {
   formatByteRate,
   formatBytes,
@@ -8,7 +8,7 @@ import {
   safeRatio,
   UNKNOWN,
 } from '../../../lib/format.ts'
-import { guestPath } from '../../../lib/paths.ts'
+import { guestPath } from '../../../lib/routing/paths.ts'
 import { getDiskUsed, getGuestStatus, isActive, isRunning } from '../../clusters/resources/guestFacts.ts'
 import { ProblemMarker } from '../../problems/ProblemMarker.tsx'
 import type { GuestRow } from './guestRows.ts'

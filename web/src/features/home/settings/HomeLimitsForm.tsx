@@ -1,8 +1,8 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { Field } from '../../../components/Field.tsx'
-import { Form } from '../../../components/Form.tsx'
-import { Panel } from '../../../components/Panel.tsx'
+import { Field } from '../../../components/forms/Field.tsx'
+import { Form } from '../../../components/forms/Form.tsx'
+import { Panel } from '../../../components/layout/Panel.tsx'
 import type { HomeSettings } from '../../../contract/rest.gen.ts'
 import { updateHomeSettings } from '../api.ts'
 

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { Field } from '../../../components/Field.tsx'
-import { Form } from '../../../components/Form.tsx'
+import { Field } from '../../../components/forms/Field.tsx'
+import { Form } from '../../../components/forms/Form.tsx'
 import type { Resident } from '../../../contract/rest.gen.ts'
 
 interface Props {

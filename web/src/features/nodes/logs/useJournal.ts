@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import type { JournalLine, JournalPage } from '../../../contract/rest.gen.ts'
-import { api } from '../../../lib/request.ts'
+import { api } from '../../../lib/api/request.ts'
 
 const TIMEOUT_MS = 60_000
 const FOLLOW_INTERVAL_MS = 2_000

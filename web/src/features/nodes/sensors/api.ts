@@ -1,5 +1,5 @@
 import type { NodeSensors, SensorHistory } from '../../../contract/rest.gen.ts'
-import { api } from '../../../lib/request.ts'
+import { api } from '../../../lib/api/request.ts'
 
 export const getSensors = (key: string, node: string): Promise<NodeSensors> =>
   api.get('/api/clusters/{key}/nodes/{node}/sensors', { path: { key, node } })

@@ -1,4 +1,4 @@
-import type { BadgeTone } from '../../../components/Badge.tsx'
+import type { BadgeTone } from '../../../components/status/Badge.tsx'
 import type { SensorKind, SensorReading, SensorState } from '../../../contract/rest.gen.ts'
 import { formatCelsius, formatWatts, UNKNOWN } from '../../../lib/format.ts'
 

@@ -1,8 +1,8 @@
-import { type Column, DataTable } from '../../../components/DataTable.tsx'
-import { DescriptionList } from '../../../components/DescriptionList.tsx'
-import { EmptyState } from '../../../components/EmptyState.tsx'
-import { Panel } from '../../../components/Panel.tsx'
-import { UsageBar } from '../../../components/UsageBar.tsx'
+import { DescriptionList } from '../../../components/layout/DescriptionList.tsx'
+import { Panel } from '../../../components/layout/Panel.tsx'
+import { EmptyState } from '../../../components/status/EmptyState.tsx'
+import { UsageBar } from '../../../components/status/UsageBar.tsx'
+import { type Column, DataTable } from '../../../components/table/DataTable.tsx'
 import {
   formatByteRate,
   formatBytes,

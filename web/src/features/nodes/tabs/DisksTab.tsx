@@ -1,5 +1,5 @@
-import { type Column, DataTable } from '../../../components/DataTable.tsx'
-import { UsageBar } from '../../../components/UsageBar.tsx'
+import { UsageBar } from '../../../components/status/UsageBar.tsx'
+import { type Column, DataTable } from '../../../components/table/DataTable.tsx'
 import { formatBytes, UNKNOWN } from '../../../lib/format.ts'
 import type { DiskInfo } from '../api.ts'
 import { HealthBadge } from './HealthBadge.tsx'

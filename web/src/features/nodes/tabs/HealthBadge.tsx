@@ -1,4 +1,4 @@
-import { Badge } from '../../../components/Badge.tsx'
+import { Badge } from '../../../components/status/Badge.tsx'
 import type { Health } from './health.ts'
 
 export function HealthBadge({ health }: { readonly health: Health }) {

@@ -1,5 +1,5 @@
-import { Badge } from '../../../components/Badge.tsx'
-import { type Column, DataTable } from '../../../components/DataTable.tsx'
+import { Badge } from '../../../components/status/Badge.tsx'
+import { type Column, DataTable } from '../../../components/table/DataTable.tsx'
 import { ProxmoxLink } from '../../clusters/resources/ProxmoxLink.tsx'
 import type { NetworkInfo } from '../api.ts'
 import { ToolRowsBoundary } from './ToolRowsBoundary.tsx'

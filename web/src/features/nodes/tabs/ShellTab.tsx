@@ -1,6 +1,6 @@
 import { SquareTerminal } from 'lucide-react'
-import { EmptyState } from '../../../components/EmptyState.tsx'
-import { Panel } from '../../../components/Panel.tsx'
+import { Panel } from '../../../components/layout/Panel.tsx'
+import { EmptyState } from '../../../components/status/EmptyState.tsx'
 import { runWithSsh } from '../../actions/ssh/availability.ts'
 import { SshSetupBanner } from '../../actions/ssh/SshRequired.tsx'
 import { useHasRole } from '../../auth/store.ts'

@@ -1,4 +1,4 @@
-import type { BadgeTone } from '../../../components/Badge.tsx'
+import type { BadgeTone } from '../../../components/status/Badge.tsx'
 import { capitalize } from '../../../lib/format.ts'
 import type { DiskInfo, OsdRow, ServiceInfo } from '../api.ts'
 

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
-import { prefersReducedMotion } from '../../../lib/animate.ts'
-import { onResize } from '../../../lib/canvas.ts'
+import { prefersReducedMotion } from '../../../lib/browser/animate.ts'
+import { onResize } from '../../../lib/browser/canvas.ts'
 import { useLayoutStore } from '../../appearance/layoutStore.ts'
 import { useThemeKey } from '../../appearance/theme.ts'
 import type { ClusterStatus } from '../../clusters/useClusterStatuses.ts'

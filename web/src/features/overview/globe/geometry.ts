@@ -1,4 +1,4 @@
-import { getCssVariable } from '../../../lib/canvas.ts'
+import { getCssVariable } from '../../../lib/browser/canvas.ts'
 
 export const FULL_CIRCLE = Math.PI * 2
 

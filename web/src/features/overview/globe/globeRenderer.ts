@@ -1,5 +1,5 @@
-import { afterPageLoad } from '../../../lib/afterPageLoad.ts'
-import { getPixelRatio } from '../../../lib/canvas.ts'
+import { afterPageLoad } from '../../../lib/async/afterPageLoad.ts'
+import { getPixelRatio } from '../../../lib/browser/canvas.ts'
 import { type GlobePalette, getGlobeRadius } from './geometry.ts'
 import type { GlobeWorkerMessage } from './globeRenderer.worker.ts'
 import type { NodeSector } from './model.ts'

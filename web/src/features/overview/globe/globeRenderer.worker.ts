@@ -1,4 +1,4 @@
-import { animate } from '../../../lib/animate.ts'
+import { animate } from '../../../lib/browser/animate.ts'
 import { drawSphere, type GlobeScene } from './sphere.ts'
 
 /** The first message transfers the canvas. Each later message replaces the scene. */

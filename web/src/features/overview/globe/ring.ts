@@ -1,4 +1,4 @@
-import { prepareCanvas } from '../../../lib/canvas.ts'
+import { prepareCanvas } from '../../../lib/browser/canvas.ts'
 import { FULL_CIRCLE, type GlobePalette, getGlobeRadius } from './geometry.ts'
 import type { NodeSector } from './model.ts'
 

@@ -1,4 +1,4 @@
-import { fitContext } from '../../../lib/canvas.ts'
+import { fitContext } from '../../../lib/browser/canvas.ts'
 import { FULL_CIRCLE, type GlobePalette } from './geometry.ts'
 import type { GuestPoint, NodeSector } from './model.ts'
 

@@ -1,4 +1,4 @@
-import { getCssVariable, prepareCanvas } from '../../../lib/canvas.ts'
+import { getCssVariable, prepareCanvas } from '../../../lib/browser/canvas.ts'
 
 export interface HeatMapCell {
   readonly title: string

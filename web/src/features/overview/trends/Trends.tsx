@@ -1,5 +1,5 @@
 import { useQueries } from '@tanstack/react-query'
-import { Loading } from '../../../components/Notice.tsx'
+import { Loading } from '../../../components/status/Notice.tsx'
 import type { MetricsResponse } from '../../../contract/rest.gen.ts'
 import { formatCount, formatPercent } from '../../../lib/format.ts'
 import type { Cluster } from '../../clusters/clusterState.ts'

@@ -1,4 +1,4 @@
-import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
+import { Badge, type BadgeTone } from '../../../components/status/Badge.tsx'
 import type {
   ClaimStatus,
   InvestigationClaim,

@@ -1,5 +1,5 @@
 import type { InvestigationResponse } from '../../../contract/rest.gen.ts'
-import { api } from '../../../lib/request.ts'
+import { api } from '../../../lib/api/request.ts'
 
 export const getInvestigation = (incidentId: string): Promise<InvestigationResponse> =>
   api.get('/api/incidents/{id}/investigation', { path: { id: incidentId } })

@@ -1,10 +1,10 @@
 import { useMutation } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
-import { Checkbox } from '../../../components/Checkbox.tsx'
-import { CurrentPasswordField, isPasswordError } from '../../../components/CurrentPasswordField.tsx'
-import { Field } from '../../../components/Field.tsx'
-import { Form } from '../../../components/Form.tsx'
-import { messageForCode } from '../../../lib/messageForCode.ts'
+import { Checkbox } from '../../../components/forms/Checkbox.tsx'
+import { CurrentPasswordField, isPasswordError } from '../../../components/forms/CurrentPasswordField.tsx'
+import { Field } from '../../../components/forms/Field.tsx'
+import { Form } from '../../../components/forms/Form.tsx'
+import { messageForCode } from '../../../lib/api/messageForCode.ts'
 import { updatePassphrase } from '../api.ts'
 
 interface Props {

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
-import { Panel } from '../../../components/Panel.tsx'
-import { QueryBoundary } from '../../../components/QueryBoundary.tsx'
+import { Panel } from '../../../components/layout/Panel.tsx'
+import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import { formatTimestamp } from '../../../lib/format.ts'
 import { getPolicy } from '../api.ts'
 import { ApprovalPassphrase } from './ApprovalPassphrase.tsx'

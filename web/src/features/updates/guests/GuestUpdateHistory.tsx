@@ -1,6 +1,6 @@
-import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
-import { type Column, DataTable } from '../../../components/DataTable.tsx'
-import { Panel } from '../../../components/Panel.tsx'
+import { Panel } from '../../../components/layout/Panel.tsx'
+import { Badge, type BadgeTone } from '../../../components/status/Badge.tsx'
+import { type Column, DataTable } from '../../../components/table/DataTable.tsx'
 import type { GuestUpdate, GuestUpdateState } from '../../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../../lib/format.ts'
 

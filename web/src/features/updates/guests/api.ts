@@ -1,8 +1,8 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
-import { api } from '../../../lib/request.ts'
+import { api } from '../../../lib/api/request.ts'
 import { callReadOnlyTool } from '../../actions/readApi.ts'
+import { useOnToolRunFinished } from '../../actions/runs/useOnToolRunFinished.ts'
 import type { ToolRun } from '../../actions/store.ts'
-import { useOnToolRunFinished } from '../../actions/useOnToolRunFinished.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 
 const HISTORY_INTERVAL_MS = 3000

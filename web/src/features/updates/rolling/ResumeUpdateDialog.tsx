@@ -1,4 +1,4 @@
-import { TitledDialog } from '../../../components/TitledDialog.tsx'
+import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import type { RollingUpdate } from '../../../contract/rest.gen.ts'
 import { DeleteSnapshotsInput } from '../../actions/dialogs/DeleteSnapshotsInput.tsx'
 import { ActionForm } from '../../actions/form/ActionForm.tsx'

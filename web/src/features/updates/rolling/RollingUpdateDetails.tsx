@@ -1,5 +1,5 @@
-import { Badge, type BadgeTone } from '../../../components/Badge.tsx'
-import { type Column, DataTable } from '../../../components/DataTable.tsx'
+import { Badge, type BadgeTone } from '../../../components/status/Badge.tsx'
+import { type Column, DataTable } from '../../../components/table/DataTable.tsx'
 import type {
   RollingUpdate,
   RollingUpdateNode,

@@ -1,6 +1,6 @@
-import { Panel } from '../../../components/Panel.tsx'
+import { Panel } from '../../../components/layout/Panel.tsx'
 import type { AuthorityView } from '../../../contract/rest.gen.ts'
-import { saveTextFile } from '../../../lib/saveFile.ts'
+import { saveTextFile } from '../../../lib/browser/saveFile.ts'
 
 const DEVICES = [
   [

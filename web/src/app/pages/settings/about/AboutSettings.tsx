@@ -1,15 +1,15 @@
 import { useQuery } from '@tanstack/react-query'
 import { useShallow } from 'zustand/react/shallow'
-import { DescriptionList } from '../../../../components/DescriptionList.tsx'
-import { EmptyState } from '../../../../components/EmptyState.tsx'
-import { Panel } from '../../../../components/Panel.tsx'
-import { QueryBoundary } from '../../../../components/QueryBoundary.tsx'
-import { StatusIcon } from '../../../../components/StatusIcon.tsx'
-import { statusAppearance } from '../../../../components/statusAppearance.ts'
+import { DescriptionList } from '../../../../components/layout/DescriptionList.tsx'
+import { Panel } from '../../../../components/layout/Panel.tsx'
+import { EmptyState } from '../../../../components/status/EmptyState.tsx'
+import { QueryBoundary } from '../../../../components/status/QueryBoundary.tsx'
+import { StatusIcon } from '../../../../components/status/StatusIcon.tsx'
+import { statusAppearance } from '../../../../components/status/statusAppearance.ts'
 import { useIsScopedUser } from '../../../../features/auth/store.ts'
 import { useClusterStore } from '../../../../features/clusters/store.ts'
+import { getServerHealth } from '../../../../lib/api/serverHealth.ts'
 import { capitalize, formatBytes, formatMilliseconds, formatTime } from '../../../../lib/format.ts'
-import { getServerHealth } from '../../../../lib/serverHealth.ts'
 
 export default function AboutSettings() {
   // The health report and the API usage cover the whole server.

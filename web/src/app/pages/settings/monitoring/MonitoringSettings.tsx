@@ -1,4 +1,4 @@
-import { Panel } from '../../../../components/Panel.tsx'
+import { Panel } from '../../../../components/layout/Panel.tsx'
 import { AutonomyLevels } from './AutonomyLevels.tsx'
 import { MaintenanceWindows } from './MaintenanceWindows.tsx'
 import { ThresholdList } from './ThresholdList.tsx'

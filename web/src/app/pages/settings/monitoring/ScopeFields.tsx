@@ -1,5 +1,5 @@
 import { useShallow } from 'zustand/react/shallow'
-import { Select } from '../../../../components/Select.tsx'
+import { Select } from '../../../../components/forms/Select.tsx'
 import { useClusterStore } from '../../../../features/clusters/store.ts'
 import { TargetSelect } from '../../../../features/problems/TargetSelect.tsx'
 

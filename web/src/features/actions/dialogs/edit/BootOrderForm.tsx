@@ -1,5 +1,5 @@
 import { ArrowDown, ArrowUp } from 'lucide-react'
-import { Checkbox } from '../../../../components/Checkbox.tsx'
+import { Checkbox } from '../../../../components/forms/Checkbox.tsx'
 import { useFormModel } from '../../form/FormModel.ts'
 import { type Device, describeDevice, findDevices, isCloudInit, parseProperties } from '../guestConfig.ts'
 import { SectionForm } from './SectionForm.tsx'

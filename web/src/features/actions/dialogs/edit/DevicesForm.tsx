@@ -1,4 +1,4 @@
-import { ErrorMessage } from '../../../../components/ErrorMessage.tsx'
+import { ErrorMessage } from '../../../../components/status/ErrorMessage.tsx'
 import { useFormModel } from '../../form/FormModel.ts'
 import { SelectInput, TextInput } from '../../form/inputs.tsx'
 import { describeDevice, findDevices, type Settings } from '../guestConfig.ts'

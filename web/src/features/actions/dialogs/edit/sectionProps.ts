@@ -1,4 +1,4 @@
-import type { Option } from '../../../../components/OptionList.tsx'
+import type { Option } from '../../../../components/forms/OptionList.tsx'
 import type { Draft, FormModel } from '../../form/FormModel.ts'
 import type { Settings } from '../guestConfig.ts'
 import type { GuestFormProps } from '../props.ts'

@@ -1,6 +1,6 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { ErrorMessage } from '../../../../../components/ErrorMessage.tsx'
-import { QueryBoundary } from '../../../../../components/QueryBoundary.tsx'
+import { ErrorMessage } from '../../../../../components/status/ErrorMessage.tsx'
+import { QueryBoundary } from '../../../../../components/status/QueryBoundary.tsx'
 import { getMonitorStatus, updateAutonomy } from '../../../../../features/problems/api.ts'
 import { AUTONOMY_LEVELS } from '../../../../../features/problems/autonomyLevels.ts'
 import { OptionButton } from '../../OptionButton.tsx'

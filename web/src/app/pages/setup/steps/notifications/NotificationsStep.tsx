@@ -1,6 +1,6 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { ErrorMessage } from '../../../../../components/ErrorMessage.tsx'
-import { QueryBoundary } from '../../../../../components/QueryBoundary.tsx'
+import { ErrorMessage } from '../../../../../components/status/ErrorMessage.tsx'
+import { QueryBoundary } from '../../../../../components/status/QueryBoundary.tsx'
 import type { ChannelView } from '../../../../../contract/rest.gen.ts'
 import { useDraft } from '../../../../../features/auth/useDraft.ts'
 import { getNotifications, testChannel } from '../../../../../features/notifications/api.ts'

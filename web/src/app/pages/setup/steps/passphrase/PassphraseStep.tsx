@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
-import { QueryBoundary } from '../../../../../components/QueryBoundary.tsx'
-import { StatusIcon } from '../../../../../components/StatusIcon.tsx'
+import { QueryBoundary } from '../../../../../components/status/QueryBoundary.tsx'
+import { StatusIcon } from '../../../../../components/status/StatusIcon.tsx'
 import { getPassphraseStatus } from '../../../../../features/safety/api.ts'
 import { PassphraseForm } from '../../../../../features/safety/settings/PassphraseForm.tsx'
 import type { StepProps } from '../../step.ts'

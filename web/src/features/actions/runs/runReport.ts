@@ -1,0 +1,113 @@
+import { formatCount, formatPercent } from '../../../lib/format.ts'
+
+/** One guest's result in a bulk action: the server's `BulkStep` or `EvacuationStep`. */
+export interface GuestStep {
+  readonly vmid: number
+  readonly name: string
+  /** `done`, `failed`, `unknown` or `left alone`. */
+  readonly outcome: string
+  /** The task's UPID, or the error message. */
+  readonly told: string | null
+  /** The node that the guest was migrated to. */
+  readonly target?: string | null
+}
+
+/** The call that restores the settings which a run has changed. */
+export interface UndoCall {
+  readonly tool: string
+  readonly args: Readonly<Record<string, unknown>>
+}
+
+export interface RunReport {
+  readonly summary: string | null
+  /** Part of the action was skipped or has not taken effect. */
+  readonly hasWarning: boolean
+  readonly steps: readonly GuestStep[]
+  readonly undo?: UndoCall | undefined
+}
+
+/** The members of the tools' results that the user needs to see. */
+interface ToolResult {
+  /** Null if the pending changes could not be read. */
+  readonly waitForNextStart?: readonly string[] | null
+  readonly previous?: string | null
+  readonly undo?: UndoCall | null
+  readonly device?: string
+  readonly pending?: boolean | null
+  readonly vmid?: number
+  readonly task?: ToolResult
+  readonly outcome?: string
+  readonly exitStatus?: string
+  readonly guests?: readonly GuestStep[]
+  readonly needsRestart?: boolean | null
+  readonly notes?: readonly string[]
+  readonly restartNotes?: readonly string[]
+  readonly steps?: readonly { readonly what: string; readonly told: string }[]
+}
+
+export const formatStepOutcome = (outcome: string): string => (outcome === 'left alone' ? 'skipped' : outcome)
+
+/** Counts the guests by outcome, and names those that did not succeed. */
+function summarizeSteps(steps: readonly GuestStep[]): string {
+  if (steps.every(({ outcome }) => outcome === 'done')) {
+    return `${formatCount(steps.length, 'guest')}.`
+  }
+  const summarize = (outcome: string) => {
+    const matching = steps.filter((step) => step.outcome === outcome)
+    const names =
+      outcome === 'done' ? '' : `: ${matching.map(({ name, vmid }) => `${name} (${vmid})`).join(', ')}`
+    return `${matching.length} ${formatStepOutcome(outcome)}${names}.`
+  }
+  return [...new Set(steps.map(({ outcome }) => outcome))].map(summarize).join(' ')
+}
+
+function getWarnings(result: ToolResult): readonly string[] {
+  const { waitForNextStart, device, pending, needsRestart } = result
+  const { outcome, exitStatus } = result.task ?? result
+  const pendingKeys = device && pending ? [device] : (waitForNextStart ?? [])
+  return [
+    pendingKeys.length > 0 && `Takes effect at the next start: ${pendingKeys.join(', ')}.`,
+    (waitForNextStart === null || (device && pending === null)) &&
+      'The change may not apply until the next start.',
+    outcome === 'warnings' && `The task ended with ${exitStatus}; see its log.`,
+    needsRestart === true && 'A reboot is required.',
+    needsRestart === null && 'Could not determine whether a reboot is required.',
+    ...(needsRestart === undefined ? [] : (result.notes ?? [])),
+  ].filter((warning) => typeof warning === 'string')
+}
+
+/** Summarizes a tool's result. Lists, and results that were truncated to text, have no summary. */
+export function parseRunReport(value: unknown): RunReport {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+    return { summary: null, hasWarning: false, steps: [] }
+  }
+  const result: ToolResult = value
+  const { vmid, task, guests, previous, undo, steps: phases = [] } = result
+  const steps = Array.isArray(guests) && guests.every((guest) => 'outcome' in guest) ? guests : []
+  const warnings = getWarnings(result)
+  const sentences = [
+    vmid !== undefined && task && `The new guest has ID ${vmid}.`,
+    ...warnings,
+    ...(result.restartNotes ?? []),
+    previous && `Previous values: ${previous}.`,
+    steps.length > 0 && summarizeSteps(steps),
+    ...phases.map(({ what: label, told: message }) => `${label}: ${message}`),
+  ].filter(Boolean)
+  return {
+    summary: sentences.join(' ') || null,
+    hasWarning:
+      warnings.length > 0 ||
+      steps.some(({ outcome }) => outcome !== 'done') ||
+      phases.some(({ told: message }) => message.startsWith('Skipped')),
+    steps,
+    undo: undo ?? undefined,
+  }
+}
+
+export const formatProgress = ({
+  text,
+  share,
+}: {
+  readonly text: string
+  readonly share: number | null
+}): string => (share === null || / of \d/.test(text) ? text : `${text}: ${formatPercent(share)}`)

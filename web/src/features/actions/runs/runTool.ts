@@ -1,0 +1,365 @@
+import type { ApprovalView, DecisionRequest, ToolCallResponse } from '../../../contract/rest.gen.ts'
+import { describeError } from '../../../lib/api/errors.ts'
+import { ApiError } from '../../../lib/api/http.ts'
+import { sleep } from '../../../lib/async/sleep.ts'
+import { getSessionEpoch } from '../../../lib/auth/sessionEpoch.ts'
+import { randomId } from '../../../lib/randomId.ts'
+import { hasRole, useSessionStore } from '../../auth/store.ts'
+import { refreshGateState } from '../../safety/live.ts'
+import { useGateStore } from '../../safety/store.ts'
+import {
+  cancelRun,
+  decideApproval,
+  executeToolCall,
+  getApproval,
+  getRun,
+  getRuns,
+  planToolCall,
+} from '../api.ts'
+import { formatDenial } from '../permissions/denialMessages.ts'
+import { mentionsMissingSsh, openSshSetup } from '../ssh/availability.ts'
+import {
+  openApprovalDialog,
+  removeToolRuns,
+  setActionDialog,
+  setToolRun,
+  type ToolRequest,
+  type ToolRun,
+  useToolRunStore,
+} from '../store.ts'
+import { invalidateCluster } from './invalidateCluster.ts'
+import { parseRunReport } from './runReport.ts'
+import { restoreSavedRuns } from './savedRuns.ts'
+
+const MIN_POLL_MS = 250
+const MAX_POLL_MS = 1_000
+/** How the gate words a cancellation by a user. */
+const CANCELLATION = /: \S+ cancelled it\b/
+const neverAborted = new AbortController().signal
+
+type RunStatus = Pick<ToolCallResponse, 'outcome' | 'auditId'> & Partial<ToolCallResponse>
+
+/** The plan that the user has seen for exactly these arguments. Null for a call that needs no confirmation. */
+export type Confirmation = { readonly planDigest: string | null } | null
+
+function createRun({ title, tool, args }: ToolRequest): ToolRun {
+  const { password: _, ...publicArgs } = args
+  return {
+    id: randomId(),
+    title,
+    tool,
+    args: publicArgs,
+    outcome: 'sent',
+    auditId: null,
+    message: null,
+    hasWarning: false,
+    steps: [],
+    snapshot: null,
+  }
+}
+
+/** Parses a plan's arguments. The server truncates long ones, which then do not parse. */
+function parseArguments(json: string): ToolRequest['args'] {
+  try {
+    return JSON.parse(json)
+  } catch {
+    return {}
+  }
+}
+
+/** Keeps quoted commands in the text, where the tray finds them. */
+const formatError = (error: unknown, tool?: string): string =>
+  error instanceof ApiError ? formatDenial(error.code, error.message, tool) : describeError(error).message
+
+function reportRefusal(run: ToolRun, error: unknown): void {
+  setToolRun({ ...run, outcome: 'refused', message: formatError(error, run.tool) })
+}
+
+/** Missing SSH leads to its setup. The refusal is then shown only if it quotes a command to run instead. */
+function reportRefusedPlan(request: ToolRequest, message: string): void {
+  const needsSsh = mentionsMissingSsh(message)
+  if (needsSsh) {
+    openSshSetup(typeof request.args.cluster === 'string' ? request.args.cluster : undefined)
+  }
+  if (!needsSsh || message.includes('`')) {
+    setToolRun({ ...createRun(request), outcome: 'refused', message })
+  }
+}
+
+/** Keeps the previous status while the server is unreachable. */
+async function readStatus(auditId: string, previous: RunStatus): Promise<RunStatus> {
+  try {
+    return await getRun(auditId)
+  } catch (error) {
+    if (error instanceof ApiError && error.status === 404) {
+      const reason = 'The server no longer knows this run. Check the tasks and the audit log.'
+      return { ...previous, outcome: 'unknown', progress: null, why: reason }
+    }
+    return previous
+  }
+}
+
+function showStatus(
+  run: ToolRun,
+  { outcome, auditId, why: reason, progress, result, snapshot, approval, verification, upid }: RunStatus,
+): void {
+  if (outcome === 'waiting' && approval?.twoPersons) {
+    setToolRun({
+      ...run,
+      outcome,
+      auditId: approval.auditId,
+      approvalId: approval.id,
+      message: 'A second user must approve this action.',
+    })
+    return
+  }
+  const { summary, hasWarning, steps, undo } = parseRunReport(result)
+  // The dialog explains why a call needs approval.
+  const message = outcome === 'waiting' ? null : (progress?.text ?? reason ?? summary)
+  setToolRun({
+    ...run,
+    outcome,
+    auditId,
+    message,
+    hasWarning,
+    steps,
+    undo,
+    verification,
+    snapshot: snapshot ?? null,
+    share: progress?.share,
+    upid,
+    approvalId: approval?.id,
+    isCancelled: CANCELLATION.test(reason ?? ''),
+  })
+  if (outcome === 'waiting' && approval) {
+    openApprovalDialog(approval)
+  }
+}
+
+/** Polls a run until it ends or the user signs out. */
+async function followRun(run: ToolRun, initial: RunStatus): Promise<void> {
+  const epoch = getSessionEpoch()
+  let status = initial
+  let delay = MIN_POLL_MS
+  showStatus(run, status)
+  while (status.outcome === 'running' && status.auditId !== null) {
+    await sleep(delay, neverAborted)
+    delay = Math.min(2 * delay, MAX_POLL_MS)
+    status = await readStatus(status.auditId, status)
+    if (getSessionEpoch() !== epoch) {
+      return
+    }
+    showStatus(run, status)
+  }
+  if (status.outcome !== 'waiting') {
+    invalidateCluster(run.args.cluster)
+  }
+  void refreshGateState()
+}
+
+/** Sends the call and throws if the gate refuses it. Returns null if there is no run to follow. */
+async function sendCall(
+  run: ToolRun,
+  request: ToolRequest,
+  confirmation: Confirmation,
+): Promise<RunStatus | null> {
+  const epoch = getSessionEpoch()
+  let status: RunStatus
+  try {
+    const options = {
+      confirmed: confirmation !== null,
+      planDigest: confirmation?.planDigest ?? null,
+      idempotencyKey: run.id,
+    }
+    status = await executeToolCall(request, options)
+  } catch (error) {
+    const mayHaveRun = error instanceof ApiError && (error.status === 0 || error.status >= 500)
+    if (!mayHaveRun && getSessionEpoch() === epoch) {
+      throw error
+    }
+    const cause = describeError(error).message.replace(/\.$/, '')
+    status = {
+      outcome: 'unknown',
+      auditId: null,
+      why: `${cause}. Check the tasks and the audit log before you retry.`,
+    }
+  }
+  return getSessionEpoch() === epoch ? status : null
+}
+
+async function sendAndFollow(request: ToolRequest, confirmation: Confirmation): Promise<void> {
+  const run = createRun(request)
+  setToolRun(run)
+  try {
+    const status = await sendCall(run, request, confirmation)
+    if (status) {
+      await followRun(run, status)
+    }
+  } catch (error) {
+    reportRefusal(run, error)
+  }
+}
+
+/** Runs a tool, after showing its plan if the gate requires confirmation. The result appears in the task tray. */
+export async function runTool(request: ToolRequest): Promise<void> {
+  const epoch = getSessionEpoch()
+  let preview: ToolCallResponse
+  try {
+    preview = await planToolCall(request)
+  } catch (error) {
+    if (getSessionEpoch() === epoch) {
+      reportRefusedPlan(request, formatError(error, request.tool))
+    }
+    return
+  }
+  if (getSessionEpoch() !== epoch) {
+    return
+  }
+  const { verdict, plan, seen: planDigest, why: reason } = preview
+  if (verdict.startsWith('NEEDS') && plan) {
+    setActionDialog({ kind: 'confirm', request, plan, planDigest, destructive: preview.destructive })
+  } else if (verdict.startsWith('ALLOW')) {
+    await sendAndFollow(request, null)
+  } else {
+    reportRefusedPlan(request, formatDenial(verdict, reason ?? '', request.tool))
+  }
+}
+
+/** Runs a tool whose plan the user has confirmed. */
+export const runConfirmedTool = (request: ToolRequest, planDigest: string | null): Promise<void> =>
+  sendAndFollow(request, { planDigest })
+
+/** Starts a dialog's call and follows it in the task tray. Throws a refusal, so that the dialog can show it. */
+export async function submitToolCall(request: ToolRequest, confirmation: Confirmation): Promise<void> {
+  const run = createRun(request)
+  const status = await sendCall(run, request, confirmation)
+  if (status) {
+    void followRun(run, status)
+  }
+}
+
+/** The approvals whose decision or result is being requested. */
+const decidingIds = new Set<string>()
+
+const findWaitingRuns = () =>
+  [...useToolRunStore.getState().runs.values()].filter(({ outcome }) => outcome === 'waiting')
+
+/** Continues a run whose request has expired, or was decided by another user or in another window. */
+async function settleWaitingRun(run: ToolRun, approvalId: string): Promise<void> {
+  decidingIds.add(approvalId)
+  const approval = await getApproval(approvalId).catch(() => null)
+  decidingIds.delete(approvalId)
+  if (!approval || useToolRunStore.getState().runs.get(run.id) !== run) {
+    return
+  }
+  if (approval.run) {
+    void followRun(run, { outcome: 'running', auditId: approval.run })
+  } else if (approval.state === 'denied') {
+    setToolRun({ ...run, outcome: 'refused', message: `${approval.decidedBy} denied the request.` })
+  } else if (approval.state === 'expired') {
+    setToolRun({ ...run, outcome: 'refused', message: 'The request expired before it was approved.' })
+  }
+}
+
+/** Follows the user's requests for approval until the signal aborts. */
+export function followWaitingRuns(signal: AbortSignal): void {
+  const unsubscribe = useGateStore.subscribe(({ pendingApprovals }) => {
+    for (const run of findWaitingRuns()) {
+      const { approvalId } = run
+      if (
+        approvalId &&
+        !decidingIds.has(approvalId) &&
+        pendingApprovals?.every(({ id }) => id !== approvalId)
+      ) {
+        void settleWaitingRun(run, approvalId)
+      }
+    }
+  })
+  signal.addEventListener('abort', unsubscribe)
+}
+
+/** Approves, denies or edits a pending call. Throws a refusal, such as a wrong passphrase, and leaves the dialog open. */
+export async function submitApprovalDecision(
+  approval: ApprovalView,
+  decision: DecisionRequest,
+): Promise<void> {
+  const epoch = getSessionEpoch()
+  decidingIds.add(approval.id)
+  try {
+    const response = await decideApproval(approval.id, decision)
+    if (getSessionEpoch() !== epoch) {
+      return
+    }
+    const waiting = findWaitingRuns().find(({ approvalId }) => approvalId === approval.id)
+    if (response?.outcome === 'waiting' && response.approval) {
+      // The edited request has other arguments, so the entry's title no longer applies.
+      removeToolRuns((run) => run === waiting)
+      openApprovalDialog(response.approval)
+      return
+    }
+    setActionDialog(null)
+    if (response) {
+      const { plan, tool } = approval
+      const run = waiting ?? createRun({ title: plan.summary, tool, args: parseArguments(plan.arguments) })
+      void followRun(run, response)
+    } else {
+      removeToolRuns((run) => run === waiting)
+    }
+  } finally {
+    decidingIds.delete(approval.id)
+    void refreshGateState()
+  }
+}
+
+async function resumeSavedRun(run: ToolRun): Promise<void> {
+  const { id, outcome, auditId } = run
+  if (outcome === 'sent' || (outcome === 'running' && auditId === null)) {
+    const message = 'The page was reloaded before the server responded. Check Activity before you retry.'
+    setToolRun({ ...run, outcome: 'unknown', message })
+  } else if (outcome === 'running') {
+    await followRun(run, { outcome, auditId })
+  } else if (outcome === 'completed' && auditId !== null && run.hasUndo) {
+    const status = await getRun(auditId).catch(() => null)
+    if (status && useToolRunStore.getState().runs.has(id)) {
+      showStatus(run, status)
+    }
+  }
+}
+
+/** Follows the runs that this user started before the page was loaded. */
+export async function resumeToolRuns(): Promise<void> {
+  const epoch = getSessionEpoch()
+  const { role, wall } = useSessionStore.getState()
+  if (wall || !hasRole(role, 'operator')) {
+    return
+  }
+  for (const run of restoreSavedRuns()) {
+    void resumeSavedRun(run)
+  }
+  // An error costs only the runs from other browsers, which Activity lists too.
+  const activeRuns = await getRuns().catch(() => [])
+  if (getSessionEpoch() !== epoch) {
+    return
+  }
+  const known = new Set([...useToolRunStore.getState().runs.values()].map(({ auditId }) => auditId))
+  for (const { auditId, tool, title, progress, mine } of activeRuns) {
+    if (mine && !known.has(auditId)) {
+      const run = createRun({ title, tool, args: {} })
+      void followRun(run, { outcome: 'running', auditId, progress })
+    }
+  }
+}
+
+export async function cancelToolRun({ id, auditId }: ToolRun): Promise<void> {
+  if (auditId === null) {
+    return
+  }
+  try {
+    await cancelRun(auditId)
+  } catch (error) {
+    const run = useToolRunStore.getState().runs.get(id)
+    if (run?.outcome === 'running') {
+      setToolRun({ ...run, message: formatError(error) })
+    }
+  }
+}

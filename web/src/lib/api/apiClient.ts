@@ -1,0 +1,101 @@
+import createClient, { defaultBodySerializer, type FetchOptions, type RequestBodyOption } from 'openapi-fetch'
+import type { paths } from '../../contract/rest.gen.ts'
+import { DEFAULT_TIMEOUT_MS, sendRequest } from './http.ts'
+
+type Method = 'get' | 'post' | 'put' | 'patch' | 'delete'
+
+/** The paths that support a method. */
+type PathFor<M extends Method> = { [P in keyof paths]: paths[P][M] extends object ? P : never }[keyof paths]
+
+interface TransportOptions extends Pick<FetchOptions<unknown>, 'pathSerializer' | 'querySerializer'> {
+  /** Cancels the request. It replaces the timeout. */
+  readonly signal?: AbortSignal
+  readonly timeoutMs?: number
+  /** Sent as `Idempotency-Key`, so a retry does not run the action twice. */
+  readonly idempotencyKey?: string
+  /** Asks the server to respond as soon as a long-running action has started. */
+  readonly respondAsync?: boolean
+  readonly headers?: Readonly<Record<string, string>>
+}
+
+/** The `path`, `query` and `body` that the operation declares. A query parameter that is null is omitted. */
+type Options<Operation> = Operation extends { readonly parameters: infer Parameters }
+  ? Parameters & RequestBodyOption<Operation> & TransportOptions
+  : never
+
+type Arguments<Operation> =
+  TransportOptions extends Options<Operation> ? [options?: Options<Operation>] : [options: Options<Operation>]
+
+type JsonContent<Response> = Response extends { content: { 'application/json': infer Json } }
+  ? Json
+  : undefined
+
+/** The JSON of a successful response, or undefined if it has no body. The library's own type loses read-only arrays. */
+type Result<Operation> = Operation extends { readonly responses: infer Responses }
+  ? JsonContent<Responses[keyof Responses]>
+  : never
+
+interface UntypedOptions extends TransportOptions {
+  readonly path?: unknown
+  readonly query?: unknown
+  readonly body?: unknown
+}
+
+/** Runs `send` with the headers that identify the user, and may run it again. */
+export type Authenticate = <T>(send: (headers: Readonly<Record<string, string>>) => Promise<T>) => Promise<T>
+
+const client = createClient<paths>({
+  fetch: sendRequest,
+  bodySerializer: (body: unknown) => (body instanceof Blob ? body : defaultBodySerializer(body)),
+})
+
+/** The signatures in `createApi` have checked the arguments already. */
+const requestUnchecked = client.request as (
+  method: Method,
+  url: string,
+  init: object,
+) => Promise<{ readonly data?: unknown; readonly response: Response }>
+
+/** Creates a client whose paths, parameters, bodies and results are those of the OpenAPI document. It throws `ApiError`. */
+export function createApi(authenticate: Authenticate) {
+  function request(method: Method, url: string, parseAs: 'json' | 'stream', options: UntypedOptions = {}) {
+    const { path, query, signal, timeoutMs, idempotencyKey, respondAsync, headers, ...init } = options
+    return authenticate((authHeaders) =>
+      requestUnchecked(method, url, {
+        ...init,
+        parseAs,
+        params: { path, query },
+        signal: signal ?? AbortSignal.timeout(timeoutMs ?? DEFAULT_TIMEOUT_MS),
+        headers: {
+          'content-type': init.body instanceof Blob ? 'application/octet-stream' : undefined,
+          'idempotency-key': idempotencyKey,
+          prefer: respondAsync ? 'respond-async' : undefined,
+          ...authHeaders,
+          ...headers,
+        },
+      }),
+    )
+  }
+
+  const createMethod =
+    <M extends Method>(method: M) =>
+    async <P extends PathFor<M>>(url: P, ...[options]: Arguments<paths[P][M]>) =>
+      (await request(method, url, 'json', options)).data as Result<paths[P][M]>
+
+  return {
+    get: createMethod('get'),
+    post: createMethod('post'),
+    put: createMethod('put'),
+    patch: createMethod('patch'),
+    delete: createMethod('delete'),
+    /** Returns the unread response, for text, files and streams. */
+    send: async <M extends Method, P extends PathFor<M>>(
+      method: M,
+      url: P,
+      ...[options]: Arguments<paths[P][M]>
+    ) => (await request(method, url, 'stream', options)).response,
+  }
+}
+
+/** For the requests that start, refresh or end a session. It sends no access token. */
+export const anonymousApi = createApi((send) => send({}))
