@@ -13,13 +13,15 @@ internal static class DependencyRules
         ["Notifications"],
         ["Cameras", "Hosts"],
         ["Home"],
-        ["Assistant"],
-        ["Monitoring", "Voice"],
+        ["LanguageModels"],
+        ["Monitoring"],
         ["Apps", "Ups", "Watchers"],
         ["Investigation", "Operations"],
         ["Backups", "Capacity"],
         ["Gate"],
-        ["Automation", "Mcp", "Messaging", "Setup"],
+        ["Automation", "Setup"],
+        ["Assistant"],
+        ["Mcp", "Messaging", "Voice"],
         ["Cli"],
     ];
 
@@ -95,7 +97,7 @@ internal static class DependencyRules
         ],
         ["MessagePack"] = ["Platform.Realtime"],
         ["ModelContextProtocol"] = ["Mcp"],
-        ["Microsoft.Extensions.AI"] = ["Assistant", "Investigation.Agent", "Mcp"],
+        ["Microsoft.Extensions.AI"] = ["Assistant", "Investigation.Agent", "LanguageModels", "Mcp"],
         ["Microsoft.ML.OnnxRuntime"] = ["Platform.Onnx", "Search.Embeddings", "Voice"],
         ["Renci.SshNet"] = ["Hosts"],
         // Timers of their own would have no error policy. A cluster's poller has its own supervisor.
@@ -109,7 +111,7 @@ internal static class DependencyRules
     public static readonly string[] EntityFrameworkUsers =
     [
         "Platform.Persistence",
-        "Assistant.Spending.SpendLedger",
+        "LanguageModels.Spending.SpendLedger",
         "Auth.Accounts.PasswordReset",
         "Clusters.History.ClusterStateHistory",
         "Monitoring.Storage",
@@ -144,8 +146,8 @@ internal static class DependencyRules
     /// <summary>Vendor library => the only type that may use it. MQTT has one publisher and one subscriber.</summary>
     public static readonly Dictionary<string, string[]> VendorClientUsers = new()
     {
-        ["Anthropic"] = ["Assistant.Providers.ClaudeMessagesClient"],
-        ["OpenAI"] = ["Assistant.Providers.ChatCompletionsClient"],
+        ["Anthropic"] = ["LanguageModels.Providers.ClaudeMessagesClient"],
+        ["OpenAI"] = ["LanguageModels.Providers.ChatCompletionsClient"],
         ["Telegram.Bot"] = ["Messaging.TelegramMessenger"],
         ["DnsClient"] = ["Monitoring.ServiceChecks.Probes.DnsProbe"],
         ["MailKit"] = ["Notifications.Channels.EmailChannel"],

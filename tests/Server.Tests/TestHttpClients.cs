@@ -1,4 +1,4 @@
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Voice;
 using Microsoft.Extensions.DependencyInjection;

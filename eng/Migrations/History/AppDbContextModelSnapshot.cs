@@ -238,7 +238,7 @@ namespace Jarvis.Migrations.History
                         });
                 });
 
-            modelBuilder.Entity("Jarvis.Server.Assistant.Models.ModelEntity", b =>
+            modelBuilder.Entity("Jarvis.Server.LanguageModels.Configuration.ModelEntity", b =>
                 {
                     b.Property<string>("Name")
                         .HasColumnType("TEXT")
@@ -306,7 +306,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("models", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Server.Assistant.Providers.Pseudonymization.PseudonymEntity", b =>
+            modelBuilder.Entity("Jarvis.Server.LanguageModels.Providers.Pseudonymization.PseudonymEntity", b =>
                 {
                     b.Property<long>("Id")
                         .ValueGeneratedOnAdd()
@@ -333,7 +333,7 @@ namespace Jarvis.Migrations.History
                     b.ToTable("pseudonyms", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Server.Assistant.Spending.SpendCapsEntity", b =>
+            modelBuilder.Entity("Jarvis.Server.LanguageModels.Spending.SpendCapsEntity", b =>
                 {
                     b.Property<int>("Id")
                         .HasColumnType("INTEGER")
@@ -355,7 +355,7 @@ namespace Jarvis.Migrations.History
                         });
                 });
 
-            modelBuilder.Entity("Jarvis.Server.Assistant.Spending.SpendEntity", b =>
+            modelBuilder.Entity("Jarvis.Server.LanguageModels.Spending.SpendEntity", b =>
                 {
                     b.Property<long>("Id")
                         .ValueGeneratedOnAdd()

@@ -61,6 +61,9 @@ public sealed class Turn(string channel, string conversation)
     public string? Said { get; init; }
 
     /// <summary>The sources of the untrusted text that was read.</summary>
+    /// <summary>The model provider that requests the calls, if any. It has no effect on the gate's decisions.</summary>
+    public string? Provider { get; set; }
+
     public IReadOnlyList<string> Taints => _taints;
 
     public bool Tainted => _taints.Count > 0;

@@ -1,11 +1,9 @@
 using Jarvis.Server.Apps.Alerts;
-using Jarvis.Server.Apps.Chat;
 using Jarvis.Server.Apps.Commands;
 using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Apps.Images;
 using Jarvis.Server.Apps.Storage;
 using Jarvis.Server.Apps.Suggestions;
-using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
@@ -36,7 +34,6 @@ internal static class AppsSetup
             .AddSingleton<AppLogReader>()
             .AddSingleton<AppNameSource>()
             .AddSingleton<IGuestContentSource>(s => s.GetRequiredService<AppNameSource>())
-            .AddSingleton<IIntentSource, AppIntentSource>()
             .AddSingleton<ICheckTrial, CheckTrial>()
             .AddSingleton<CheckSuggester>()
             .AddSingleton<AppIncidentUpdater>()

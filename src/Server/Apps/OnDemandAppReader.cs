@@ -1,7 +1,7 @@
 using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Apps;
 

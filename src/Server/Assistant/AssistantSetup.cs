@@ -1,11 +1,15 @@
 using Jarvis.Server.Assistant.Actions;
+using Jarvis.Server.Assistant.Apps;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Matching;
 using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Assistant.Prompting;
+using Jarvis.Server.LanguageModels.Providers.Pseudonymization;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
 
@@ -43,7 +47,8 @@ internal static class AssistantSetup
             .AddSingleton<ActionHistoryRecorder>()
             .AddSingleton<LastActionFinder>()
             .AddSingleton<ChatApprovalService>()
-            .AddSingleton<LlmSummarizer>()
+            .AddSingleton<IIntentSource, AppIntentSource>()
+            .AddSingleton(_ => new CommonWords(Vocabulary.GetKnownWords()))
             .AddSingleton<ImageAnalyzer>();
         builder
             .Services.AddAccountData<ChatRunRegistry>()
@@ -60,10 +65,7 @@ internal static class AssistantSetup
             .AddHostedService(s => s.GetRequiredService<BackgroundActionService>())
             .AddWorker<InterruptedRequestReporter>();
         builder.Services.AddWorker<ConversationSummarizer>();
-        builder
-            .Services.AddSingleton<ModelConfigService>()
-            .AddSingleton<ModelTester>()
-            .AddSingleton<ModelSetupStatus>();
+        builder.Services.AddSingleton<ModelConfigService>().AddSingleton<ModelTester>();
         builder.Services.ConfigureHttpJsonOptions(o =>
         {
             foreach (

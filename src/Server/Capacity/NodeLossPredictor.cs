@@ -1,7 +1,7 @@
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
-using static Jarvis.Server.Assistant.Intents.Responses.DisplayFormat;
+using static Jarvis.Server.Platform.Formatting.DisplayFormat;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Capacity;

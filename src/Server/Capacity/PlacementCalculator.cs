@@ -1,6 +1,6 @@
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
-using static Jarvis.Server.Assistant.Intents.Responses.DisplayFormat;
+using static Jarvis.Server.Platform.Formatting.DisplayFormat;
 
 namespace Jarvis.Server.Capacity;
 

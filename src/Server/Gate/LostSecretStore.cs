@@ -1,5 +1,4 @@
 using System.Data.Common;
-using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Auth.Oidc;
 using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Backups.Pbs;
@@ -8,6 +7,7 @@ using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Home;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.LanguageModels.Configuration;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Platform.Persistence;

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Prompting.ToolResults;
+using Jarvis.Server.Assistant.Prompting;
 using ModelContextProtocol.Protocol;
 using Tool = Jarvis.Safety.Tool;
 

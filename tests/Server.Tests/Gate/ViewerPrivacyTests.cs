@@ -1,8 +1,8 @@
 using System.Net;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Events;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Selection;
 using Jarvis.Server.Tests.Auth;
 using Jarvis.Server.Tests.Events;
 using Jarvis.Server.Tests.Operations;
@@ -130,11 +130,8 @@ public sealed class ViewerPrivacyTests
     {
         var error = new ProviderException("Claude", ProviderErrorKind.Budget, "1.99 USD of 2.00 USD is spent.");
 
-        Assert.Equal(error.Message, ProviderSelector.DescribeError(error, Jarvis.Safety.Role.Operator));
-        Assert.Equal(
-            "Claude is currently unavailable.",
-            ProviderSelector.DescribeError(error, Jarvis.Safety.Role.Viewer)
-        );
+        Assert.Equal(error.Message, ModelSelector.DescribeError(error, Jarvis.Safety.Role.Operator));
+        Assert.Equal("Claude is currently unavailable.", ModelSelector.DescribeError(error, Jarvis.Safety.Role.Viewer));
     }
 
     private static async Task<SignedInUser> SignInViewerAsync(TestServer server)

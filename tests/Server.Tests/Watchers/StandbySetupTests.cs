@@ -11,6 +11,7 @@ public sealed class StandbySetupTests
     [
         "Jarvis.Safety",
         "Jarvis.Server.Assistant",
+        "Jarvis.Server.LanguageModels",
         "Jarvis.Server.Auth",
         "Jarvis.Server.Automation",
         "Jarvis.Server.Gate",

@@ -3,7 +3,6 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Providers;
 
 namespace Jarvis.Server.Assistant.Actions;
 

@@ -1,6 +1,8 @@
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Prompting;
+using Jarvis.Server.LanguageModels.Requests;
+using Jarvis.Server.LanguageModels.Selection;
 using Microsoft.Extensions.AI;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 

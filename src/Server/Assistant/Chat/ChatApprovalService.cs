@@ -2,8 +2,8 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Assistant.Providers;
 
 namespace Jarvis.Server.Assistant.Chat;
 

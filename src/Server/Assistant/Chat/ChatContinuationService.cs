@@ -4,6 +4,8 @@ using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.LanguageModels;
+using Jarvis.Server.LanguageModels.Selection;
 using Jarvis.Server.Platform.Callers;
 using Microsoft.Extensions.Options;
 
@@ -16,7 +18,7 @@ namespace Jarvis.Server.Assistant.Chat;
 internal sealed class ChatContinuationService(
     ConversationStore conversationStore,
     ChatRunRegistry runs,
-    ProviderSelector providerSelector,
+    ModelSelector modelSelector,
     ChatTurnRunner runner,
     ChatAnnouncer announcer,
     DialogueContextStore contexts,
@@ -38,11 +40,7 @@ internal sealed class ChatContinuationService(
     /// <summary>Completes when the model's next answer has ended, which can hand over further actions.</summary>
     public async Task ContinueAsync(BackgroundRequest request, CancellationToken cancellationToken)
     {
-        var candidate = await providerSelector.FindAvailableAsync(
-            request.Provider!,
-            request.Session,
-            cancellationToken
-        );
+        var candidate = await modelSelector.FindAvailableAsync(request.Provider!, request.Session, cancellationToken);
         if (await FindObstacleAsync(request, candidate, cancellationToken) is { } obstacle)
         {
             await EndAsync(request.Session, request.Caller.User, request.Progress.AfterLine, obstacle);

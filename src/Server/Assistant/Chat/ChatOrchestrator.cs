@@ -6,7 +6,6 @@ using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Matching;
 using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Clusters.State;
 using Microsoft.Extensions.AI;
 

@@ -4,8 +4,8 @@ using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Events;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Assistant.Chat;

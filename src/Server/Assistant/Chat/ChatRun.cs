@@ -52,9 +52,6 @@ internal sealed class ChatRun(string id, string session, string userName, TimePr
     /// <summary>Whether the stored conversation may already contain the answer. The run is then about to end.</summary>
     public bool IsSavingAnswer { get; set; }
 
-    /// <summary>The provider that is answering.</summary>
-    public string? Provider { get; private set; }
-
     /// <summary>Whether the server started this answer to continue an earlier request.</summary>
     public bool IsContinuation { get; set; }
 
@@ -113,7 +110,6 @@ internal sealed class ChatRun(string id, string session, string userName, TimePr
             else
             {
                 _parts.Add((_endCursor++, _text.Length, turnEvent));
-                Provider = (turnEvent as TurnEvent.Routed)?.Provider ?? Provider;
                 HasFinalEvent |= turnEvent is TurnEvent.Finished or TurnEvent.Failed;
             }
 

@@ -3,6 +3,7 @@ using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.LanguageModels.Selection;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Chat;

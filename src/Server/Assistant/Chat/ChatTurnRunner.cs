@@ -4,9 +4,8 @@ using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Assistant.Providers;
-using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.LanguageModels.Spending;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Chat;

@@ -1,5 +1,6 @@
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Chat;

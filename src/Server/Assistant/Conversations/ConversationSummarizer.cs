@@ -1,7 +1,9 @@
 using System.Threading.Channels;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Requests;
+using Jarvis.Server.LanguageModels.Selection;
 using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.AI;

@@ -1,7 +1,8 @@
 using System.Text;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Requests;
+using Jarvis.Server.LanguageModels.Selection;
 using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;
 

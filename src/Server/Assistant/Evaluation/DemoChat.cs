@@ -1,7 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Callers;

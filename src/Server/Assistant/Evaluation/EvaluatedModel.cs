@@ -1,5 +1,6 @@
-using Jarvis.Server.Assistant.Models;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Assistant.Evaluation;

@@ -5,7 +5,9 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Requests;
+using Jarvis.Server.LanguageModels.Selection;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Search;
 using Microsoft.Extensions.AI;
@@ -41,6 +43,7 @@ internal sealed class AgentLoop(
         for (var round = 1; round <= MaxRounds; round++)
         {
             var provider = turn.Candidates[providerIndex];
+            turn.Turn.Provider = provider.Name;
             var reply = new ModelReply(turn, provider, isLastRound: round == MaxRounds);
             await foreach (var text in reply.ReadAsync(cancellationToken))
             {
@@ -54,7 +57,7 @@ internal sealed class AgentLoop(
 
             if (reply.Error is { } error)
             {
-                var reason = ProviderSelector.DescribeError(error, turn.Caller.Role);
+                var reason = ModelSelector.DescribeError(error, turn.Caller.Role);
                 // After an action, do not fall back to the built-in assistant: it would start over and repeat the
                 // action.
                 var next = reply.HasText ? -1 : FindFallbackIndex(turn, providerIndex, hasActed);

@@ -1,14 +1,9 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Selection;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Loop;
-
-/// <summary>
-/// A chat client that can answer a turn: a provider's model, or the built-in assistant, which has no model card.
-/// </summary>
-internal sealed record ProviderCandidate(string Name, IChatClient Client, ModelCard? Card);
 
 /// <summary>One user message and everything needed to answer it.</summary>
 internal sealed record AgentTurn

@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.Assistant.Providers;
-using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Requests;
+using Jarvis.Server.LanguageModels.Selection;
+using Jarvis.Server.LanguageModels.Spending;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Loop;
@@ -141,7 +143,7 @@ internal sealed class ModelReply(AgentTurn turn, ProviderCandidate provider, boo
                 var isDuplicate = !idsInReply.Add(call.CallId);
                 if (!usedIds.Add(call.CallId))
                 {
-                    message.Contents[i] = call = WithNewId(call);
+                    message.Contents[i] = call = ToolCalling.WithNewId(call);
                 }
 
                 replyCalls.Add(new(call, isDuplicate));
@@ -152,12 +154,6 @@ internal sealed class ModelReply(AgentTurn turn, ProviderCandidate provider, boo
 
         Calls = replyCalls;
     }
-
-    internal static FunctionCallContent WithNewId(FunctionCallContent call) =>
-        new($"call_{Guid.NewGuid():N}"[..24], call.Name, call.Arguments)
-        {
-            AdditionalProperties = call.AdditionalProperties,
-        };
 
     private static TurnEvent.Usage? ToUsage(UsageDetails? usage) =>
         usage is null

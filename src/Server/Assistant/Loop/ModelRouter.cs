@@ -1,6 +1,7 @@
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Selection;
 
 namespace Jarvis.Server.Assistant.Loop;
 
@@ -12,13 +13,7 @@ internal sealed record ModelRoute(IReadOnlyList<ProviderChainEntry> Models, stri
 /// <param name="usedProviders">The providers that have answered in the conversation.</param>
 internal sealed class ModelRouter(IReadOnlyList<ProviderChainEntry> models, IEnumerable<string> usedProviders)
 {
-    private readonly bool _staysFree = IsOnlyFree(models, usedProviders.Except([RuleBasedChatClient.Name]));
-
-    /// <summary>
-    /// The models that may read the conversation, strongest first. No provider reports a model's strength, so its price
-    /// and then its context size stand in for it.
-    /// </summary>
-    public IEnumerable<ProviderChainEntry> ByStrength => SortByStrength(onlyFree: _staysFree);
+    private readonly ModelRanking _ranking = new(models, usedProviders);
 
     /// <param name="message">The user's message.</param>
     /// <param name="intent">The parser's interpretation of the message.</param>
@@ -29,11 +24,11 @@ internal sealed class ModelRouter(IReadOnlyList<ProviderChainEntry> models, IEnu
         var needsTools = MayNeedTools(message, intent);
         if (models.FirstOrDefault(model => model.Name == chosen) is { } selected)
         {
-            var fallbacks = SortByStrength(onlyFree: IsFree(selected)).Where(IsSuitable);
+            var fallbacks = _ranking.SortByStrength(onlyFree: ModelRanking.IsFree(selected)).Where(IsSuitable);
             return new([.. fallbacks.Prepend(selected).Distinct()], "You selected this provider.");
         }
 
-        var suitable = ByStrength.Where(IsSuitable).ToList();
+        var suitable = _ranking.ByStrength.Where(IsSuitable).ToList();
         if (suitable.Find(model => model.Name == followed && model.SkipReason is null) is { } previous)
         {
             return new([.. suitable.Prepend(previous).Distinct()], "The message follows up on this model's answer.");
@@ -41,12 +36,12 @@ internal sealed class ModelRouter(IReadOnlyList<ProviderChainEntry> models, IEnu
 
         return new(
             suitable,
-            _staysFree
+            _ranking.StaysFree
                 ? "This conversation has used only free models, so it is not sent to a paid one unless you select it."
                 : "The strongest available model answers."
         );
 
-        bool IsSuitable(ProviderChainEntry model) => !needsTools || CallsTools(model);
+        bool IsSuitable(ProviderChainEntry model) => !needsTools || ModelRanking.CallsTools(model);
     }
 
     // A model without tools would invent its answer, so it gets only messages about something that Jarvis does not know.
@@ -54,20 +49,4 @@ internal sealed class ModelRouter(IReadOnlyList<ProviderChainEntry> models, IEnu
         message.NamedResources.Count > 0
         || message.SentenceType is SentenceType.Request
         || intent is not (Intent.Unrecognized { Partial: null or Intent.Unrecognized } or Intent.Greeting);
-
-    private static bool IsOnlyFree(IReadOnlyList<ProviderChainEntry> models, IEnumerable<string> names) =>
-        names.ToList() is { Count: > 0 } used
-        && used.TrueForAll(name => models.Any(model => model.Name == name && IsFree(model)));
-
-    private static bool IsFree(ProviderChainEntry model) => model.Card is { Price.IsFree: true };
-
-    private static bool CallsTools(ProviderChainEntry model) => model.Card is not { CallsTools: false };
-
-    private IEnumerable<ProviderChainEntry> SortByStrength(bool onlyFree) =>
-        models
-            .Where(model => !onlyFree || IsFree(model))
-            .OrderByDescending(CallsTools)
-            .ThenBy(IsFree)
-            .ThenByDescending(model => model.Card?.Price.Output)
-            .ThenByDescending(model => model.Card?.ContextTokens);
 }

@@ -3,7 +3,9 @@ using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Selection;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Options;
 
@@ -73,43 +75,10 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
             reasons.Add(reason);
         }
 
-        return (new([.. available.Select(ToCandidate), builtInCandidate], reasons), FindCheapest(available));
-    }
-
-    /// <summary>Returns the strongest available model, or null if there is none.</summary>
-    /// <param name="session">The conversation or job to charge.</param>
-    /// <param name="requestedBy">The provider that asks for the work, if any. A free model gets no paid one.</param>
-    /// <param name="cancellationToken">Cancels reading the spending ledger.</param>
-    public async Task<ProviderCandidate?> GetStrongestAsync(
-        string session,
-        string? requestedBy,
-        CancellationToken cancellationToken
-    )
-    {
-        var all = await chain.GetOrderedAsync([], session, cancellationToken);
-        return new ModelRouter(all, requestedBy is null ? [] : [requestedBy])
-            .ByStrength.Where(c => c is { Client: not null, Card: not null })
-            .Select(ToCandidate)
-            .FirstOrDefault();
-    }
-
-    /// <summary>Returns the cheapest available model for summaries, or null if there is none.</summary>
-    public async Task<ProviderCandidate?> GetCheapestAsync(string session, CancellationToken cancellationToken) =>
-        FindCheapest(await chain.GetOrderedAsync([], session, cancellationToken));
-
-    /// <summary>
-    /// Returns the cheapest model for summarizing a conversation. A conversation that used only free models is never
-    /// sent to a paid one.
-    /// </summary>
-    public async Task<ProviderCandidate?> GetCheapestAsync(
-        string session,
-        IReadOnlyList<string> usedProviders,
-        CancellationToken cancellationToken
-    )
-    {
-        var all = await chain.GetOrderedAsync([], session, cancellationToken);
-        var usedPaidProvider = all.Any(c => c.Card is { Price.IsFree: false } && usedProviders.Contains(c.Name));
-        return FindCheapest(all.Where(c => usedPaidProvider || c.Card is { Price.IsFree: true }));
+        return (
+            new([.. available.Select(ProviderCandidate.From), builtInCandidate], reasons),
+            ModelSelector.FindCheapest(available)
+        );
     }
 
     /// <summary>Lists all providers in order, each with the reason if it is unavailable.</summary>
@@ -122,18 +91,6 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
             )),
             new(RuleBasedChatClient.Name, null, null),
         ];
-
-    /// <summary>Returns the named provider, or null if it is unavailable.</summary>
-    public async Task<ProviderCandidate?> FindAvailableAsync(
-        string name,
-        string session,
-        CancellationToken cancellationToken
-    ) =>
-        (await chain.GetOrderedAsync([name], session, cancellationToken))
-            is [{ Client: not null, Card: not null } first, ..]
-        && first.Name == name
-            ? ToCandidate(first)
-            : null;
 
     private static string? FindFollowedModel(Utterance message, Intent intent, ConversationHistory history)
     {
@@ -161,25 +118,9 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
             _ => false,
         };
 
-    /// <summary>Returns the message of a failed model call. A viewer is not shown the amounts of a spending cap.</summary>
-    internal static string DescribeError(ProviderException error, Role role) =>
-        error.Kind is ProviderErrorKind.Budget && role < Role.Operator
-            ? $"{error.Provider} is currently unavailable."
-            : error.Message;
-
     // Only operators may see key locations and spending.
     private static string? GetSkipReason(ProviderChainEntry entry, Role role) =>
         entry.SkipReason is null || role >= Role.Operator
             ? entry.SkipReason
             : $"{entry.Name} is currently unavailable.";
-
-    private static ProviderCandidate? FindCheapest(IEnumerable<ProviderChainEntry> all) =>
-        all.Where(c => c is { Client: not null, Card: not null })
-            .OrderByDescending(c => c.Card!.Price.IsKnown)
-            .ThenBy(c => c.Card!.Price.GetCostMicros(new(1_000, 0, 0, 100)))
-            .Select(ToCandidate)
-            .FirstOrDefault();
-
-    private static ProviderCandidate ToCandidate(ProviderChainEntry entry) =>
-        new(entry.Name, entry.Client!, entry.Card);
 }

@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.AI;
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Prompting;
+using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.Search;
 using Microsoft.Extensions.AI;
 
@@ -51,7 +52,7 @@ internal static class ToolFinder
         }
 
         var entries = found
-            .Select(ToolDeclarations.Declare)
+            .Select(ToolCalling.Declare)
             .Select(tool => $"{tool.Name}: {tool.Description}\nArguments: {tool.JsonSchema.GetRawText()}");
         return CreateAnswer(ToolStatus.Completed, string.Join("\n\n", entries));
     }

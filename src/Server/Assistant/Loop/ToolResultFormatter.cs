@@ -2,7 +2,8 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Intents.Responses;
-using Jarvis.Server.Assistant.Prompting.ToolResults;
+using Jarvis.Server.Assistant.Prompting;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Loop;

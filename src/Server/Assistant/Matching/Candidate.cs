@@ -1,6 +1,5 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Search;
 using Jarvis.Server.Search.Ranking;

@@ -4,8 +4,8 @@ using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Search;
 
 namespace Jarvis.Server.Assistant.Matching;

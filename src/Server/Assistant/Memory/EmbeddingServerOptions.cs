@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Assistant.Memory;

@@ -3,7 +3,10 @@ using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Requests;
+using Jarvis.Server.LanguageModels.Selection;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.AI;
@@ -17,7 +20,7 @@ namespace Jarvis.Server.Assistant.Memory;
 /// </summary>
 internal sealed partial class MemoryExtractionWorker(
     ConversationStore conversationStore,
-    ProviderSelector providerSelector,
+    ModelSelector modelSelector,
     MemoryStore memoryStore,
     IOptions<MemoryOptions> options,
     TimeProvider time,
@@ -146,7 +149,7 @@ internal sealed partial class MemoryExtractionWorker(
     )
     {
         if (
-            await providerSelector.GetCheapestAsync(session, usedProviders, cancellationToken)
+            await modelSelector.GetCheapestAsync(session, usedProviders, cancellationToken)
             is not { Card: { } card } candidate
         )
         {

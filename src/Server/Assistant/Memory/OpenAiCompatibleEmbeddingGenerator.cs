@@ -2,11 +2,11 @@ using System.Numerics.Tensors;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Models;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.AI;
-using static Jarvis.Server.Assistant.Providers.JsonFields;
+using static Jarvis.Server.LanguageModels.Providers.JsonFields;
 
 namespace Jarvis.Server.Assistant.Memory;
 

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;

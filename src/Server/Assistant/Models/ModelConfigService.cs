@@ -1,10 +1,12 @@
 using System.Data.Common;
 using System.Globalization;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Providers;
-using Jarvis.Server.Assistant.Providers.Middleware;
-using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Events;
+using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Providers.Middleware;
+using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;

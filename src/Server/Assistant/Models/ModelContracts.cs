@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Providers;
 
 namespace Jarvis.Server.Assistant.Models;
 

@@ -1,5 +1,6 @@
 using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Providers;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Models;

@@ -2,6 +2,7 @@ using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.LanguageModels.Requests;
 
 namespace Jarvis.Server.Assistant.Prompting;
 

@@ -2,8 +2,9 @@ using System.Collections.Frozen;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Providers;
-using Jarvis.Server.Platform.Tools;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Requests;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Prompting;
@@ -15,7 +16,7 @@ namespace Jarvis.Server.Assistant.Prompting;
 internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile smallProfile)
 {
     /// <summary>Continues a truncated result. It is not in the catalog because it only returns text that was already read.</summary>
-    public const string ReadMore = "read_more";
+    public const string ReadMore = ResultText.ReadMoreTool;
 
     public const string CallTool = "call_tool";
 
@@ -111,8 +112,6 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
     /// <summary>Models are not told about tools that they can never run.</summary>
     internal static bool IsOffered(Tool? tool) => tool is { Tier: < Tier.Black, UserOnly: false, PowerPlanOnly: false };
 
-    internal static AIFunctionDeclaration Declare(Tool tool) => Declare(tool, PublishedSchema.Create(tool.Schema));
-
     internal static IReadOnlyList<AITool> Create(ToolCatalogue catalog, bool withJobTools = false)
     {
         var isDeclared = catalog
@@ -121,7 +120,7 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
         var otherNames = isDeclared[false].Select(tool => tool.Name).Order(StringComparer.Ordinal);
         List<AITool> declarations =
         [
-            .. isDeclared[true].Select(tool => Declare(tool, CompactSchema.Create(tool.Schema))),
+            .. isDeclared[true].Select(tool => ToolCalling.Declare(tool, CompactSchema.Create(tool.Schema))),
             ToolFinder.Declare($"Run them with {CallTool}. The other tools are: {string.Join(", ", otherNames)}."),
             new DispatchDeclaration(
                 CallTool,
@@ -136,11 +135,4 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
         ];
         return [.. declarations.OrderBy(tool => tool.Name, StringComparer.Ordinal)];
     }
-
-    private static AIFunctionDeclaration Declare(Tool tool, JsonElement schema) =>
-        AIFunctionFactory.CreateDeclaration(
-            tool.Name,
-            $"[{tool.Tier.ToString().ToUpperInvariant()}] {tool.Description}",
-            schema
-        );
 }

@@ -4,13 +4,13 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Providers.Middleware;
+using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Microsoft.Extensions.AI;
 using OpenAI;
 using OpenAI.Chat;
 using ChatMessage = Microsoft.Extensions.AI.ChatMessage;
 
-namespace Jarvis.Server.Assistant.Providers;
+namespace Jarvis.Server.LanguageModels.Providers;
 
 /// <summary>
 /// Adapts OpenAI's SDK to every server with that API. Adds their parameters to requests, and takes tool calls from the raw updates,

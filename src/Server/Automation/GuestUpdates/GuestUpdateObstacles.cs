@@ -1,4 +1,3 @@
-using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;

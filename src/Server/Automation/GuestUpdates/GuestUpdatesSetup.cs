@@ -1,4 +1,3 @@
-using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Automation.GuestUpdates.Comparison;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Platform.Callers;

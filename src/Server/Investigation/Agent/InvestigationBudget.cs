@@ -1,4 +1,4 @@
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
 
 namespace Jarvis.Server.Investigation.Agent;
 

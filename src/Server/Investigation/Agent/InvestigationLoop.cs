@@ -1,7 +1,7 @@
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.Providers;
-using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Requests;
+using Jarvis.Server.LanguageModels.Selection;
+using Jarvis.Server.LanguageModels.Spending;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Investigation.Agent;
@@ -152,7 +152,7 @@ internal sealed class InvestigationLoop
             {
                 if (message.Contents[i] is FunctionCallContent call)
                 {
-                    calls.Add(_callIds.Add(call.CallId) ? call : ModelReply.WithNewId(call));
+                    calls.Add(_callIds.Add(call.CallId) ? call : ToolCalling.WithNewId(call));
                     message.Contents[i] = calls[^1];
                 }
             }

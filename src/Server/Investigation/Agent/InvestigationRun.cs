@@ -30,8 +30,8 @@ internal sealed class InvestigationRun(string id, DiagnosisRequest subject, Call
 
     public string? Question { get; init; }
 
-    /// <summary>The conversation in which the investigation was requested.</summary>
-    public string? Conversation { get; init; }
+    /// <summary>The model provider that requested the investigation, if any.</summary>
+    public string? RequestingProvider { get; init; }
 
     public InvestigationResult Result => _result;
 

@@ -2,8 +2,8 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.Monitoring.Incidents;
 using Microsoft.Extensions.AI;
 
@@ -94,7 +94,7 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
         [
             .. GetReadTools(run.Caller)
                 .Where(tool => contextTokens >= MinContextForAllTools || ReadTools.Contains(tool.Name))
-                .Select(ToolDeclarations.Declare),
+                .Select(ToolCalling.Declare),
         ];
 
     /// <summary>Removes the cost, and the output of the reads that need the operator role.</summary>

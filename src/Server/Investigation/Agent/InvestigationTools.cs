@@ -51,7 +51,7 @@ internal sealed class InvestigationTools(
         )
         {
             Question = question is null ? null : SecretRedactor.Default.Redact(question),
-            Conversation = run.Turn.Conversation,
+            RequestingProvider = run.Turn.Provider,
         };
         investigation.Update(r => r with { StartedBy = run.Caller.Person });
         await evidenceReader.Value.ReadAsync(investigation, cancellationToken);

@@ -1,7 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Selection;
 using Jarvis.Server.Monitoring.Incidents;
 using Microsoft.Extensions.Options;
 
@@ -9,8 +8,7 @@ namespace Jarvis.Server.Investigation.Agent;
 
 /// <summary>Lets a model continue an investigation, and turns its answer into a verified report.</summary>
 internal sealed class ModelInvestigator(
-    ProviderSelector providerSelector,
-    ChatRunRegistry chatRuns,
+    ModelSelector modelSelector,
     InvestigationToolbox toolbox,
     IOptions<InvestigationOptions> options,
     TimeProvider time
@@ -21,10 +19,9 @@ internal sealed class ModelInvestigator(
     {
         var settings = options.Value;
         var chargeTo = $"{(run.Incident is null ? "investigation" : "incident")} {run.Id}";
-        var requestedBy = run.Conversation is { } conversation ? chatRuns.FindActive(conversation)?.Provider : null;
         var provider = string.IsNullOrEmpty(settings.Provider)
-            ? await providerSelector.GetStrongestAsync(chargeTo, requestedBy, cancellationToken)
-            : await providerSelector.FindAvailableAsync(settings.Provider, chargeTo, cancellationToken);
+            ? await modelSelector.GetStrongestAsync(chargeTo, run.RequestingProvider, cancellationToken)
+            : await modelSelector.FindAvailableAsync(settings.Provider, chargeTo, cancellationToken);
         if (provider is null)
         {
             var note = string.IsNullOrEmpty(settings.Provider)
@@ -57,7 +54,7 @@ internal sealed class ModelInvestigator(
         }
         catch (ProviderException e)
         {
-            run.Update(r => r with { Note = ProviderSelector.DescribeError(e, Role.Viewer) });
+            run.Update(r => r with { Note = ModelSelector.DescribeError(e, Role.Viewer) });
         }
         catch (OperationCanceledException) when (timeout.IsCancellationRequested)
         {

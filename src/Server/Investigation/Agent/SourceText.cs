@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Prompting.ToolResults;
+using Jarvis.Server.LanguageModels.ToolResults;
 
 namespace Jarvis.Server.Investigation.Agent;
 

@@ -1,4 +1,4 @@
-using Jarvis.Server.Assistant.Models;
+using Jarvis.Server.LanguageModels.Configuration;
 
 namespace Jarvis.Server.Setup.Steps;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Voice.Audio;
 
 namespace Jarvis.Server.Voice.Recognition;

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Security.Claims;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Voice.Audio;
 
 namespace Jarvis.Server.Voice.Synthesis;

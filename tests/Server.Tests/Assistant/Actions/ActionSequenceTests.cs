@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests.Assistant.Actions;

@@ -1,4 +1,4 @@
-using Jarvis.Server.Assistant.Providers.Middleware;
+using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Jarvis.Server.Tests.Assistant.Support;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -3,8 +3,8 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.LanguageModels.Requests;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Assistant.LlamaCpp;
@@ -20,7 +20,7 @@ public sealed partial class LlamaCppTests(ITestOutputHelper output)
         await using var llama = await LlamaServer.StartAsync();
         var catalogue = ProductCatalogue.Instance;
 
-        var (status, body) = await SendAsync(llama, catalogue.Tools, tool => ToolDeclarations.Declare(tool).JsonSchema);
+        var (status, body) = await SendAsync(llama, catalogue.Tools, tool => ToolCalling.Declare(tool).JsonSchema);
 
         Assert.True(status == HttpStatusCode.OK, body);
         Assert.DoesNotMatch(GrammarError, llama.Log);

@@ -1,7 +1,7 @@
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.Tests.Assistant.Intents;
 
 namespace Jarvis.Server.Tests.Assistant.Loop;

@@ -1,10 +1,10 @@
 using System.Text.Json;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
-using Jarvis.Server.Assistant.Providers;
-using Jarvis.Server.Assistant.Providers.Middleware;
-using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Events;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Providers.Middleware;
+using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;

@@ -1,7 +1,8 @@
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.Tests.Assistant.Intents;
 using Microsoft.Extensions.AI;
 

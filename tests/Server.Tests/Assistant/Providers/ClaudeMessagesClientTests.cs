@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Anthropic;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.Tests.Assistant.Support;
 using Microsoft.Extensions.AI;
 

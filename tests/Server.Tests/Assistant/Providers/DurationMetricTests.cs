@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
-using Jarvis.Server.Assistant.Providers.Middleware;
+using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Jarvis.Server.Platform.Telemetry;
 using Jarvis.Server.Tests.Assistant.Support;
 using OpenTelemetry.Metrics;

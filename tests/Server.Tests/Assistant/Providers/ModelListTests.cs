@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Models;
-using Jarvis.Server.Assistant.Providers;
-using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Tests.Assistant.Support;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
-using Jarvis.Server.Assistant.Providers;
-using Jarvis.Server.Assistant.Providers.Middleware;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Jarvis.Server.Tests.Assistant.Support;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;

@@ -1,8 +1,8 @@
 using System.Threading.Channels;
-using Jarvis.Server.Assistant.Providers;
-using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Assistant.Support;
 using Microsoft.Extensions.AI;

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Providers.Pseudonymization;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.LanguageModels.Providers.Pseudonymization;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;

@@ -1,4 +1,4 @@
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.Tests.Assistant.Support;
 using Microsoft.Extensions.AI;
 

@@ -1,7 +1,7 @@
 using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.Providers;
-using Jarvis.Server.Assistant.Providers.Middleware;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Providers.Middleware;
+using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.Tests.Assistant.Support;
 using Microsoft.Extensions.AI;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.LanguageModels.Spending;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Assistant.Spending;

@@ -1,5 +1,5 @@
-using Jarvis.Server.Assistant.Providers;
-using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Tests.Assistant.Providers;
 using Jarvis.Server.Tests.Assistant.Support;
 using Microsoft.Extensions.AI;

@@ -1,4 +1,4 @@
-using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -4,8 +4,8 @@ using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.LanguageModels.Providers;
 
 namespace Jarvis.Server.Tests.Compatibility.Api;
 

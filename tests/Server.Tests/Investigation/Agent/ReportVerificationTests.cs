@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Investigation.Agent;
+using Jarvis.Server.LanguageModels.Providers;
 
 namespace Jarvis.Server.Tests.Investigation.Agent;
 

@@ -1,4 +1,4 @@
-using Jarvis.Server.Assistant.Providers.Pseudonymization;
+using Jarvis.Server.LanguageModels.Providers.Pseudonymization;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;

@@ -1,5 +1,5 @@
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Coverage;
 

@@ -1,5 +1,5 @@
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing;
 

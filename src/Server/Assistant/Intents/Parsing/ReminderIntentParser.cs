@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing;

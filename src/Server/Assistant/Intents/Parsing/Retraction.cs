@@ -1,6 +1,6 @@
 using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing;
 

@@ -244,6 +244,10 @@ internal static class Vocabulary
     /// <summary>Whether the parser understands the word when it occurs in a question.</summary>
     public static bool IsKnownWord(string word) => IsCoreWord(word) || TopicWords.Contains(word);
 
+    /// <summary>Returns all words for which <see cref="IsKnownWord"/> is true.</summary>
+    public static HashSet<string> GetKnownWords() =>
+        [.. StopWords, .. CoreWords, .. ActionVerbs.Keys, .. Units, .. TopicWords];
+
     /// <summary>Whether the word is a generic noun for guests or nodes.</summary>
     public static bool IsGuestNoun(string word) => GuestNouns.Contains(word);
 

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.Assistant.Prompting.ToolResults;
-using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Requests;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Tests.Assistant.Prompting.ToolResults;

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Prompting.ToolResults;
+using Jarvis.Server.LanguageModels.ToolResults;
 
 namespace Jarvis.Server.Tests.Assistant.Prompting.ToolResults;
 

@@ -1,0 +1,105 @@
+using System.Globalization;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Activities;
+using Jarvis.Server.LanguageModels.ToolResults;
+
+namespace Jarvis.Server.Assistant.Prompting;
+
+/// <summary>
+/// Describes a pending approval to a model with the plan that the user sees. Never includes the approval id. Most of a
+/// plan is Jarvis's own wording around validated names, so only the parts that can quote outside text taint the turn.
+/// </summary>
+internal static class PlanFormatter
+{
+    public const string Instruction = "A user approves or denies this outside the conversation. Do not call again.";
+
+    private const string ScheduleTool = "create_schedule";
+
+    /// <summary>Settings whose current value is free text: a guest's notes and a backup job's comment.</summary>
+    private static readonly string[] FreeTextSettings = ["description", "comment"];
+
+    public static ResultText Format(Approval approval, Tool? tool, Turn turn)
+    {
+        var plan = approval.Plan;
+        var source = $"the plan of {plan.Tool}";
+        // This row only repeats the job's comment. The summary identifies the job without it.
+        var changes = plan.Changes.Where(change => change.What != ActionValues.JobLabel).ToLookup(QuotesFreeText);
+        string[] risks =
+        [
+            .. List("Warnings", plan.Warnings),
+            .. ListTargets("Downtime", plan, effect => effect is Effect.Interrupts),
+            .. ListTargets("Removes", plan, effect => effect is Effect.Removes),
+        ];
+        // The way to undo a change of free text repeats that text.
+        var undo = Describe("Undo", plan.Undo);
+        string[] details =
+        [
+            .. changes.Contains(true) ? [] : undo,
+            .. Describe("Duration", plan.Duration),
+            .. List("Changes", changes[false].Select(Describe)),
+            .. ListTargets("Affects", plan, effect => effect < Effect.Interrupts),
+        ];
+        var text = ResultText.Create(string.Join('\n', risks), string.Join('\n', details));
+        if (QuotesCommandOutput(plan, tool))
+        {
+            text = text.Wrap(turn, source);
+        }
+
+        if (changes.Contains(true))
+        {
+            string[] quoting = [.. List("Changes", changes[true].Select(Describe)), .. undo];
+            text = text.Append(turn.Wrap(source, string.Join('\n', quoting)));
+        }
+
+        var tier = approval.Tier.ToString().ToUpperInvariant();
+        string[] header =
+        [
+            string.Create(CultureInfo.InvariantCulture, $"awaiting_approval ({tier}, until {approval.ExpiresAt:u})"),
+            Instruction,
+            $"Plan: {plan.Summary}",
+            .. Describe($"{tier} because", plan.RaisedBecause),
+        ];
+        return text.Prepend(string.Join('\n', header));
+    }
+
+    /// <summary>Whether the whole plan, as an MCP client receives it, can quote outside text.</summary>
+    public static bool HasUntrustedText(ShownPlan plan, Tool? tool) =>
+        QuotesCommandOutput(plan, tool)
+        || plan.Changes.Any(change => QuotesFreeText(change) || change.What == ActionValues.JobLabel);
+
+    /// <summary>
+    /// ORANGE tools work through a shell, and their plans quote what it printed, such as packages and errors. A
+    /// schedule shows the plan of its call.
+    /// </summary>
+    private static bool QuotesCommandOutput(ShownPlan plan, Tool? tool) =>
+        plan.Tier is Tier.Orange
+        && tool is null or { Outside: true } or { Name: ScheduleTool }
+        && plan.Warnings.Count + plan.Changes.Count > 0;
+
+    private static bool QuotesFreeText(Change change) =>
+        change.Before is not null && FreeTextSettings.Contains(change.What, StringComparer.OrdinalIgnoreCase);
+
+    private static string Describe(Change change) =>
+        change.Before is null
+            ? $"{change.What}: {change.After}"
+            : $"{change.What}: {change.Before} → {change.After ?? "removed"}";
+
+    private static string[] Describe(string label, string? text) =>
+        string.IsNullOrEmpty(text) ? [] : [$"{label}: {text}"];
+
+    private static string[] List(string heading, IEnumerable<string> items)
+    {
+        string[] lines = [.. items.Select(item => $"- {item}")];
+        return lines.Length == 0 ? [] : [$"{heading}:", .. lines];
+    }
+
+    private static string[] ListTargets(string label, ShownPlan plan, Func<Effect, bool> hasEffect)
+    {
+        var targets = plan
+            .Targets.Where(target => hasEffect(target.Effect))
+            .Select(target =>
+                target.Holds.Count == 0 ? target.Text : $"{target.Text}, with {string.Join(", ", target.Holds)}"
+            );
+        return Describe(label, string.Join("; ", targets));
+    }
+}

@@ -1,0 +1,117 @@
+using System.Globalization;
+using System.Text.Json;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.Platform.Outbound;
+using static Jarvis.Server.LanguageModels.Providers.JsonFields;
+
+namespace Jarvis.Server.LanguageModels.Configuration;
+
+/// <summary>A model that a provider offers. Prices are US dollars per million tokens. Null means not reported.</summary>
+public sealed record AvailableModel(
+    string Id,
+    int? ContextTokens,
+    decimal? InputPerMillion,
+    decimal? OutputPerMillion,
+    DateTimeOffset? RetiresAt
+)
+{
+    /// <summary>Also matches the short forms that servers accept: an undated alias, no Ollama tag, no Gemini prefix.</summary>
+    internal bool Matches(string id) =>
+        Id == id || Id == $"{id}:latest" || Id == $"models/{id}" || Id.StartsWith($"{id}-20", StringComparison.Ordinal);
+}
+
+/// <summary>Reads model lists, including the fields that each server adds to them.</summary>
+internal static class ModelListing
+{
+    public const int MaxModels = 1_000;
+    private const int MaxIdLength = 200;
+    private const int MinContextTokens = 1_024;
+    private const int MaxContextTokens = 2_000_000;
+    private const decimal MaxPricePerToken = 0.01m;
+
+    public static TimeSpan Timeout { get; } = TimeSpan.FromSeconds(10);
+
+    public static Uri Resolve(Uri root, string path) =>
+        new UriBuilder(root) { Path = $"{root.AbsolutePath.TrimEnd('/')}/{path}" }.Uri;
+
+    /// <exception cref="ProviderException">The server did not return a list in time.</exception>
+    public static async Task<IReadOnlyList<AvailableModel>> GetAsync(
+        string provider,
+        Func<CancellationToken, Task<HttpResponseMessage>> send,
+        TimeSpan timeout,
+        TimeProvider clock,
+        CancellationToken cancellationToken
+    )
+    {
+        using var limit = new TimeoutSource(timeout, clock, cancellationToken);
+        try
+        {
+            using var response = await send(limit.Token);
+            using var document = await JsonDocument.ParseAsync(
+                await response.Content.ReadAsStreamAsync(limit.Token),
+                cancellationToken: limit.Token
+            );
+            var root = document.RootElement;
+            var items = new[] { GetField(root, "data"u8), GetField(root, "models"u8), root }.FirstOrDefault(candidate =>
+                candidate.ValueKind is JsonValueKind.Array
+            );
+            return items.ValueKind is JsonValueKind.Array
+                ? [.. items.EnumerateArray().Select(Parse).OfType<AvailableModel>().Take(MaxModels)]
+                : throw new JsonException();
+        }
+        catch (JsonException)
+        {
+            throw new ProviderException(
+                provider,
+                ProviderErrorKind.Refused,
+                $"{provider} did not return a model list. Check the address."
+            );
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw new ProviderException(
+                provider,
+                ProviderErrorKind.TimedOut,
+                $"{provider} did not list its models within {timeout.TotalSeconds:0} s."
+            );
+        }
+    }
+
+    private static AvailableModel? Parse(JsonElement item)
+    {
+        var id = GetText(item, "id"u8) ?? GetText(item, "name"u8);
+        if (
+            id is not { Length: > 0 and <= MaxIdLength }
+            || id.Any(c => char.IsWhiteSpace(c) || char.IsControl(c))
+            || GetText(item, "lifecycle"u8) is "retired"
+        )
+        {
+            return null;
+        }
+
+        // Anthropic, OpenRouter and Ollama, vLLM, llama.cpp. The trained size (n_ctx_train) is not what a server runs with.
+        long[] sizes =
+        [
+            GetNumber(item, "max_input_tokens"u8),
+            GetNumber(item, "context_length"u8),
+            GetNumber(item, "max_model_len"u8),
+            GetNumber(GetField(item, "meta"u8), "n_ctx"u8),
+        ];
+        var context = sizes.FirstOrDefault(size => size > 0);
+        var pricing = GetField(item, "pricing"u8);
+        return new(
+            id,
+            context > 0 ? (int)Math.Clamp(context, MinContextTokens, MaxContextTokens) : null,
+            PerMillion(GetText(pricing, "prompt"u8)),
+            PerMillion(GetText(pricing, "completion"u8)),
+            DateTimeOffset.TryParse(GetText(item, "retires_at"u8), CultureInfo.InvariantCulture, out var at) ? at : null
+        );
+    }
+
+    // OpenRouter lists dollars per token as text, and a negative number where the price varies.
+    private static decimal? PerMillion(string? perToken) =>
+        decimal.TryParse(perToken, NumberStyles.Float, CultureInfo.InvariantCulture, out var price)
+        && price is >= 0 and <= MaxPricePerToken
+            ? price * 1_000_000
+            : null;
+}

@@ -1,0 +1,150 @@
+using System.Data.Common;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
+using Microsoft.EntityFrameworkCore;
+
+namespace Jarvis.Server.LanguageModels.Configuration;
+
+/// <summary>The API through which a model is called.</summary>
+public enum ModelKind
+{
+    Claude,
+    OpenAi,
+}
+
+/// <summary>The stored settings of a model that was added in Settings. Its API key is in a separate file.</summary>
+internal sealed record StoredModel
+{
+    public required string Name { get; init; }
+    public required ModelKind Kind { get; init; }
+
+    /// <summary>Null for Claude, whose address comes from the configuration.</summary>
+    public Uri? Address { get; init; }
+    public required string Model { get; init; }
+    public required int ContextTokens { get; init; }
+    public required int MaxOutputTokens { get; init; }
+    public bool CallsTools { get; init; } = true;
+
+    /// <summary>US dollars per million tokens. Null for a Claude model with a built-in price.</summary>
+    public decimal? InputPerMillion { get; init; }
+    public decimal? OutputPerMillion { get; init; }
+    public bool HasKey { get; init; }
+
+    /// <summary>Whether names are replaced with aliases in requests.</summary>
+    public bool HideNames { get; init; }
+
+    public ThinkingMode Thinking { get; init; }
+
+    public int? DailyTokens { get; init; }
+}
+
+/// <summary>
+/// Stores the models that were added in Settings. Every method throws <see cref="DbException"/> if the database is
+/// unavailable.
+/// </summary>
+internal sealed class ModelStore(AppDb db, TimeProvider time)
+{
+    /// <summary>Cached, because every chat message reads the models and only this class changes them.</summary>
+    private volatile IReadOnlyList<StoredModel>? _cache;
+    private readonly Lock _lock = new();
+    private int _version;
+
+    /// <summary>Returns the models, oldest first.</summary>
+    public async Task<IReadOnlyList<StoredModel>> ReadAsync(CancellationToken cancellationToken)
+    {
+        if (_cache is { } cached)
+        {
+            return cached;
+        }
+
+        var version = Volatile.Read(ref _version);
+        var all = await LoadAllAsync(cancellationToken);
+        // A read that overlapped a write may be stale and must not be cached.
+        lock (_lock)
+        {
+            if (version == _version)
+            {
+                _cache = all;
+            }
+        }
+
+        return all;
+    }
+
+    /// <summary>Adds the model, or updates the model with the same name.</summary>
+    public Task SaveAsync(StoredModel model, CancellationToken cancellationToken) =>
+        WriteAsync(
+            context =>
+            {
+                var existing = context.Find<ModelEntity>(model.Name);
+                context.Upsert(
+                    new ModelEntity
+                    {
+                        Name = existing?.Name ?? model.Name,
+                        Kind = existing?.Kind ?? model.Kind,
+                        AddedAt = existing?.AddedAt ?? time.GetUtcNow(),
+                        Address = model.Address?.ToString(),
+                        Model = model.Model,
+                        ContextTokens = model.ContextTokens,
+                        MaxOutputTokens = model.MaxOutputTokens,
+                        CallsTools = model.CallsTools,
+                        InputPerMillion = model.InputPerMillion,
+                        OutputPerMillion = model.OutputPerMillion,
+                        HasKey = model.HasKey,
+                        HideNames = model.HideNames,
+                        Thinking = model.Thinking,
+                        DailyTokens = model.DailyTokens,
+                    }
+                );
+            },
+            cancellationToken
+        );
+
+    public Task RemoveAsync(string name, CancellationToken cancellationToken) =>
+        WriteAsync(context => context.Set<ModelEntity>().Where(e => e.Name == name).ExecuteDelete(), cancellationToken);
+
+    private async Task WriteAsync(Action<AppDbContext> write, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await db.WriteAsync(write, cancellationToken);
+        }
+        finally
+        {
+            lock (_lock)
+            {
+                _version++;
+                _cache = null;
+            }
+        }
+    }
+
+    private Task<IReadOnlyList<StoredModel>> LoadAllAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync<IReadOnlyList<StoredModel>>(
+            context =>
+                context.Set<ModelEntity>().OrderBy(e => e.AddedAt).ThenBy(e => e.Name).ToList().ConvertAll(ToModel),
+            cancellationToken
+        );
+
+    private static StoredModel ToModel(ModelEntity row) =>
+        new()
+        {
+            Name = row.Name,
+            Kind = row.Kind,
+            Address = row.Address is null ? null : new(row.Address),
+            Model = row.Model,
+            ContextTokens = row.ContextTokens,
+            MaxOutputTokens = row.MaxOutputTokens,
+            CallsTools = row.CallsTools,
+            InputPerMillion = row.InputPerMillion,
+            OutputPerMillion = row.OutputPerMillion,
+            HasKey = row.HasKey,
+            HideNames = row.HideNames,
+            Thinking = row.Thinking,
+            DailyTokens = row.DailyTokens,
+        };
+}
+
+/// <summary>The API key files of models that were added in Settings.</summary>
+internal sealed class ModelKeyFiles(SecretProtector protector) : SecretFiles(protector, "models", "key");

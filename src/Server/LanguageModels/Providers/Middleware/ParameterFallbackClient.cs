@@ -1,0 +1,148 @@
+using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.LanguageModels.Providers.Middleware;
+
+/// <summary>The request parameters that control thinking.</summary>
+internal enum ThinkingControl
+{
+    /// <summary>No parameter.</summary>
+    ModelDefault,
+
+    /// <summary>Anthropic: <c>thinking.type: disabled</c>. OpenAI: <c>reasoning_effort: none</c>.</summary>
+    Disabled,
+
+    /// <summary>Anthropic: <c>thinking.type: between_tools</c>.</summary>
+    BetweenTools,
+
+    /// <summary>llama.cpp, vLLM and SGLang: <c>chat_template_kwargs.enable_thinking: false</c>.</summary>
+    Template,
+
+    /// <summary>Both, because local servers silently ignore the one that they do not know.</summary>
+    DisabledAndTemplate,
+
+    /// <summary>For models that always think.</summary>
+    LowEffort,
+}
+
+/// <summary>How <see cref="PlainReasoning"/> is sent back.</summary>
+internal enum ReasoningReplay
+{
+    /// <summary>In the field in which it arrived.</summary>
+    AsReceived,
+
+    /// <summary>Every assistant message has <c>reasoning_content</c>, with a placeholder if it has no reasoning.</summary>
+    Required,
+
+    /// <summary>For servers that produce the field but reject it in requests.</summary>
+    Omitted,
+}
+
+/// <summary>The parameters of one attempt that differ between servers and models.</summary>
+internal sealed record RequestParameters(ThinkingControl Thinking, bool UsesMaxCompletionTokens)
+{
+    public ReasoningReplay Replay { get; init; }
+
+    public static RequestParameters From(ChatOptions? options) =>
+        options?.AdditionalProperties?.GetValueOrDefault(nameof(RequestParameters)) as RequestParameters
+        ?? new(ThinkingControl.ModelDefault, false);
+
+    public ChatOptions AddTo(ChatOptions? options)
+    {
+        var copy = options?.Clone() ?? new();
+        (copy.AdditionalProperties ??= [])[nameof(RequestParameters)] = this;
+        return copy;
+    }
+}
+
+/// <summary>Thinking controls in order of preference, and the first one that the model accepted.</summary>
+internal sealed class ThinkingControls(params ThinkingControl[] candidates)
+{
+    public IReadOnlyList<ThinkingControl> Candidates => candidates;
+
+    public int Accepted { get; set; }
+}
+
+/// <summary>What one model is known to accept. Lives as long as its provider.</summary>
+internal sealed record ParameterSupport(ThinkingControls Auto, ThinkingControls Off)
+{
+    public bool UsesMaxCompletionTokens { get; set; }
+
+    public ReasoningReplay Replay { get; set; }
+}
+
+/// <summary>
+/// No single parameter turns thinking off everywhere, and servers reject the ones they do not support. When an error names such a
+/// parameter, this client sends the request again with the next candidate and remembers the one that worked.
+/// </summary>
+internal sealed partial class ParameterFallbackClient(IChatClient inner, ModelCard model, ParameterSupport support)
+    : StreamingClient(inner)
+{
+    private static readonly string[] ThinkingTerms = ["think", "reasoning", "effort", "chat_template_kwargs"];
+
+    public override async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
+        IEnumerable<ChatMessage> messages,
+        ChatOptions? options = null,
+        [EnumeratorCancellation] CancellationToken cancellationToken = default
+    )
+    {
+        var sent = messages as IReadOnlyList<ChatMessage> ?? [.. messages];
+        var isOff = model.Thinking is ThinkingMode.Off || options?.Reasoning?.Effort is ReasoningEffort.None;
+        var controls = isOff ? support.Off : support.Auto;
+        var index = controls.Accepted;
+        var usesMaxCompletionTokens = support.UsesMaxCompletionTokens;
+        var replay = support.Replay;
+        while (true)
+        {
+            var parameters = new RequestParameters(controls.Candidates[index], usesMaxCompletionTokens)
+            {
+                Replay = replay,
+            };
+            await using var updates = base.GetStreamingResponseAsync(sent, parameters.AddTo(options), cancellationToken)
+                .GetAsyncEnumerator(cancellationToken);
+            bool hasUpdate;
+            try
+            {
+                hasUpdate = await updates.MoveNextAsync();
+            }
+            catch (ProviderException e) when (!usesMaxCompletionTokens && Rejects(e, "max_completion_tokens"))
+            {
+                usesMaxCompletionTokens = true;
+                continue;
+            }
+            catch (ProviderException e) when (replay is not ReasoningReplay.Omitted && RejectsReasoningField(e))
+            {
+                // The error does not say in a standard way whether the field is missing or unsupported.
+                var mayBeMissing = replay is ReasoningReplay.AsReceived && Rejects(e, PlainReasoning.ContentField);
+                replay = mayBeMissing ? ReasoningReplay.Required : ReasoningReplay.Omitted;
+                continue;
+            }
+            catch (ProviderException e) when (index + 1 < controls.Candidates.Count && Rejects(e, ThinkingTerms))
+            {
+                index++;
+                continue;
+            }
+
+            controls.Accepted = index;
+            support.UsesMaxCompletionTokens = usesMaxCompletionTokens;
+            support.Replay = replay;
+            while (hasUpdate)
+            {
+                yield return updates.Current;
+                hasUpdate = await updates.MoveNextAsync();
+            }
+
+            yield break;
+        }
+    }
+
+    private static bool Rejects(ProviderException e, params string[] terms) =>
+        e.Status is 400 or 422 && terms.Any(term => e.Message.Contains(term, StringComparison.OrdinalIgnoreCase));
+
+    private static bool RejectsReasoningField(ProviderException e) =>
+        e.Status is 400 or 422 && ReasoningField.IsMatch(e.Message);
+
+    [GeneratedRegex(@"\breasoning_content\b|\bmessages\b.*\breasoning\b")]
+    private static partial Regex ReasoningField { get; }
+}

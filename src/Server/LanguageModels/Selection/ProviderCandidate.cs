@@ -1,0 +1,16 @@
+using Jarvis.Server.LanguageModels.Providers;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.LanguageModels.Selection;
+
+/// <summary>
+/// A chat client that can answer a turn: a provider's model, or the built-in assistant, which has no model card.
+/// </summary>
+internal sealed record ProviderCandidate(string Name, IChatClient Client, ModelCard? Card)
+{
+    /// <summary>The provider name of the built-in assistant.</summary>
+    public const string BuiltInName = "built-in";
+
+    /// <summary>Returns the candidate for an available model.</summary>
+    public static ProviderCandidate From(ProviderChainEntry entry) => new(entry.Name, entry.Client!, entry.Card);
+}

@@ -1,0 +1,79 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+
+namespace Jarvis.Server.LanguageModels.Spending;
+
+/// <summary>The tool that reports what the assistant's model calls cost.</summary>
+internal sealed class SpendTools(SpendLedger spendLedger, TimeProvider clock)
+{
+    private const decimal MicrosPerDollar = 1_000_000;
+
+    [
+        Tool(Tier.Green, Outside = false, MinRole = Role.Operator),
+        Description(
+            "Language model costs in US dollars: today, this month, the remaining budget, and per model "
+                + "over recent days."
+        )
+    ]
+    [Examples(
+        "how much have I spent on AI",
+        "what did the language model cost this month",
+        "LLM token usage today",
+        "how much of the model budget is left",
+        "what is my Claude API bill",
+        "how much are you costing me"
+    )]
+    public async Task<SpendReport> GetSpendAsync(
+        [Range(1, 31)] int days = 1,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var today = DateOnly.FromDateTime(clock.GetUtcNow().UtcDateTime);
+        var state = await spendLedger.GetStateAsync(cancellationToken);
+        var lines = await spendLedger.GetLinesAsync(today.AddDays(1 - days), today, cancellationToken);
+        return new(
+            state.Today / MicrosPerDollar,
+            state.ThisMonth / MicrosPerDollar,
+            state.DailyCap / MicrosPerDollar,
+            state.MonthlyCap / MicrosPerDollar,
+            state.Remaining / MicrosPerDollar,
+            days,
+            [
+                .. from line in lines
+                group line by (line.Provider, line.Model) into model
+                orderby model.Sum(l => l.Micros) descending, model.Sum(l => l.Calls) descending
+                select new ModelSpend(
+                    model.Key.Provider,
+                    model.Key.Model,
+                    model.Sum(l => l.Calls),
+                    model.Sum(l => l.Micros) / MicrosPerDollar,
+                    model.Sum(l => l.Input),
+                    model.Sum(l => l.Output)
+                ),
+            ]
+        );
+    }
+}
+
+/// <summary>
+/// Spending and caps in US dollars. Days and months are in UTC. Calls in progress count at their maximum possible cost.
+/// </summary>
+public sealed record SpendReport(
+    decimal TodayUsd,
+    decimal ThisMonthUsd,
+    decimal DailyCapUsd,
+    decimal MonthlyCapUsd,
+    decimal LeftUsd,
+    int Days,
+    IReadOnlyList<ModelSpend> Models
+);
+
+public sealed record ModelSpend(
+    string Provider,
+    string Model,
+    long Calls,
+    decimal Usd,
+    long InputTokens,
+    long OutputTokens
+);

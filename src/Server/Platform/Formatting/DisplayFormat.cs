@@ -1,0 +1,84 @@
+using System.Globalization;
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Platform.Formatting;
+
+/// <summary>Formats numbers, times and lists for display.</summary>
+internal static class DisplayFormat
+{
+    public const int MaxListed = 12;
+    public const int MaxListedProblems = 5;
+
+    public static string Percent(double? fraction) =>
+        fraction is { } value && double.IsFinite(value)
+            ? string.Create(CultureInfo.InvariantCulture, $"{value * 100:0}%")
+            : "an unknown percentage";
+
+    public static string Size(double? bytes) =>
+        bytes switch
+        {
+            null => "an unknown size",
+            >= 1L << 40 => string.Create(CultureInfo.InvariantCulture, $"{bytes / (1L << 40):0.##} TiB"),
+            >= 1L << 30 => string.Create(CultureInfo.InvariantCulture, $"{bytes / (1L << 30):0.#} GiB"),
+            >= 1L << 20 => string.Create(CultureInfo.InvariantCulture, $"{bytes / (1L << 20):0} MiB"),
+            _ => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1024:0} KiB"),
+        };
+
+    public static string Usage(double? used, double? total) =>
+        used is { } usedBytes && total is > 0 and var totalBytes
+            ? $"{Size(usedBytes)} of {Size(totalBytes)} ({Percent(usedBytes / totalBytes)})"
+            : Size(used);
+
+    public static string Duration(TimeSpan span) =>
+        span switch
+        {
+            { TotalDays: >= 2 } => string.Create(CultureInfo.InvariantCulture, $"{(int)span.TotalDays} days"),
+            { TotalHours: >= 2 } => string.Create(CultureInfo.InvariantCulture, $"{(int)span.TotalHours} hours"),
+            { TotalMinutes: >= 2 } => string.Create(CultureInfo.InvariantCulture, $"{(int)span.TotalMinutes} minutes"),
+            _ => Plural.Format(Math.Max(0, (int)span.TotalSeconds), "second"),
+        };
+
+    public static string Ago(DateTimeOffset? time, DateTimeOffset now) =>
+        time is { } timestamp ? $"{Duration(now - timestamp)} ago" : "at an unknown time";
+
+    /// <summary>
+    /// Formats a list as "a, b and c". Items over the limit are counted, including the <c>notShown</c> rows that a tool
+    /// omitted.
+    /// </summary>
+    public static string List(IEnumerable<string> names, int maxItems = MaxListed, int notShown = 0)
+    {
+        var all = names.ToList();
+        if (notShown > 0 && all.Count > 0)
+        {
+            return $"{string.Join(", ", all.Take(maxItems))} and {Math.Max(0, all.Count - maxItems) + notShown} more";
+        }
+
+        if (all.Count == 0)
+        {
+            return "none";
+        }
+
+        if (all.Count == 1)
+        {
+            return all[0];
+        }
+
+        return all.Count <= maxItems
+            ? $"{string.Join(", ", all.SkipLast(1))} and {all[^1]}"
+            : $"{string.Join(", ", all.Take(maxItems))} and {all.Count - maxItems} more";
+    }
+
+    public static string Pluralize(int count, string singular, string? plural = null) =>
+        count == 1
+            ? $"1 {singular}"
+            : string.Create(
+                CultureInfo.InvariantCulture,
+                $"{(count == 0 ? "no" : count.ToString("N0", CultureInfo.InvariantCulture))} {plural ?? singular + "s"}"
+            );
+
+    public static string Capitalize(string text) =>
+        text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
+
+    /// <summary>Sanitizes and shortens untrusted text, and ends it with a period.</summary>
+    public static string Sentence(string? text) => $"{PlainText.Shown(text ?? "", 200).TrimEnd('.')}.";
+}
