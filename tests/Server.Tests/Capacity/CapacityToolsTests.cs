@@ -1,5 +1,5 @@
 using System.Net;
-using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Capacity;

@@ -1,5 +1,5 @@
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Actions;

@@ -1,7 +1,7 @@
 using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.LanguageModels.ToolResults;
 
 namespace Jarvis.Server.Assistant.Chat;
 

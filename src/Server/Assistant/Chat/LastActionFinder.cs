@@ -3,9 +3,9 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Chat;

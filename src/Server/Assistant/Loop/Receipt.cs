@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 using System.Text.Json;
-using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.LanguageModels.ToolResults;
 
 namespace Jarvis.Server.Assistant.Loop;
 

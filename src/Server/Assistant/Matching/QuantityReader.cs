@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Assistant.Matching;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.LanguageModels.ToolResults;
 
 namespace Jarvis.Server.Assistant.Matching;
 

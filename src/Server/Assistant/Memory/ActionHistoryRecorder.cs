@@ -2,7 +2,6 @@ using System.Data.Common;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Memory;

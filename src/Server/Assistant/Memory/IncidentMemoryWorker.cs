@@ -1,6 +1,6 @@
 using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Events;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Workers;
 using AmbientScope = Jarvis.Safety.AmbientScope;

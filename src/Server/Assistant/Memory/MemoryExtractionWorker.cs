@@ -1,6 +1,5 @@
 using System.Text;
 using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.LanguageModels.Providers;

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.LanguageModels.ToolResults;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 

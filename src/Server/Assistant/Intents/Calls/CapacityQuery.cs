@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Calls;

@@ -3,6 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Platform.Formatting;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;

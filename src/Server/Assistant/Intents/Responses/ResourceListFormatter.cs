@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;

@@ -6,6 +6,7 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Matching;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
