@@ -65,6 +65,17 @@ internal static class DependencyRules
         ["Gate.Targets.TargetStateProvider.SnapshotAsync"] = "The gate itself calls it before an approved change.",
     };
 
+    /// <summary>The only types that raise and clear alerts. A feature implements <c>IAlertCheck</c> or <c>AlertWorker</c>.</summary>
+    public static readonly string[] AlertReconcilerUsers =
+    [
+        "Monitoring.Detection.AlertWorker",
+        "Monitoring.Detection.AlertWorkerServices",
+        "Monitoring.Detection.CheckRunner",
+        "Monitoring.Detection.StatusEvaluator",
+        "Monitoring.GuestMonitoringCleanup",
+        "Monitoring.MonitoringSetup",
+    ];
+
     /// <summary>External namespace => the namespaces and types that may use it.</summary>
     public static readonly Dictionary<string, string[]> LibraryUsers = new()
     {

@@ -88,6 +88,13 @@ public sealed partial class DependencyTests
         );
 
     [Fact]
+    public void Only_the_alert_loops_use_the_reconciler() =>
+        Assert.Equal(
+            AlertReconcilerUsers.Select(type => Root + type),
+            FindUses(Root + "Monitoring.Alerts.AlertReconciler").Select(d => d.Source).Order(StringComparer.Ordinal)
+        );
+
+    [Fact]
     public void Targets_are_built_and_parsed_only_by_ResourceRef() =>
         Expect.None(
             from file in Repository.CSharp("src/Server")

@@ -47,6 +47,7 @@ internal static class MonitoringSetup
             .AddSingleton<HealthDataReader>()
             .AddSingleton<IncidentStore>()
             .AddSingleton<AlertReconciler>()
+            .AddSingleton<AlertWorkerServices>()
             .AddSingleton<FirstCheckTracker>()
             .AddClusterData<LastKnownStateStore>()
             .AddSingleton<MonitorStateRegistry>()

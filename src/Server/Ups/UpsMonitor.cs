@@ -1,6 +1,6 @@
 using Jarvis.Server.Demo;
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Ups;
 
@@ -10,10 +10,8 @@ internal sealed class UpsMonitor(
     UpsPoller poller,
     DemoSimulator demo,
     UpsHistoryService history,
-    AlertStore alerts,
-    AlertReconciler reconciler,
-    WorkerSupervisor supervisor
-) : PeriodicWorker(supervisor, "UPS monitoring")
+    AlertWorkerServices services
+) : AlertWorker(services, "UPS monitoring")
 {
     private readonly SemaphoreSlim _pollLock = new(1, 1);
 
@@ -21,7 +19,11 @@ internal sealed class UpsMonitor(
 
     protected override TimeSpan FirstDelay => TimeSpan.Zero;
 
-    protected override bool IsIdle => !registry.IsConfigured && alerts.Error is null && ListAlerts().Count == 0;
+    protected override IReadOnlySet<string> Kinds => UpsConditions.Kinds;
+
+    protected override IEnumerable<string> Clusters => [Alert.UpsCluster];
+
+    protected override bool IsConfigured => registry.IsConfigured;
 
     /// <summary>Polls every UPS now.</summary>
     public async Task PollAsync(CancellationToken cancellationToken)
@@ -61,6 +63,15 @@ internal sealed class UpsMonitor(
 
     protected override Task TickAsync(CancellationToken cancellationToken) => PollAsync(cancellationToken);
 
+    protected override Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        string cluster,
+        IReadOnlyList<Alert> active,
+        CancellationToken cancellationToken
+    ) =>
+        Task.FromResult<IReadOnlyList<AlertCondition>?>([
+            .. registry.Entries.SelectMany(entry => UpsConditions.Create(entry, active)),
+        ]);
+
     private void OnChanged(UpsChange change)
     {
         if (change is { Previous: { } removed, Current: null })
@@ -70,23 +81,4 @@ internal sealed class UpsMonitor(
 
         Wake();
     }
-
-    private async Task UpdateAlertsAsync(CancellationToken cancellationToken)
-    {
-        // Evaluating before the stored alerts are loaded would raise them again.
-        if (!await alerts.Entries.TryCatchUpAsync(cancellationToken))
-        {
-            return;
-        }
-
-        var active = ListAlerts();
-        await reconciler.ReconcileAsync(
-            Alert.UpsCluster,
-            UpsConditions.Kinds,
-            [.. registry.Entries.SelectMany(entry => UpsConditions.Create(entry, active))],
-            cancellationToken
-        );
-    }
-
-    private List<Alert> ListAlerts() => [.. alerts.Active.Where(alert => alert.Cluster == Alert.UpsCluster)];
 }

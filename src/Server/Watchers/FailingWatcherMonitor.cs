@@ -1,7 +1,6 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Watchers;
 
@@ -11,24 +10,23 @@ internal sealed class FailingWatcherMonitor(
     WatcherStore store,
     WatcherPresence presence,
     LiveClusters clusters,
-    AlertStore alerts,
-    AlertReconciler reconciler,
     TimeProvider time,
-    WorkerSupervisor supervisor
-) : PeriodicWorker(supervisor, "watcher faults")
+    AlertWorkerServices services
+) : AlertWorker(services, "watcher faults")
 {
     public const string Kind = "watcher-failing";
 
     /// <summary>Leaves time for the first retries of a message, and for a starting watcher to open its databases.</summary>
     private static readonly TimeSpan MinDuration = TimeSpan.FromMinutes(1);
 
-    private static readonly IReadOnlySet<string> Kinds = AlertCatalog.GetDeclaredKinds(typeof(FailingWatcherMonitor));
-
     protected override TimeSpan Period => TimeSpan.FromSeconds(15);
 
-    protected override bool IsIdle => store.List().Count == 0 && alerts.Error is null && !IsRaised;
+    protected override IReadOnlySet<string> Kinds { get; } =
+        AlertCatalog.GetDeclaredKinds(typeof(FailingWatcherMonitor));
 
-    private bool IsRaised => alerts.Active.Any(alert => alert.Kind == Kind);
+    protected override IEnumerable<string> Clusters => clusters.All.Select(cluster => cluster.Key);
+
+    protected override bool IsConfigured => store.List().Count > 0;
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
@@ -36,19 +34,20 @@ internal sealed class FailingWatcherMonitor(
         return base.StartAsync(cancellationToken);
     }
 
-    protected override async Task TickAsync(CancellationToken cancellationToken)
-    {
-        if (!await alerts.Entries.TryCatchUpAsync(cancellationToken))
-        {
-            return;
-        }
+    protected override Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        string cluster,
+        IReadOnlyList<Alert> active,
+        CancellationToken cancellationToken
+    ) => Task.FromResult(Evaluate(cluster));
 
+    private IReadOnlyList<AlertCondition>? Evaluate(string cluster)
+    {
         // After a start of Jarvis, a watcher is unknown until it checks in or counts as silent.
         var watchers = store.List();
-        var isRaised = IsRaised;
+        var isRaised = HasAlerts;
         if (isRaised && watchers.Any(watcher => watcher.SilentSince is null && presence.Find(watcher.Id) is null))
         {
-            return;
+            return null;
         }
 
         List<(string Name, string Fault)> failing = [];
@@ -65,15 +64,7 @@ internal sealed class FailingWatcherMonitor(
         }
 
         var selected = SilentWatcherMonitor.SelectCluster(clusters);
-        foreach (var cluster in clusters.All)
-        {
-            AlertCondition[] conditions =
-                cluster == selected && failing.Count > 0 ? [CreateCondition(cluster, failing)] : [];
-            if (conditions.Length > 0 || alerts.Active.Any(alert => alert.Kind == Kind && alert.Cluster == cluster.Key))
-            {
-                await reconciler.ReconcileAsync(cluster.Key, Kinds, conditions, cancellationToken);
-            }
-        }
+        return selected?.Key == cluster && failing.Count > 0 ? [CreateCondition(selected, failing)] : [];
     }
 
     private static AlertCondition CreateCondition(LiveCluster cluster, List<(string Name, string Fault)> failing)

@@ -2,7 +2,6 @@ using System.Globalization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Watchers;
 
@@ -12,22 +11,22 @@ internal sealed class SilentWatcherMonitor(
     WatcherStore store,
     WatcherPresence presence,
     LiveClusters clusters,
-    AlertStore alerts,
-    AlertReconciler reconciler,
     TimeProvider time,
-    WorkerSupervisor supervisor
-) : PeriodicWorker(supervisor, "watchers")
+    AlertWorkerServices services
+) : AlertWorker(services, "watchers")
 {
     public const string Kind = "watcher-silent";
-
-    private static readonly IReadOnlySet<string> Kinds = AlertCatalog.GetDeclaredKinds(typeof(SilentWatcherMonitor));
 
     private readonly DateTimeOffset _startedAt = time.GetUtcNow();
 
     protected override TimeSpan Period => TimeSpan.FromSeconds(15);
 
-    protected override bool IsIdle =>
-        store.List().Count == 0 && alerts.Error is null && !alerts.Active.Any(a => a.Kind == Kind);
+    protected override IReadOnlySet<string> Kinds { get; } =
+        AlertCatalog.GetDeclaredKinds(typeof(SilentWatcherMonitor));
+
+    protected override IEnumerable<string> Clusters => clusters.All.Select(cluster => cluster.Key);
+
+    protected override bool IsConfigured => store.List().Count > 0;
 
     /// <summary>Alerts and findings belong to a cluster. Those about Jarvis's watchers are listed with only one.</summary>
     public static LiveCluster? SelectCluster(LiveClusters clusters) =>
@@ -50,22 +49,20 @@ internal sealed class SilentWatcherMonitor(
             }
         }
 
-        if (!await alerts.Entries.TryCatchUpAsync(cancellationToken))
-        {
-            return;
-        }
+        await UpdateAlertsAsync(cancellationToken);
+    }
 
+    protected override Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        string cluster,
+        IReadOnlyList<Alert> active,
+        CancellationToken cancellationToken
+    )
+    {
         var silent = store.List().Where(watcher => watcher.SilentSince is not null).ToList();
         var selected = SelectCluster(clusters);
-        foreach (var cluster in clusters.All)
-        {
-            AlertCondition[] conditions =
-                cluster == selected && silent.Count > 0 ? [CreateCondition(cluster, silent)] : [];
-            if (conditions.Length > 0 || alerts.Active.Any(alert => alert.Kind == Kind && alert.Cluster == cluster.Key))
-            {
-                await reconciler.ReconcileAsync(cluster.Key, Kinds, conditions, cancellationToken);
-            }
-        }
+        return Task.FromResult<IReadOnlyList<AlertCondition>?>(
+            selected?.Key == cluster && silent.Count > 0 ? [CreateCondition(selected, silent)] : []
+        );
     }
 
     private DateTimeOffset? GetSilentSince(PairedWatcher watcher)

@@ -4,7 +4,6 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Apps.Alerts;
 
@@ -12,15 +11,13 @@ namespace Jarvis.Server.Apps.Alerts;
 internal sealed class AppAlertWorker(
     AppReader reader,
     AppDiscoveryStore settings,
-    AlertStore alerts,
-    AlertReconciler reconciler,
     AppIncidentUpdater incidentUpdater,
     ServiceCheckAlerter serviceAlerts,
     EvaluationContextFactory contexts,
     MonitorStateRegistry monitorStates,
     LiveClusters clusters,
-    WorkerSupervisor supervisor
-) : PeriodicWorker(supervisor, "app alerts")
+    AlertWorkerServices services
+) : AlertWorker(services, "app alerts")
 {
     /// <summary>Long enough for the monitor to tell a crash of a guest from a requested stop.</summary>
     private static readonly TimeSpan StopAnalysisTime = TimeSpan.FromMinutes(1);
@@ -29,8 +26,11 @@ internal sealed class AppAlertWorker(
 
     protected override TimeSpan Period => TimeSpan.FromSeconds(10);
 
-    protected override bool IsIdle =>
-        !settings.IsConfigured && alerts.Error is null && !alerts.Active.Any(alert => AlertKinds.IsApp(alert.Kind));
+    protected override IReadOnlySet<string> Kinds => AppConditions.Kinds;
+
+    protected override IEnumerable<string> Clusters => monitorStates.Active.Select(state => state.Cluster.Key);
+
+    protected override bool IsConfigured => settings.IsConfigured;
 
     protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
@@ -49,34 +49,35 @@ internal sealed class AppAlertWorker(
     protected override async Task TickAsync(CancellationToken cancellationToken)
     {
         await settings.LoadAsync(cancellationToken);
-        foreach (var state in monitorStates.Active)
-        {
-            if (alerts.Error is null && state.Cluster.Current.View.Header.ObservedAt is not null)
-            {
-                await EvaluateAsync(state, cancellationToken);
-            }
-        }
+        await UpdateAlertsAsync(cancellationToken);
     }
 
-    private async Task EvaluateAsync(ClusterMonitorState state, CancellationToken cancellationToken)
+    protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        string cluster,
+        IReadOnlyList<Alert> active,
+        CancellationToken cancellationToken
+    )
     {
-        var cluster = state.Cluster;
-        var guests = await reader.ReadAsync([cluster], null, cancellationToken);
-        var active = alerts.Active.Where(alert => alert.Cluster == cluster.Key).ToList();
-        if (guests.Count == 0 && !active.Exists(alert => AlertKinds.IsApp(alert.Kind)))
+        if (monitorStates.FindObserved(cluster) is not { } state)
         {
-            return;
+            return null;
+        }
+
+        var guests = await reader.ReadAsync([state.Cluster], null, cancellationToken);
+        if (guests.Count == 0 && !active.Any(alert => Kinds.Contains(alert.Kind)))
+        {
+            return null;
         }
 
         var context = await contexts.CreateAsync(state, cancellationToken);
-        var earlier = _times.GetOrCreateValue(cluster);
+        var earlier = _times.GetOrCreateValue(state.Cluster);
         Dictionary<int, GuestTimes> times = [];
         List<AlertCondition> conditions = [];
         foreach (var current in guests)
         {
             var guest = current.Guest;
             var previous = earlier.GetValueOrDefault(guest.Vmid);
-            var isSuppressed = IsSuppressed(cluster, guest, context);
+            var isSuppressed = IsSuppressed(state.Cluster, guest, context);
             var (suppressedAt, stoppedAt) = times[guest.Vmid] = new(
                 isSuppressed ? context.Now : previous.SuppressedAt,
                 ServiceCheckConditions.IsStopped(guest) ? previous.StoppedAt ?? context.Now : null
@@ -92,10 +93,12 @@ internal sealed class AppAlertWorker(
             conditions.AddRange(AppConditions.Create(current, active, isSuppressed || isTransient));
         }
 
-        _times.AddOrUpdate(cluster, times);
-        await reconciler.ReconcileAsync(cluster.Key, AppConditions.Kinds, conditions, cancellationToken);
-        await incidentUpdater.UpdateAsync(cluster.Key, cancellationToken);
+        _times.AddOrUpdate(state.Cluster, times);
+        return conditions;
     }
+
+    protected override Task OnReconciledAsync(string cluster, CancellationToken cancellationToken) =>
+        incidentUpdater.UpdateAsync(cluster, cancellationToken);
 
     private bool IsSuppressed(LiveCluster cluster, GuestView guest, EvaluationContext context) =>
         serviceAlerts.IsSuppressed(cluster.Key, guest, context)

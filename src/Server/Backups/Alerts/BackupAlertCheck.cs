@@ -11,7 +11,7 @@ using Jarvis.Server.Monitoring.HealthChecks;
 
 namespace Jarvis.Server.Backups.Alerts;
 
-/// <summary>Keeps the evaluator's sources current, and reports its verdicts as alerts.</summary>
+/// <summary>Reports the verdicts of the backup evaluator as alerts.</summary>
 [AlertKind(AlertKinds.BackupFailed, "has a failed backup")]
 [AlertKind(AlertKinds.BackupOverdue, "has an overdue backup")]
 [AlertKind(BackupDamageCheck.VerificationKind, "has a damaged backup")]
@@ -30,19 +30,10 @@ internal sealed class BackupAlertCheck(
     TimeProvider time
 ) : IAlertCheck
 {
-    /// <summary>A listing is expensive, and a script can end one backup task after another.</summary>
-    private static readonly TimeSpan MinListingInterval = TimeSpan.FromMinutes(2);
-
     /// <summary>Backups also age, and backup servers also report news, while nothing happens in the cluster.</summary>
     private static readonly TimeSpan MaxEvaluationInterval = TimeSpan.FromMinutes(1);
 
-    /// <summary>Long enough for a read that does not have to wait for the call budget.</summary>
-    private static readonly TimeSpan MaxHistoryWait = TimeSpan.FromSeconds(5);
-
-    private Task? _historyRead;
-    private bool _isWaitingForLogs;
-    private Task? _listing;
-    private long? _listedAt;
+    private readonly BackupSourceRefresher _refresher = new(history, statusReader, pacing, time);
     private long _evaluatedAt;
     private BackupStatus? _evaluatedStatus;
     private IReadOnlyList<BackupRun> _evaluatedRuns = [];
@@ -56,12 +47,9 @@ internal sealed class BackupAlertCheck(
     )
     {
         var cluster = context.Cluster;
-        await RefreshHistoryAsync(context, cancellationToken);
-        await RefreshListingAsync(context, cancellationToken);
-        _isWaitingForLogs = _historyRead is { IsCompleted: false } && history.HasUnreadLogs(cluster);
-        if (_isWaitingForLogs)
+        await _refresher.RefreshAsync(context, cancellationToken);
+        if (_refresher.IsWaitingForLogs)
         {
-            // An unread log can show that a failure has been made up for, or that it affects more guests.
             return null;
         }
 
@@ -106,74 +94,6 @@ internal sealed class BackupAlertCheck(
             monitored.GetInventory(cluster)
         );
         return await damageLinker.LinkAsync(conditions, sources.Status, cancellationToken);
-    }
-
-    /// <summary>
-    /// Only the first read is awaited to its end. A later one can wait minutes for the call budget, which must delay
-    /// neither the other checks of this tier nor the alert for a failure that a user's request has already read.
-    /// </summary>
-    private async Task RefreshHistoryAsync(AlertCheckContext context, CancellationToken cancellationToken)
-    {
-        // A postponed evaluation comes before the next read. Otherwise a series of backups could postpone it forever.
-        if (!TryFinishRead(ref _historyRead, context) || _isWaitingForLogs)
-        {
-            return;
-        }
-
-        if (pacing.IsBursting(context.Cluster))
-        {
-            await history.RefreshAsync(context.Cluster, cancellationToken);
-            return;
-        }
-
-        _historyRead = history.RefreshAsync(context.Cluster, cancellationToken);
-        await _historyRead
-            .WaitAsync(MaxHistoryWait, time, cancellationToken)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-    }
-
-    /// <summary>
-    /// Only the first listing is awaited. A later one waits for the call budget and for slow storages, which must not
-    /// delay the alert for a failed task.
-    /// </summary>
-    private async Task RefreshListingAsync(AlertCheckContext context, CancellationToken cancellationToken)
-    {
-        if (!TryFinishRead(ref _listing, context))
-        {
-            return;
-        }
-
-        var age = _listedAt is { } listedAt ? time.GetElapsedTime(listedAt) : TimeSpan.MaxValue;
-        if (pacing.IsBursting(context.Cluster))
-        {
-            _listedAt = time.GetTimestamp();
-            await statusReader.RefreshAsync(context.Cluster, cancellationToken);
-        }
-        else if (
-            age >= PeriodicChecks.BackgroundInterval
-            || age >= MinListingInterval && statusReader.IsOutdated(context.Cluster)
-        )
-        {
-            _listedAt = time.GetTimestamp();
-            _listing = statusReader.RefreshAsync(context.Cluster, cancellationToken);
-        }
-    }
-
-    /// <summary>Returns false while the read is running. Otherwise reports its error, if any, and clears it.</summary>
-    private static bool TryFinishRead(ref Task? read, AlertCheckContext context)
-    {
-        if (read is { IsCompleted: false })
-        {
-            return false;
-        }
-
-        if (read?.Exception is { } error)
-        {
-            context.ReportError(error.GetBaseException());
-        }
-
-        read = null;
-        return true;
     }
 
     /// <summary>The next health check can be hours away, and would contradict the coverage until then.</summary>

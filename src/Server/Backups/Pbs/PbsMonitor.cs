@@ -1,17 +1,12 @@
 using System.Threading.Channels;
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Platform.Workers;
+using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Backups.Pbs;
 
 /// <summary>Refreshes every server periodically, and updates the alerts after each refresh.</summary>
-internal sealed class PbsMonitor(
-    PbsRegistry registry,
-    AlertStore alerts,
-    AlertReconciler reconciler,
-    MonitorSettingsStore settingsStore,
-    WorkerSupervisor supervisor
-) : PeriodicWorker(supervisor, "backup server refresh")
+internal sealed class PbsMonitor(PbsRegistry registry, MonitorSettingsStore settingsStore, AlertWorkerServices services)
+    : AlertWorker(services, "backup server refresh")
 {
     private readonly Channel<bool> _changes = Channel.CreateBounded<bool>(1);
 
@@ -26,9 +21,11 @@ internal sealed class PbsMonitor(
 
     protected override TimeSpan FirstDelay => TimeSpan.FromSeconds(30);
 
-    protected override bool IsIdle => registry.IsEmpty && alerts.Error is null && !HasAlerts;
+    protected override IReadOnlySet<string> Kinds => PbsAlertConditions.Kinds;
 
-    private bool HasAlerts => alerts.Active.Any(a => a.Cluster == Alert.BackupServerCluster);
+    protected override IEnumerable<string> Clusters => [Alert.BackupServerCluster];
+
+    protected override bool IsConfigured => !registry.IsEmpty;
 
     protected override Task WorkAsync(CancellationToken stoppingToken) =>
         Task.WhenAll(base.WorkAsync(stoppingToken), RunAlertLoopAsync(stoppingToken));
@@ -58,24 +55,16 @@ internal sealed class PbsMonitor(
         }
     }
 
-    private async Task UpdateAlertsAsync(CancellationToken cancellationToken)
+    protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        string cluster,
+        IReadOnlyList<Alert> active,
+        CancellationToken cancellationToken
+    )
     {
-        // Evaluating before the stored alerts are loaded would raise them again.
-        if (!await alerts.Entries.TryCatchUpAsync(cancellationToken))
-        {
-            return;
-        }
-
         var settings = await settingsStore.ReadAsync(cancellationToken);
-        var active = alerts.Active.Where(a => a.Cluster == Alert.BackupServerCluster).ToList();
         var conditions = (await registry.ListAsync(cancellationToken))
             .SelectMany(c => new PbsAlertConditions(c.State, active, settings).Evaluate())
             .DistinctBy(condition => condition.Key);
-        await reconciler.ReconcileAsync(
-            Alert.BackupServerCluster,
-            PbsAlertConditions.Kinds,
-            [.. conditions],
-            cancellationToken
-        );
+        return [.. conditions];
     }
 }

@@ -37,6 +37,12 @@ internal sealed class MonitorStateRegistry(
     /// <summary>Yields an item when a cluster changes or a probe completes. Supports one reader.</summary>
     public ChannelReader<bool> EvaluationRequests => _evaluationRequests.Reader;
 
+    /// <summary>Returns the state of a cluster that is not paused and has been read at least once.</summary>
+    public ClusterMonitorState? FindObserved(string key) =>
+        Active.FirstOrDefault(state =>
+            state.Cluster.Key == key && state.Cluster.Current.View.Header.ObservedAt is not null
+        );
+
     public void RequestEvaluation() => _evaluationRequests.Writer.TryWrite(true);
 
     /// <summary>

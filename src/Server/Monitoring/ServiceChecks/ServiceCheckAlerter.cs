@@ -5,19 +5,11 @@ using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Monitoring.ServiceChecks;
 
-/// <summary>Raises and clears the alerts of service checks.</summary>
-internal sealed class ServiceCheckAlerter(
-    AlertStore alerts,
-    AlertReconciler reconciler,
-    EvaluationContextFactory contexts
-)
+/// <summary>Decides which service checks have an alert, and which alerts are withheld.</summary>
+internal sealed class ServiceCheckAlerter(AlertStore alerts, EvaluationContextFactory contexts)
 {
     /// <summary>A guest is listed once for each caller that suppresses its alerts.</summary>
     private ImmutableList<(string Cluster, int Vmid)> _suppressed = [];
-
-    /// <summary>Whether a service check has an alert, or the alerts are unknown.</summary>
-    public bool MayHaveAlerts =>
-        alerts.Error is not null || alerts.Active.Any(a => ServiceCheckConditions.Kinds.Contains(a.Kind));
 
     public IDisposable Suppress(string cluster, int vmid)
     {
@@ -37,39 +29,28 @@ internal sealed class ServiceCheckAlerter(
     public bool HasOwnOutage(string cluster, GuestView guest) =>
         ServiceCheckConditions.HasOwnOutage(guest, alerts.Active.Where(a => a.Cluster == cluster));
 
-    /// <param name="state">The cluster.</param>
-    /// <param name="checks">The cluster's enabled checks.</param>
-    /// <param name="cancellationToken">Cancels between two alerts.</param>
-    public async Task EvaluateAsync(
+    /// <summary>Returns the current problems of a cluster's enabled checks.</summary>
+    public async Task<List<AlertCondition>> EvaluateAsync(
         ClusterMonitorState state,
         IReadOnlyList<TrackedCheck> checks,
+        IReadOnlyList<Alert> active,
         CancellationToken cancellationToken
     )
     {
-        var key = state.Cluster.Key;
         var snapshot = state.Cluster.Current;
-        var active = alerts.Active.Where(a => a.Cluster == key).ToList();
-        if (
-            snapshot.View.Header.ObservedAt is null
-            || (checks.Count == 0 && !active.Exists(a => ServiceCheckConditions.Kinds.Contains(a.Kind)))
-        )
-        {
-            return;
-        }
-
         var context = await contexts.CreateAsync(state, cancellationToken);
         List<AlertCondition> conditions = [];
         foreach (var group in checks.GroupBy(c => c.Definition.Vmid))
         {
             if (snapshot.Guest(group.Key) is { } guest)
             {
-                var isSuppressed = IsSuppressed(key, guest, context);
+                var isSuppressed = IsSuppressed(state.Cluster.Key, guest, context);
                 conditions.AddRange(
                     ServiceCheckConditions.Create(guest, [.. group], active, isSuppressed, context.Now)
                 );
             }
         }
 
-        await reconciler.ReconcileAsync(key, ServiceCheckConditions.Kinds, conditions, cancellationToken);
+        return conditions;
     }
 }

@@ -1,8 +1,8 @@
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.ServiceChecks.Storage;
 using Jarvis.Server.Platform.Scheduling;
-using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.ServiceChecks;
 
@@ -15,8 +15,8 @@ internal sealed class ServiceCheckWorker(
     LiveClusters clusters,
     MonitorStateRegistry monitorStates,
     TimeProvider time,
-    WorkerSupervisor supervisor
-) : PeriodicWorker(supervisor, "service checks")
+    AlertWorkerServices services
+) : AlertWorker(services, "service checks")
 {
     private const int MaxConcurrentNetworkChecks = 256;
 
@@ -34,8 +34,12 @@ internal sealed class ServiceCheckWorker(
 
     protected override TimeSpan Period => TickInterval;
 
-    protected override bool IsIdle =>
-        registry.IsEmpty && !alerter.MayHaveAlerts && clusters.All.All(c => c.Entry.Origin is not ClusterOrigin.Demo);
+    protected override IReadOnlySet<string> Kinds => ServiceCheckConditions.Kinds;
+
+    protected override IEnumerable<string> Clusters => monitorStates.Active.Select(state => state.Cluster.Key);
+
+    protected override bool IsConfigured =>
+        !registry.IsEmpty || clusters.All.Any(c => c.Entry.Origin is ClusterOrigin.Demo);
 
     protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
@@ -55,21 +59,35 @@ internal sealed class ServiceCheckWorker(
     protected override async Task TickAsync(CancellationToken cancellationToken)
     {
         await SeedDemoAsync(cancellationToken);
-        var checks = (await registry.GetAllAsync(cancellationToken))
-            .Values.Where(c => c.Settings.Enabled)
-            .ToLookup(c => c.Definition.Cluster);
         _runs.RemoveAll(run => run.IsCompleted);
-        List<Task> evaluations = [];
-        foreach (var state in monitorStates.Active)
+        foreach (var cluster in Clusters)
         {
-            List<TrackedCheck> clusterChecks = [.. checks[state.Cluster.Key]];
-            StartDueChecks(clusterChecks, cancellationToken);
-            evaluations.Add(alerter.EvaluateAsync(state, clusterChecks, cancellationToken));
+            StartDueChecks(await ListEnabledAsync(cluster, cancellationToken), cancellationToken);
         }
 
-        await Task.WhenAll(evaluations);
+        await UpdateAlertsAsync(cancellationToken);
         await history.FlushIfDueAsync(cancellationToken);
     }
+
+    protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
+        string cluster,
+        IReadOnlyList<Alert> active,
+        CancellationToken cancellationToken
+    )
+    {
+        var checks = await ListEnabledAsync(cluster, cancellationToken);
+        var isUnused = checks.Count == 0 && !active.Any(alert => Kinds.Contains(alert.Kind));
+        return isUnused || monitorStates.FindObserved(cluster) is not { } state
+            ? null
+            : await alerter.EvaluateAsync(state, checks, active, cancellationToken);
+    }
+
+    private async Task<List<TrackedCheck>> ListEnabledAsync(string cluster, CancellationToken cancellationToken) =>
+        [
+            .. (await registry.GetAllAsync(cancellationToken)).Values.Where(c =>
+                c.Settings.Enabled && c.Definition.Cluster == cluster
+            ),
+        ];
 
     private async Task SeedDemoAsync(CancellationToken cancellationToken)
     {
