@@ -76,17 +76,7 @@ internal sealed class CameraSecrets(SecretProtector protector) : SecretFiles(pro
     public const string Broker = "broker";
 
     /// <exception cref="IOException">The file exists but cannot be read.</exception>
-    public string? ReadPassword(string key) => Has(key) ? Read(key).TrimEnd('\r', '\n') : null;
-
-    public bool Has(string key) => Exists(key);
-
-    public void DeleteIfExists(string key)
-    {
-        if (Has(key))
-        {
-            Remove(key);
-        }
-    }
+    public string? ReadPassword(string key) => Exists(key) ? Read(key).TrimEnd('\r', '\n') : null;
 }
 
 /// <summary>

@@ -1,11 +1,10 @@
-using System.Data.Common;
 using Jarvis.Safety;
 using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Outbound;
-using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Cameras;
 
@@ -13,162 +12,129 @@ namespace Jarvis.Server.Cameras;
 /// Changes the Frigate connection and the camera rules. Changes run one at a time, and a connection is tested before it
 /// is saved.
 /// </summary>
-internal sealed partial class CameraSettingsService(
+internal sealed class CameraSettingsService(
     CameraSettingsStore store,
     CameraSecrets secrets,
     NvrConnectionProvider connections,
-    DataFolder folder,
     EventLog events,
-    OutboundTransport transport,
-    ILogger<CameraSettingsService> log
-) : IDisposable
+    OutboundTransport transport
+)
 {
     private static readonly TimeSpan TestTimeout = TimeSpan.FromSeconds(20);
-    private readonly SemaphoreSlim _gate = new(1, 1);
+    private readonly EditLock _lock = new();
 
-    public async Task<ApiError?> ConnectAsync(NvrRequest request, string actor, CancellationToken cancellationToken) =>
-        await RunExclusiveAsync(
-            async () =>
-            {
-                var previous = await store.GetConnectionAsync(cancellationToken);
-                if (Validate(request) is { } validationError)
-                {
-                    return ApiError.BadRequest("CAMERA_SETTINGS", validationError);
-                }
+    public async Task<ApiError?> ConnectAsync(NvrRequest request, string actor, CancellationToken cancellationToken)
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        var previous = await store.GetConnectionAsync(cancellationToken);
+        if (Validate(request) is { } validationError)
+        {
+            return ApiError.BadRequest("CAMERA_SETTINGS", validationError);
+        }
 
-                var settings = ToSettings(request);
-                // A stored password is not reused for a new address, or anyone who can change the address could have it
-                // sent to their own server.
-                var (password, passwordError) = ResolvePassword(
-                    request.Password,
-                    secrets.ReadPassword(CameraSecrets.Nvr),
-                    previous?.Address,
-                    settings.Address,
-                    "Frigate"
-                );
-                var (brokerPassword, brokerPasswordError) = ResolvePassword(
-                    request.Broker?.Password,
-                    secrets.ReadPassword(CameraSecrets.Broker),
-                    previous?.Broker?.Address,
-                    settings.Broker?.Address,
-                    "the broker"
-                );
-                if ((passwordError ?? brokerPasswordError) is { } secretError)
-                {
-                    return ApiError.BadRequest("CAMERA_SECRET", secretError);
-                }
-
-                if (ValidateEncryption(settings, password, brokerPassword) is { } encryptionError)
-                {
-                    return ApiError.BadRequest("CAMERA_SETTINGS", encryptionError);
-                }
-
-                if (
-                    !request.SkipTest
-                    && await TestConnectionAsync(settings, password, brokerPassword, cancellationToken) is { } reason
-                )
-                {
-                    return ApiError.Unprocessable("CAMERAS_SILENT", reason);
-                }
-
-                using (await folder.LockForChangeAsync(CancellationToken.None))
-                {
-                    using var swap = password is { Length: > 0 } ? secrets.Replace(CameraSecrets.Nvr, password) : null;
-                    using var brokerSwap = brokerPassword is { Length: > 0 }
-                        ? secrets.Replace(CameraSecrets.Broker, brokerPassword)
-                        : null;
-                    await store.SaveAsync(
-                        settings,
-                        serverChanged: !HasSameOrigin(previous?.Address, settings.Address),
-                        CancellationToken.None
-                    );
-                    swap?.Commit();
-                    brokerSwap?.Commit();
-                    if (swap is null)
-                    {
-                        secrets.DeleteIfExists(CameraSecrets.Nvr);
-                    }
-
-                    if (brokerSwap is null)
-                    {
-                        secrets.DeleteIfExists(CameraSecrets.Broker);
-                    }
-                }
-
-                await connections.ReloadAsync();
-                PostEvent(actor, $"Connected to Frigate at {settings.Address.Authority}.");
-                return null;
-            },
-            cancellationToken
+        var settings = ToSettings(request);
+        var (password, passwordError) = ResolvePassword(
+            CameraSecrets.Nvr,
+            request.Password,
+            previous?.Address,
+            settings.Address,
+            "Frigate"
         );
-
-    public async Task<ApiError?> DisconnectAsync(string actor, CancellationToken cancellationToken) =>
-        await RunExclusiveAsync(
-            async () =>
-            {
-                using (await folder.LockForChangeAsync(CancellationToken.None))
-                {
-                    await store.SaveAsync(null, serverChanged: true, CancellationToken.None);
-                    secrets.DeleteIfExists(CameraSecrets.Nvr);
-                    secrets.DeleteIfExists(CameraSecrets.Broker);
-                }
-
-                await connections.ReloadAsync();
-                PostEvent(actor, "Disconnected from Frigate and deleted its stored passwords.");
-                return null;
-            },
-            cancellationToken
+        var (brokerPassword, brokerPasswordError) = ResolvePassword(
+            CameraSecrets.Broker,
+            request.Broker?.Password,
+            previous?.Broker?.Address,
+            settings.Broker?.Address,
+            "the broker"
         );
+        if ((passwordError ?? brokerPasswordError) is { } secretError)
+        {
+            return ApiError.BadRequest("CAMERA_SECRET", secretError);
+        }
 
-    public async Task<ApiError?> UpdateRulesAsync(
-        CameraRules rules,
-        string actor,
-        CancellationToken cancellationToken
-    ) =>
-        await RunExclusiveAsync(
-            async () =>
-            {
-                // JSON deserialization can set non-nullable properties to null.
-                if (rules.Cloud is null)
-                {
-                    return ApiError.BadRequest(
-                        "CAMERA_SETTINGS",
-                        "cloud must be a list of camera names, such as [\"front_door\"], or [] for none."
-                    );
-                }
+        if (ValidateEncryption(settings, password, brokerPassword) is { } encryptionError)
+        {
+            return ApiError.BadRequest("CAMERA_SETTINGS", encryptionError);
+        }
 
-                if (
-                    rules
-                        .Cloud.Concat(rules.Entrances ?? [])
-                        .Select(c => c ?? "(null)")
-                        .FirstOrDefault(c => !FrigateDetection.IsValidCameraName(c)) is
-                    { } invalidName
-                )
-                {
-                    return ApiError.BadRequest(
-                        "CAMERA_UNKNOWN",
-                        $"{PlainText.Shown(invalidName, 64)} is not a valid camera name. Use only letters, digits, underscores and dashes."
-                    );
-                }
+        if (
+            !request.SkipTest
+            && await TestConnectionAsync(settings, password, brokerPassword, cancellationToken) is { } reason
+        )
+        {
+            return ApiError.Unprocessable("CAMERAS_SILENT", reason);
+        }
 
-                var previous = await store.GetRulesAsync(cancellationToken);
-                await store.SaveAsync(rules, cancellationToken);
-                PostEvent(actor, "Updated the camera rules.");
-                if (rules.Cloud.Except(previous.Cloud).ToList() is { Count: > 0 } added)
-                {
-                    PostEvent(
-                        actor,
-                        $"Images from {string.Join(", ", added)} may now be sent to models outside the local network.",
-                        Severity.Warning
-                    );
-                }
+        using (var change = await SecretChange.BeginAsync(secrets))
+        {
+            change.Set(CameraSecrets.Nvr, password);
+            change.Set(CameraSecrets.Broker, brokerPassword);
+            var serverChanged = !ExternalAddress.HasSameOrigin(previous?.Address, settings.Address);
+            await store.SaveAsync(settings, serverChanged, CancellationToken.None);
+            change.Commit();
+        }
 
-                return null;
-            },
-            cancellationToken
-        );
+        await connections.ReloadAsync();
+        PostEvent(actor, $"Connected to Frigate at {settings.Address.Authority}.");
+        return null;
+    }
 
-    public void Dispose() => _gate.Dispose();
+    public async Task<ApiError?> DisconnectAsync(string actor, CancellationToken cancellationToken)
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        using (var change = await SecretChange.BeginAsync(secrets))
+        {
+            change.Delete(CameraSecrets.Nvr);
+            change.Delete(CameraSecrets.Broker);
+            await store.SaveAsync(null, serverChanged: true, CancellationToken.None);
+            change.Commit();
+        }
+
+        await connections.ReloadAsync();
+        PostEvent(actor, "Disconnected from Frigate and deleted its stored passwords.");
+        return null;
+    }
+
+    public async Task<ApiError?> UpdateRulesAsync(CameraRules rules, string actor, CancellationToken cancellationToken)
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        // JSON deserialization can set non-nullable properties to null.
+        if (rules.Cloud is null)
+        {
+            return ApiError.BadRequest(
+                "CAMERA_SETTINGS",
+                "cloud must be a list of camera names, such as [\"front_door\"], or [] for none."
+            );
+        }
+
+        if (
+            rules
+                .Cloud.Concat(rules.Entrances ?? [])
+                .Select(c => c ?? "(null)")
+                .FirstOrDefault(c => !FrigateDetection.IsValidCameraName(c)) is
+            { } invalidName
+        )
+        {
+            return ApiError.BadRequest(
+                "CAMERA_UNKNOWN",
+                $"{PlainText.Shown(invalidName, 64)} is not a valid camera name. Use only letters, digits, underscores and dashes."
+            );
+        }
+
+        var previous = await store.GetRulesAsync(cancellationToken);
+        await store.SaveAsync(rules, cancellationToken);
+        PostEvent(actor, "Updated the camera rules.");
+        if (rules.Cloud.Except(previous.Cloud).ToList() is { Count: > 0 } added)
+        {
+            PostEvent(
+                actor,
+                $"Images from {string.Join(", ", added)} may now be sent to models outside the local network.",
+                Severity.Warning
+            );
+        }
+
+        return null;
+    }
 
     private static string? Validate(NvrRequest request) =>
         ExternalAddress.GetError(request.Address.Trim(), sendsSecret: false)
@@ -251,9 +217,10 @@ internal sealed partial class CameraSettingsService(
 
     private static string? TrimToNull(string? text) => text?.Trim() is { Length: > 0 } trimmed ? trimmed : null;
 
-    private static (string? Password, string? Error) ResolvePassword(
+    /// <summary>Reads the stored password only to keep it, so that an unreadable one can be replaced.</summary>
+    private (string? Password, string? Error) ResolvePassword(
+        string key,
         string? entered,
-        string? stored,
         Uri? previous,
         Uri? current,
         string serviceName
@@ -264,14 +231,14 @@ internal sealed partial class CameraSettingsService(
             return default;
         }
 
-        if (entered is not null)
+        if (entered is not null || !secrets.Exists(key))
         {
             return (entered, null);
         }
 
-        if (stored is null || HasSameOrigin(previous, current))
+        if (ExternalAddress.HasSameOrigin(previous, current))
         {
-            return (stored, null);
+            return (secrets.ReadPassword(key), null);
         }
 
         return (
@@ -280,9 +247,6 @@ internal sealed partial class CameraSettingsService(
                 + "Enter it again, or enter an empty password."
         );
     }
-
-    private static bool HasSameOrigin(Uri? previous, Uri current) =>
-        previous?.GetLeftPart(UriPartial.Authority) == current.GetLeftPart(UriPartial.Authority);
 
     private async Task<string?> TestConnectionAsync(
         NvrSettings settings,
@@ -320,48 +284,6 @@ internal sealed partial class CameraSettingsService(
         }
     }
 
-    private async Task<ApiError?> RunExclusiveAsync(Func<Task<ApiError?>> change, CancellationToken cancellationToken)
-    {
-        await _gate.WaitAsync(cancellationToken);
-        try
-        {
-            return await change();
-        }
-        catch (DbException e)
-        {
-            return new(
-                StatusCodes.Status503ServiceUnavailable,
-                "DATABASE_UNAVAILABLE",
-                $"Cannot save the camera settings because the database is unavailable: {e.Message}"
-            );
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            LogWriteFailed(e.Message);
-            return new(
-                StatusCodes.Status503ServiceUnavailable,
-                "DATA_FOLDER_UNAVAILABLE",
-                StorageFailure.Describe(e) ?? "Cannot write to the data folder. See the server log for details."
-            );
-        }
-        finally
-        {
-            _gate.Release();
-        }
-    }
-
     private void PostEvent(string actor, string summary, Severity severity = Severity.Info) =>
-        events.TryPost(
-            new()
-            {
-                Type = "camera.settings",
-                Severity = severity,
-                Source = Source.User,
-                Actor = actor,
-                Summary = summary,
-            }
-        );
-
-    [LoggerMessage(Level = LogLevel.Error, Message = "Cannot write to the data folder: {Reason}")]
-    private partial void LogWriteFailed(string reason);
+        events.PostUserEvent("camera.settings", severity, actor, summary);
 }

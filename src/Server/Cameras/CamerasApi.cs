@@ -3,6 +3,7 @@ using System.Net;
 using System.Security.Claims;
 using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Cameras.Streaming;
+using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -27,6 +28,7 @@ internal static class CamerasApi
             .WithSummary("Lists known faces with their latest detection, and recent unrecognized people.");
         app.Services.GetRequiredService<CameraMediaEndpoints>().Map(read);
         var settings = api.MapGroup("/settings")
+            .AddEndpointFilter(new StorageErrorFilter("the camera settings"))
             .RequireAuthorization("admin")
             .ProducesProblem(400)
             .ProducesProblem(503);
@@ -134,7 +136,7 @@ internal static class CamerasApi
                 ? new BrokerView(
                     brokerSettings.Address.OriginalString,
                     brokerSettings.User,
-                    secrets.Has(CameraSecrets.Broker),
+                    secrets.Exists(CameraSecrets.Broker),
                     brokerSettings.Fingerprint,
                     brokerSettings.Topic
                 )
@@ -145,7 +147,7 @@ internal static class CamerasApi
                     : new(
                         connection.Address.OriginalString,
                         connection.User,
-                        secrets.Has(CameraSecrets.Nvr),
+                        secrets.Exists(CameraSecrets.Nvr),
                         connection.Fingerprint,
                         broker
                     ),

@@ -1,10 +1,10 @@
 using System.ComponentModel.DataAnnotations;
-using System.Data.Common;
 using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Home.HomeAssistant;
 using Jarvis.Server.Home.Presence;
+using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -31,7 +31,10 @@ internal static class HomeApi
 
     public static void MapHome(this IEndpointRouteBuilder app)
     {
-        var api = app.MapGroup("/api/home").WithTags("Home").WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
+        var api = app.MapGroup("/api/home")
+            .WithTags("Home")
+            .AddEndpointFilter(new StorageErrorFilter("the smart home data"))
+            .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
         var read = api.MapGroup("").RequireAuthorization("viewer");
         read.MapGet("/", (HomeAssistantStateWorker stateWorker, HomeSettingsStore store, PresenceTracker presence) =>
                 TypedResults.Ok(CreateView(stateWorker.Current, store.Settings, presence.People))
@@ -40,12 +43,8 @@ internal static class HomeApi
         read.MapGet("/presence", GetPresenceHistoryAsync)
             .ProducesProblem(503)
             .WithSummary("Lists recent arrivals and departures, newest first.");
-        api.MapGet(
-                "/settings",
-                async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> (
-                    HomeSettingsService service,
-                    CancellationToken cancellationToken
-                ) => ToResult(await service.GetAsync(cancellationToken))
+        api.MapGet("/settings", async (HomeSettingsService service, CancellationToken cancellationToken) =>
+                TypedResults.Ok(await service.GetAsync(cancellationToken))
             )
             .RequireAuthorization("operator")
             .ProducesProblem(503)
@@ -80,26 +79,12 @@ internal static class HomeApi
             settings.Presence.On
         );
 
-    private static async Task<Results<Ok<IReadOnlyList<PresenceRow>>, ProblemHttpResult>> GetPresenceHistoryAsync(
+    private static async Task<Ok<IReadOnlyList<PresenceRow>>> GetPresenceHistoryAsync(
         PresenceStore store,
         TimeProvider time,
         [Range(1, 365)] int? days,
         CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            return TypedResults.Ok(
-                await store.ReadAsync(null, time.GetUtcNow().AddDays(-(days ?? 7)), cancellationToken)
-            );
-        }
-        catch (DbException e)
-        {
-            return ApiError
-                .Unavailable("DATABASE_UNAVAILABLE", $"Cannot read the presence history: {e.Message}")
-                .ToProblem();
-        }
-    }
+    ) => TypedResults.Ok(await store.ReadAsync(null, time.GetUtcNow().AddDays(-(days ?? 7)), cancellationToken));
 
     private static async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> ConnectAsync(
         ConnectHomeRequest request,

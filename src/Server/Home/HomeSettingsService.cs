@@ -1,145 +1,141 @@
-using System.Data.Common;
 using System.Net;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Home.HomeAssistant;
+using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Home;
 
 /// <summary>
 /// Changes the smart home settings, one change at a time. A connection is saved only if its test succeeds.
 /// </summary>
-internal sealed partial class HomeSettingsService(
+internal sealed class HomeSettingsService(
     HomeSettingsStore store,
     HomeAssistantStateWorker stateWorker,
     HomeAssistantClient client,
-    EventLog events,
-    ILogger<HomeSettingsService> log
-) : IDisposable
+    EventLog events
+)
 {
     private const int MinTokenLength = 16;
     private const int MaxSearchResults = 200;
     private static readonly string[] DomainsWithDedicatedTools = ["climate", "lock"];
-    private readonly SemaphoreSlim _gate = new(1, 1);
+    private readonly EditLock _lock = new();
 
-    public Task<ApiResult<HomeSetupView>> GetAsync(CancellationToken cancellationToken) =>
-        RunExclusiveAsync(() => Task.FromResult<ApiResult<HomeSetupView>>(CreateView()), cancellationToken);
+    public async Task<HomeSetupView> GetAsync(CancellationToken cancellationToken)
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        await store.LoadAsync(cancellationToken);
+        return CreateView();
+    }
 
     /// <summary>
     /// Tests and saves the Home Assistant connection. A different instance starts with no exposed entities.
     /// </summary>
-    public Task<ApiResult<HomeSetupView>> ConnectAsync(
+    public async Task<ApiResult<HomeSetupView>> ConnectAsync(
         ConnectHomeRequest request,
         string actor,
         CancellationToken cancellationToken
-    ) =>
-        RunExclusiveAsync(
-            async () =>
+    )
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        await store.LoadAsync(cancellationToken);
+        var text = request.Address.Trim();
+        var token = request.Token.Trim();
+        if (ExternalAddress.GetError(text, sendsSecret: true) is { } error)
+        {
+            return ApiError.BadRequest("HOME_ADDRESS", error);
+        }
+
+        var address = new Uri(text);
+        if (address.PathAndQuery != "/")
+        {
+            return ApiError.BadRequest(
+                "HOME_ADDRESS",
+                "The address must contain only a scheme, host and port, such as http://homeassistant.local:8123."
+            );
+        }
+
+        if (token.Length < MinTokenLength || token.Any(c => !char.IsAscii(c) || char.IsControl(c) || c is ' '))
+        {
+            return ApiError.BadRequest(
+                "HOME_TOKEN",
+                "The token is not valid. Paste the whole long-lived access token, without spaces. "
+                    + "Home Assistant shows it only once, when it is created."
+            );
+        }
+
+        try
+        {
+            var config = await client.GetConfigAsync(new(address, token, Simulated: false), cancellationToken);
+            var settings = store.GetInitialSettings(address);
+            // The default limits are in Celsius, so convert them for a Fahrenheit instance.
+            if (config.Unit is "°F" && settings is { LeastTemperature: 10, MostTemperature: 26 })
             {
-                var text = request.Address.Trim();
-                var token = request.Token.Trim();
-                if (ExternalAddress.GetError(text, sendsSecret: true) is { } error)
-                {
-                    return ApiError.BadRequest("HOME_ADDRESS", error);
-                }
+                settings = settings with { LeastTemperature = 50, MostTemperature = 79 };
+            }
 
-                var address = new Uri(text);
-                if (address.PathAndQuery != "/")
-                {
-                    return ApiError.BadRequest(
-                        "HOME_ADDRESS",
-                        "The address must contain only a scheme, host and port, such as http://homeassistant.local:8123."
-                    );
-                }
+            await store.ConnectAsync(address, token, settings);
+            events.PostUserEvent(
+                "home.connected",
+                Severity.Info,
+                actor,
+                $"Connected to {config.Name} (Home Assistant {config.Version})."
+            );
+        }
+        catch (HomeException e)
+        {
+            return ApiError.Unprocessable("HOME_REFUSED", e.Message);
+        }
 
-                if (token.Length < MinTokenLength || token.Any(c => !char.IsAscii(c) || char.IsControl(c) || c is ' '))
-                {
-                    return ApiError.BadRequest(
-                        "HOME_TOKEN",
-                        "The token is not valid. Paste the whole long-lived access token, without spaces. "
-                            + "Home Assistant shows it only once, when it is created."
-                    );
-                }
+        stateWorker.Restart();
+        return CreateView();
+    }
 
-                try
-                {
-                    var config = await client.GetConfigAsync(new(address, token, Simulated: false), cancellationToken);
-                    var settings = store.GetInitialSettings(address);
-                    // The default limits are in Celsius, so convert them for a Fahrenheit instance.
-                    if (config.Unit is "°F" && settings is { LeastTemperature: 10, MostTemperature: 26 })
-                    {
-                        settings = settings with { LeastTemperature = 50, MostTemperature = 79 };
-                    }
+    public async Task<ApiResult<HomeSetupView>> DisconnectAsync(string actor, CancellationToken cancellationToken)
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        await store.LoadAsync(cancellationToken);
+        await store.DisconnectAsync();
+        stateWorker.Restart();
+        events.PostUserEvent("home.disconnected", Severity.Info, actor, "Disconnected from Home Assistant.");
+        return CreateView();
+    }
 
-                    await store.ConnectAsync(address, token, settings);
-                    PostEvent(
-                        "home.connected",
-                        actor,
-                        $"Connected to {config.Name} (Home Assistant {config.Version})."
-                    );
-                }
-                catch (HomeException e)
-                {
-                    return ApiError.Unprocessable("HOME_REFUSED", e.Message);
-                }
-
-                stateWorker.Restart();
-                return CreateView();
-            },
-            cancellationToken
-        );
-
-    public Task<ApiResult<HomeSetupView>> DisconnectAsync(string actor, CancellationToken cancellationToken) =>
-        RunExclusiveAsync(
-            async () =>
-            {
-                await store.DisconnectAsync();
-                stateWorker.Restart();
-                PostEvent("home.disconnected", actor, "Disconnected from Home Assistant.");
-                return CreateView();
-            },
-            cancellationToken
-        );
-
-    public Task<ApiResult<HomeSetupView>> UpdateAsync(
+    public async Task<ApiResult<HomeSetupView>> UpdateAsync(
         HomeSettings settings,
         string actor,
         CancellationToken cancellationToken
-    ) =>
-        RunExclusiveAsync(
-            async () =>
-            {
-                if (Validate(settings) is { } error)
-                {
-                    return ApiError.BadRequest("HOME_SETTINGS", error);
-                }
+    )
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        await store.LoadAsync(cancellationToken);
+        if (Validate(settings) is { } error)
+        {
+            return ApiError.BadRequest("HOME_SETTINGS", error);
+        }
 
-                if (
-                    store.Address is null
-                    && (
-                        settings.Entities.Count > 0
-                        || settings.Presence.People.Any(p =>
-                            p.Entity is not null
-                            && store.Settings.Presence.People.All(existing => existing.Entity != p.Entity)
-                        )
-                    )
+        if (
+            store.Address is null
+            && (
+                settings.Entities.Count > 0
+                || settings.Presence.People.Any(p =>
+                    p.Entity is not null && store.Settings.Presence.People.All(existing => existing.Entity != p.Entity)
                 )
-                {
-                    return ApiError.Conflict(
-                        "HOME_NONE",
-                        "Connect Home Assistant first. Without it, presence can be detected only by a phone's IP address."
-                    );
-                }
+            )
+        )
+        {
+            return ApiError.Conflict(
+                "HOME_NONE",
+                "Connect Home Assistant first. Without it, presence can be detected only by a phone's IP address."
+            );
+        }
 
-                await store.UpdateAsync(settings);
-                PostEvent("home.settings", actor, "Updated the smart home settings.");
-                return CreateView();
-            },
-            cancellationToken
-        );
+        await store.UpdateAsync(settings);
+        events.PostUserEvent("home.settings", Severity.Info, actor, "Updated the smart home settings.");
+        return CreateView();
+    }
 
     /// <summary>Finds the entities whose ID or name contains the text.</summary>
     public EntityPage Search(string? text)
@@ -163,8 +159,6 @@ internal sealed partial class HomeSettingsService(
             matches.Count
         );
     }
-
-    public void Dispose() => _gate.Dispose();
 
     private HomeSetupView CreateView() =>
         new(stateWorker.Current.Link, store.Address, stateWorker.Current.Unit, store.Settings);
@@ -292,53 +286,4 @@ internal sealed partial class HomeSettingsService(
     private static bool IsValidEntityId(string id) =>
         id.Split('.') is [{ Length: > 0 } domain, { Length: > 0 } name]
         && (domain + name).All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c is '_');
-
-    private async Task<ApiResult<HomeSetupView>> RunExclusiveAsync(
-        Func<Task<ApiResult<HomeSetupView>>> action,
-        CancellationToken cancellationToken
-    )
-    {
-        await _gate.WaitAsync(cancellationToken);
-        try
-        {
-            await store.LoadAsync(cancellationToken);
-            return await action();
-        }
-        catch (DbException e)
-        {
-            return new ApiError(
-                StatusCodes.Status503ServiceUnavailable,
-                "DATABASE_UNAVAILABLE",
-                $"Cannot access the smart home settings because the database is unavailable: {e.Message}"
-            );
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            LogWriteFailed(e.Message);
-            return new ApiError(
-                StatusCodes.Status503ServiceUnavailable,
-                "DATA_FOLDER_UNAVAILABLE",
-                StorageFailure.Describe(e) ?? "Cannot write to the data folder. See the server log for details."
-            );
-        }
-        finally
-        {
-            _gate.Release();
-        }
-    }
-
-    private void PostEvent(string type, string actor, string summary) =>
-        events.TryPost(
-            new()
-            {
-                Type = type,
-                Severity = Severity.Info,
-                Source = Source.User,
-                Actor = actor,
-                Summary = summary,
-            }
-        );
-
-    [LoggerMessage(Level = LogLevel.Error, Message = "Cannot write to the data folder: {Reason}")]
-    private partial void LogWriteFailed(string reason);
 }

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Text.Json;
 using Jarvis.Server.Demo;
+using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
@@ -17,7 +18,7 @@ internal sealed class HomeSecrets(SecretProtector protector) : SecretFiles(prote
 /// Stores the smart home settings. If no Home Assistant is connected and the demo is running, the demo's settings
 /// apply.
 /// </summary>
-internal sealed class HomeSettingsStore(AppDb db, DataFolder folder, HomeSecrets secrets, DemoSimulator demo)
+internal sealed class HomeSettingsStore(AppDb db, HomeSecrets secrets, DemoSimulator demo)
 {
     public const string TokenKey = "home-assistant";
     private volatile StoredSettings? _stored;
@@ -81,10 +82,10 @@ internal sealed class HomeSettingsStore(AppDb db, DataFolder folder, HomeSecrets
     /// <summary>Saves a new Home Assistant connection.</summary>
     public async Task ConnectAsync(Uri address, string token, HomeSettings settings)
     {
-        using var change = await folder.LockForChangeAsync(CancellationToken.None);
-        using var swap = secrets.Replace(TokenKey, token);
+        using var change = await SecretChange.BeginAsync(secrets);
+        change.Set(TokenKey, token);
         await SaveAsync(new(address, settings));
-        swap.Commit();
+        change.Commit();
     }
 
     public Task UpdateAsync(HomeSettings settings) =>
@@ -98,9 +99,10 @@ internal sealed class HomeSettingsStore(AppDb db, DataFolder folder, HomeSecrets
             return;
         }
 
-        using var change = await folder.LockForChangeAsync(CancellationToken.None);
+        using var change = await SecretChange.BeginAsync(secrets);
+        change.Delete(TokenKey);
         await SaveAsync(new(null, null, saved.Settings?.Presence));
-        secrets.Remove(TokenKey);
+        change.Commit();
     }
 
     /// <summary>

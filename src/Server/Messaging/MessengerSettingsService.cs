@@ -1,6 +1,6 @@
-using Jarvis.Server.Auth;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Messaging;
@@ -14,6 +14,8 @@ internal sealed class MessengerSettingsService(
     EventLog events
 )
 {
+    private readonly EditLock _lock = new();
+
     public async Task<MessengerSettingsView> GetAsync(CancellationToken cancellationToken)
     {
         var settings = await store.GetSettingsAsync(cancellationToken);
@@ -52,6 +54,7 @@ internal sealed class MessengerSettingsService(
         CancellationToken cancellationToken
     )
     {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
         var settings = await store.GetSettingsAsync(cancellationToken);
         if (request.Enabled && await SelectBotAsync(settings, request.ChannelId, cancellationToken) is { } error)
         {

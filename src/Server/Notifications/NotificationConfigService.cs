@@ -1,9 +1,9 @@
-using System.Data.Common;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;
@@ -13,205 +13,216 @@ namespace Jarvis.Server.Notifications;
 /// <summary>
 /// Adds, updates, tests and removes channels, and saves routes and settings. Changes are serialized by a lock.
 /// </summary>
-internal sealed partial class NotificationConfigService(
+internal sealed class NotificationConfigService(
     ChannelStore store,
     NotificationOutbox outbox,
     ChannelSender sender,
     ChannelSecrets secrets,
     PushKeys pushKeys,
     Heartbeat heartbeat,
-    DataFolder folder,
     EventLog events,
-    TimeProvider time,
-    ILogger<NotificationConfigService> log
-) : IDisposable
+    TimeProvider time
+)
 {
     private const int MaxChannels = 32;
     private const int MaxValueLength = 1_000;
-    private readonly SemaphoreSlim _lock = new(1, 1);
+    private readonly EditLock _lock = new();
 
-    public Task<ApiResult<NotificationsView>> ReadAsync(CancellationToken cancellationToken) =>
-        HandleStorageErrorsAsync<NotificationsView>(async () => await GetViewAsync(cancellationToken));
+    public async Task<NotificationsView> GetViewAsync(CancellationToken cancellationToken) =>
+        new(
+            [
+                .. (await store.ReadAsync(cancellationToken)).Select(c => new ChannelView(
+                    c.Id,
+                    c.Kind,
+                    c.Name,
+                    c.Values,
+                    c.Secrets,
+                    c.LastAttempt
+                )),
+            ],
+            [.. sender.Kinds.Select(k => new ChannelKindView(k.Kind, k.Title, k.Fields))],
+            await store.ReadSettingsAsync(cancellationToken),
+            new(heartbeat.IsSet, heartbeat.LastAttempt),
+            pushKeys.Read().PublicKey
+        );
 
-    public Task<ApiResult<NotificationsView>> AddAsync(
+    public async Task<ApiResult<NotificationsView>> AddAsync(
         ChannelRequest request,
         string actor,
         Uri serverAddress,
         CancellationToken cancellationToken
-    ) =>
-        RunLockedAsync(
-            async channels =>
-            {
-                if (sender.Kinds.FirstOrDefault(k => k.Kind == request.Kind) is not { } kind)
-                {
-                    return ApiError.BadRequest(
-                        "CHANNEL_KIND",
-                        $"The channel kind must be one of: {string.Join(", ", sender.Kinds.Select(k => k.Kind))}."
-                    );
-                }
+    )
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        var channels = await store.ReadAsync(cancellationToken);
+        if (sender.Kinds.FirstOrDefault(k => k.Kind == request.Kind) is not { } kind)
+        {
+            return ApiError.BadRequest(
+                "CHANNEL_KIND",
+                $"The channel kind must be one of: {string.Join(", ", sender.Kinds.Select(k => k.Kind))}."
+            );
+        }
 
-                if (channels.Count >= MaxChannels)
-                {
-                    return ApiError.Conflict(
-                        "TOO_MANY_CHANNELS",
-                        $"The limit of {MaxChannels} channels has been reached. Remove one first."
-                    );
-                }
+        if (channels.Count >= MaxChannels)
+        {
+            return ApiError.Conflict(
+                "TOO_MANY_CHANNELS",
+                $"The limit of {MaxChannels} channels has been reached. Remove one first."
+            );
+        }
 
-                var settings = await store.ReadSettingsAsync(cancellationToken);
-                // Links in messages default to the address at which the first channel was set up.
-                if (settings.Address is null && channels.Count == 0)
-                {
-                    await store.SaveAsync(settings with { Address = serverAddress }, CancellationToken.None);
-                }
+        var settings = await store.ReadSettingsAsync(cancellationToken);
+        // Links in messages default to the address at which the first channel was set up.
+        if (settings.Address is null && channels.Count == 0)
+        {
+            await store.SaveAsync(settings with { Address = serverAddress }, CancellationToken.None);
+        }
 
-                return await SaveChannelAsync(kind, null, request, channels, actor);
-            },
-            cancellationToken
-        );
+        return await SaveChannelAsync(kind, null, request, channels, actor);
+    }
 
-    public Task<ApiResult<NotificationsView>> ChangeAsync(
+    public async Task<ApiResult<NotificationsView>> ChangeAsync(
         long id,
         ChannelRequest request,
         string actor,
         CancellationToken cancellationToken
-    ) =>
-        RunLockedAsync(
-            async channels =>
-            {
-                if (channels.FirstOrDefault(c => c.Id == id) is not { } existing)
-                {
-                    return ChannelNotFound(id);
-                }
+    )
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        var channels = await store.ReadAsync(cancellationToken);
+        if (channels.FirstOrDefault(c => c.Id == id) is not { } existing)
+        {
+            return ChannelNotFound(id);
+        }
 
-                if (existing.Kind != request.Kind)
-                {
-                    return ApiError.BadRequest(
-                        "CHANNEL_KIND",
-                        $"The kind of the channel {existing.Name} cannot be changed. Add a new channel instead."
-                    );
-                }
+        if (existing.Kind != request.Kind)
+        {
+            return ApiError.BadRequest(
+                "CHANNEL_KIND",
+                $"The kind of the channel {existing.Name} cannot be changed. Add a new channel instead."
+            );
+        }
 
-                return await SaveChannelAsync(sender.GetImplementation(existing), existing, request, channels, actor);
-            },
-            cancellationToken
+        return await SaveChannelAsync(sender.GetImplementation(existing), existing, request, channels, actor);
+    }
+
+    public async Task<ApiResult<NotificationsView>> RemoveAsync(
+        long id,
+        string actor,
+        CancellationToken cancellationToken
+    )
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        var channels = await store.ReadAsync(cancellationToken);
+        if (channels.FirstOrDefault(c => c.Id == id) is not { } channel)
+        {
+            return ChannelNotFound(id);
+        }
+
+        using (var change = await SecretChange.BeginAsync(secrets))
+        {
+            change.Delete($"{id}");
+            await store.RemoveAsync(id, CancellationToken.None);
+            change.Commit();
+        }
+
+        await outbox.RemoveChannelAsync(id, CancellationToken.None);
+        events.PostUserEvent(
+            "notification.channel-removed",
+            Severity.Info,
+            actor,
+            $"Removed the notification channel {channel.Name}."
         );
-
-    public Task<ApiResult<NotificationsView>> RemoveAsync(long id, string actor, CancellationToken cancellationToken) =>
-        RunLockedAsync(
-            async channels =>
-            {
-                if (channels.FirstOrDefault(c => c.Id == id) is not { } channel)
-                {
-                    return ChannelNotFound(id);
-                }
-
-                using (await folder.LockForChangeAsync(CancellationToken.None))
-                {
-                    await store.RemoveAsync(id, CancellationToken.None);
-                    secrets.Remove($"{id}");
-                }
-
-                await outbox.RemoveChannelAsync(id, CancellationToken.None);
-                PostEvent("notification.channel-removed", actor, $"Removed the notification channel {channel.Name}.");
-                return await GetViewAsync(CancellationToken.None);
-            },
-            cancellationToken
-        );
+        return await GetViewAsync(CancellationToken.None);
+    }
 
     /// <summary>
     /// Sends a test message immediately, bypassing the outbox and quiet hours, and returns the service's response.
     /// </summary>
-    public Task<ApiResult<ChannelTestResult>> TestAsync(long id, string actor, CancellationToken cancellationToken) =>
-        HandleStorageErrorsAsync<ChannelTestResult>(async () =>
+    public async Task<ApiResult<ChannelTestResult>> TestAsync(
+        long id,
+        string actor,
+        CancellationToken cancellationToken
+    )
+    {
+        if ((await store.ReadAsync(cancellationToken)).FirstOrDefault(c => c.Id == id) is not { } channel)
         {
-            if ((await store.ReadAsync(cancellationToken)).FirstOrDefault(c => c.Id == id) is not { } channel)
-            {
-                return ChannelNotFound(id);
-            }
+            return ChannelNotFound(id);
+        }
 
-            var startedAt = time.GetTimestamp();
-            var notification = new Notification
-            {
-                Thread = "test",
-                Kind = NotificationKind.Message,
-                Severity = Severity.Info,
-                Title = $"Test notification for {channel.Name}",
-                Text = $"{actor} sent this test. Notifications from Jarvis will arrive here.",
-                Path = DashboardLinks.NotificationSettings,
-                At = time.GetUtcNow(),
-            };
-            try
-            {
-                var address = (await store.ReadSettingsAsync(cancellationToken)).Address;
-                var receipt = await sender.SendAsync(
-                    channel,
-                    new(
-                        Guid.NewGuid().ToString("N"),
-                        notification,
-                        address is null ? null : new(address, notification.Path)
-                    ),
-                    cancellationToken
-                );
-                await outbox.RetryNowAsync(id, CancellationToken.None);
-                return new ChannelTestResult(receipt.Response, (long)time.GetElapsedTime(startedAt).TotalMilliseconds);
-            }
-            catch (ChannelException e)
-            {
-                return ApiError.Unprocessable("CHANNEL_REFUSED", e.Message);
-            }
-        });
+        var startedAt = time.GetTimestamp();
+        var notification = new Notification
+        {
+            Thread = "test",
+            Kind = NotificationKind.Message,
+            Severity = Severity.Info,
+            Title = $"Test notification for {channel.Name}",
+            Text = $"{actor} sent this test. Notifications from Jarvis will arrive here.",
+            Path = DashboardLinks.NotificationSettings,
+            At = time.GetUtcNow(),
+        };
+        try
+        {
+            var address = (await store.ReadSettingsAsync(cancellationToken)).Address;
+            var receipt = await sender.SendAsync(
+                channel,
+                new(
+                    Guid.NewGuid().ToString("N"),
+                    notification,
+                    address is null ? null : new(address, notification.Path)
+                ),
+                cancellationToken
+            );
+            await outbox.RetryNowAsync(id, CancellationToken.None);
+            return new ChannelTestResult(receipt.Response, (long)time.GetElapsedTime(startedAt).TotalMilliseconds);
+        }
+        catch (ChannelException e)
+        {
+            return ApiError.Unprocessable("CHANNEL_REFUSED", e.Message);
+        }
+    }
 
-    public Task<ApiResult<NotificationsView>> SaveSettingsAsync(
+    public async Task<ApiResult<NotificationsView>> SaveSettingsAsync(
         NotificationSettings settings,
         string actor,
         CancellationToken cancellationToken
-    ) =>
-        RunLockedAsync(
-            async channels =>
-            {
-                if (Validate(settings, channels) is { } error)
-                {
-                    return ApiError.BadRequest("NOTIFICATION_SETTINGS", error);
-                }
+    )
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        var channels = await store.ReadAsync(cancellationToken);
+        if (Validate(settings, channels) is { } error)
+        {
+            return ApiError.BadRequest("NOTIFICATION_SETTINGS", error);
+        }
 
-                await store.SaveAsync(settings, cancellationToken);
-                PostEvent("notification.settings", actor, "Updated the notification settings.");
-                return await GetViewAsync(CancellationToken.None);
-            },
-            cancellationToken
-        );
+        await store.SaveAsync(settings, cancellationToken);
+        events.PostUserEvent("notification.settings", Severity.Info, actor, "Updated the notification settings.");
+        return await GetViewAsync(CancellationToken.None);
+    }
 
-    public Task<ApiResult<NotificationsView>> SetHeartbeatAsync(
+    public async Task<ApiResult<NotificationsView>> SetHeartbeatAsync(
         HeartbeatRequest request,
         string actor,
         CancellationToken cancellationToken
-    ) =>
-        RunLockedAsync(
-            async _ =>
-            {
-                if (
-                    request.Address is { } address
-                    && ExternalAddress.GetError(address, sendsSecret: false) is { } error
-                )
-                {
-                    return ApiError.BadRequest("HEARTBEAT_ADDRESS", error);
-                }
+    )
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        if (request.Address is { } address && ExternalAddress.GetError(address, sendsSecret: false) is { } error)
+        {
+            return ApiError.BadRequest("HEARTBEAT_ADDRESS", error);
+        }
 
-                heartbeat.Set(request.Address);
-                PostEvent(
-                    "notification.heartbeat",
-                    actor,
-                    request.Address is null
-                        ? "Disabled the heartbeat to the external monitoring service."
-                        : "Enabled the heartbeat to an external monitoring service."
-                );
-                return await GetViewAsync(CancellationToken.None);
-            },
-            cancellationToken
+        heartbeat.Set(request.Address);
+        events.PostUserEvent(
+            "notification.heartbeat",
+            Severity.Info,
+            actor,
+            request.Address is null
+                ? "Disabled the heartbeat to the external monitoring service."
+                : "Enabled the heartbeat to an external monitoring service."
         );
-
-    public void Dispose() => _lock.Dispose();
+        return await GetViewAsync(CancellationToken.None);
+    }
 
     private async Task<ApiResult<NotificationsView>> SaveChannelAsync(
         NotificationChannel kind,
@@ -315,28 +326,19 @@ internal sealed partial class NotificationConfigService(
             [.. secretValues.Keys],
             null
         );
-        using (await folder.LockForChangeAsync(CancellationToken.None))
+        var json = JsonSerializer.Serialize(secretValues, NotificationsJson.Default.DictionaryStringString);
+        using (var change = await SecretChange.BeginAsync(secrets))
         {
             var id = existing is null ? await store.SaveAsync(channel, CancellationToken.None) : existing.Id;
             try
             {
-                using var swap =
-                    secretValues.Count > 0
-                        ? secrets.Replace(
-                            $"{id}",
-                            JsonSerializer.Serialize(secretValues, NotificationsJson.Default.DictionaryStringString)
-                        )
-                        : null;
+                change.Set($"{id}", secretValues.Count > 0 ? json : null);
                 if (existing is not null)
                 {
                     await store.SaveAsync(channel, CancellationToken.None);
                 }
 
-                swap?.Commit();
-                if (secretValues.Count == 0)
-                {
-                    secrets.Remove($"{id}");
-                }
+                change.Commit();
             }
             catch when (existing is null)
             {
@@ -350,8 +352,9 @@ internal sealed partial class NotificationConfigService(
             await outbox.RetryNowAsync(existing.Id, CancellationToken.None);
         }
 
-        PostEvent(
+        events.PostUserEvent(
             existing is null ? "notification.channel-added" : "notification.channel-changed",
+            Severity.Info,
             actor,
             existing is null ? $"Added the notification channel {name}." : $"Updated the notification channel {name}."
         );
@@ -405,82 +408,6 @@ internal sealed partial class NotificationConfigService(
         return null;
     }
 
-    private async Task<NotificationsView> GetViewAsync(CancellationToken cancellationToken) =>
-        new(
-            [
-                .. (await store.ReadAsync(cancellationToken)).Select(c => new ChannelView(
-                    c.Id,
-                    c.Kind,
-                    c.Name,
-                    c.Values,
-                    c.Secrets,
-                    c.LastAttempt
-                )),
-            ],
-            [.. sender.Kinds.Select(k => new ChannelKindView(k.Kind, k.Title, k.Fields))],
-            await store.ReadSettingsAsync(cancellationToken),
-            new(heartbeat.IsSet, heartbeat.LastAttempt),
-            pushKeys.Read().PublicKey
-        );
-
-    private Task<ApiResult<NotificationsView>> RunLockedAsync(
-        Func<IReadOnlyList<StoredChannel>, Task<ApiResult<NotificationsView>>> change,
-        CancellationToken cancellationToken
-    ) =>
-        HandleStorageErrorsAsync<NotificationsView>(async () =>
-        {
-            await _lock.WaitAsync(cancellationToken);
-            try
-            {
-                return await change(await store.ReadAsync(cancellationToken));
-            }
-            finally
-            {
-                _lock.Release();
-            }
-        });
-
-    private async Task<ApiResult<T>> HandleStorageErrorsAsync<T>(Func<Task<ApiResult<T>>> action)
-        where T : class
-    {
-        try
-        {
-            return await action();
-        }
-        catch (DbException e)
-        {
-            return new ApiError(
-                StatusCodes.Status503ServiceUnavailable,
-                "DATABASE_UNAVAILABLE",
-                $"Cannot read or change notification settings because the database is unavailable: {e.Message}"
-            );
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            LogWriteFailed(e.Message);
-            return new ApiError(
-                StatusCodes.Status503ServiceUnavailable,
-                "DATA_FOLDER_UNAVAILABLE",
-                StorageFailure.Describe(e) ?? "Cannot write to the data folder. See the server log for details."
-            );
-        }
-    }
-
-    private void PostEvent(string type, string actor, string summary) =>
-        events.TryPost(
-            new()
-            {
-                Type = type,
-                Severity = Severity.Info,
-                Source = Source.User,
-                Actor = actor,
-                Summary = summary,
-            }
-        );
-
     private static ApiError ChannelNotFound(long id) =>
         ApiError.NotFound("CHANNEL_UNKNOWN", $"No channel has the ID {id}.");
-
-    [LoggerMessage(Level = LogLevel.Error, Message = "Cannot write to the data folder: {Reason}")]
-    private partial void LogWriteFailed(string reason);
 }

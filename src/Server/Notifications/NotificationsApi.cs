@@ -1,11 +1,11 @@
 using System.ComponentModel.DataAnnotations;
-using System.Data.Common;
 using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -70,6 +70,7 @@ internal static class NotificationsApi
     {
         var api = app.MapGroup("/api/notifications")
             .WithTags("Notifications")
+            .AddEndpointFilter(new StorageErrorFilter("the notifications"))
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
         var read = api.MapGroup("").RequireAuthorization("operator").ProducesProblem(503);
         read.MapGet("/", ReadAsync)
@@ -95,28 +96,16 @@ internal static class NotificationsApi
         write.MapPut("/heartbeat", SetHeartbeatAsync).WithSummary("Sets the heartbeat URL.");
     }
 
-    private static async Task<Results<Ok<NotificationsView>, ProblemHttpResult>> ReadAsync(
+    private static async Task<Ok<NotificationsView>> ReadAsync(
         NotificationConfigService configService,
         CancellationToken cancellationToken
-    ) => ToResult(await configService.ReadAsync(cancellationToken));
+    ) => TypedResults.Ok(await configService.GetViewAsync(cancellationToken));
 
-    private static async Task<Results<Ok<IReadOnlyList<DeliveryView>>, ProblemHttpResult>> ListAsync(
+    private static async Task<Ok<IReadOnlyList<DeliveryView>>> ListAsync(
         NotificationOutbox outbox,
         long? before,
         CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            return TypedResults.Ok(await outbox.ListAsync(before, PageSize, null, cancellationToken));
-        }
-        catch (DbException e)
-        {
-            return ApiError
-                .Unavailable("DATABASE_UNAVAILABLE", $"Cannot read the delivery history: {e.Message}")
-                .ToProblem();
-        }
-    }
+    ) => TypedResults.Ok(await outbox.ListAsync(before, PageSize, null, cancellationToken));
 
     private static async Task<Results<Ok<NotificationsView>, ProblemHttpResult>> AddAsync(
         ChannelRequest request,

@@ -47,16 +47,7 @@ internal sealed class SetupWizard(
     public async Task FinishAsync(CurrentUser user, CancellationToken cancellationToken)
     {
         await store.FinishAsync(user.Name, cancellationToken);
-        events.TryPost(
-            new()
-            {
-                Type = "setup.finished",
-                Severity = Severity.Info,
-                Source = Source.User,
-                Actor = user.Name,
-                Summary = $"{user.Name} finished setup",
-            }
-        );
+        events.PostUserEvent("setup.finished", Severity.Info, user.Name, $"{user.Name} finished setup");
     }
 
     // An administrator who configured both the account and a cluster in files does not need the wizard.

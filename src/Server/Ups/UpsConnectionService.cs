@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Ups.Nut;
 
@@ -13,11 +14,11 @@ internal sealed class UpsConnectionService(
     UpsMonitor monitor,
     LiveClusters clusters,
     EventLog events
-) : IDisposable
+)
 {
     private const int MaxConnections = 8;
     private const int KeyLength = 10;
-    private readonly SemaphoreSlim _lock = new(1, 1);
+    private readonly EditLock _lock = new();
 
     public static ApiError Unknown(string key) => ApiError.NotFound("UPS_UNKNOWN", $"No UPS has the key '{key}'.");
 
@@ -36,69 +37,58 @@ internal sealed class UpsConnectionService(
         CancellationToken cancellationToken
     )
     {
-        await _lock.WaitAsync(cancellationToken);
-        try
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        var all = await ListAsync(cancellationToken);
+        var current = all.Find(connection => connection.Key == key);
+        if (key is not null && current is null)
         {
-            var all = await ListAsync(cancellationToken);
-            var current = all.Find(connection => connection.Key == key);
-            if (key is not null && current is null)
-            {
-                return DescribeMissing(key);
-            }
-
-            all.RemoveAll(other => other.Key == key);
-            if (all.Count >= MaxConnections)
-            {
-                return ApiError.Conflict("UPS_LIMIT", $"Jarvis monitors at most {MaxConnections} UPSes.");
-            }
-
-            var created = await CreateConnectionAsync(request, current, cancellationToken);
-            if (created.Value is not { } saved)
-            {
-                return created.Error!;
-            }
-
-            if (all.Find(other => IsDuplicate(other, saved)) is { } duplicate)
-            {
-                return ApiError.Conflict("UPS_EXISTS", $"The UPS {duplicate.Name} already has this name or address.");
-            }
-
-            await registry.SaveAsync(saved, cancellationToken);
-            var (type, verb) = current is null ? ("ups.added", "added") : ("ups.changed", "changed");
-            var address = new NutAddress(saved.Host, saved.Port);
-            Record(type, $"{actor} {verb} the UPS {saved.Name} ({saved.UpsName}@{address}).", actor);
-            await monitor.PollAsync(cancellationToken);
-            return registry.Find(saved.Key)!;
+            return DescribeMissing(key);
         }
-        finally
+
+        all.RemoveAll(other => other.Key == key);
+        if (all.Count >= MaxConnections)
         {
-            _lock.Release();
+            return ApiError.Conflict("UPS_LIMIT", $"Jarvis monitors at most {MaxConnections} UPSes.");
         }
+
+        var created = await CreateConnectionAsync(request, current, cancellationToken);
+        if (created.Value is not { } saved)
+        {
+            return created.Error!;
+        }
+
+        if (all.Find(other => IsDuplicate(other, saved)) is { } duplicate)
+        {
+            return ApiError.Conflict("UPS_EXISTS", $"The UPS {duplicate.Name} already has this name or address.");
+        }
+
+        await registry.SaveAsync(saved, cancellationToken);
+        var (type, verb) = current is null ? ("ups.added", "added") : ("ups.changed", "changed");
+        var address = new NutAddress(saved.Host, saved.Port);
+        events.PostUserEvent(
+            type,
+            Severity.Info,
+            actor,
+            $"{actor} {verb} the UPS {saved.Name} ({saved.UpsName}@{address})."
+        );
+        await monitor.PollAsync(cancellationToken);
+        return registry.Find(saved.Key)!;
     }
 
     public async Task<ApiError?> RemoveAsync(string key, string actor, CancellationToken cancellationToken)
     {
-        await _lock.WaitAsync(cancellationToken);
-        try
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        var removed = (await ListAsync(cancellationToken)).Find(connection => connection.Key == key);
+        if (removed is null)
         {
-            var removed = (await ListAsync(cancellationToken)).Find(connection => connection.Key == key);
-            if (removed is null)
-            {
-                return DescribeMissing(key);
-            }
+            return DescribeMissing(key);
+        }
 
-            await registry.RemoveAsync(key, cancellationToken);
-            Record("ups.removed", $"{actor} removed the UPS {removed.Name}.", actor);
-            await monitor.PollAsync(cancellationToken);
-            return null;
-        }
-        finally
-        {
-            _lock.Release();
-        }
+        await registry.RemoveAsync(key, cancellationToken);
+        events.PostUserEvent("ups.removed", Severity.Info, actor, $"{actor} removed the UPS {removed.Name}.");
+        await monitor.PollAsync(cancellationToken);
+        return null;
     }
-
-    public void Dispose() => _lock.Dispose();
 
     private static bool IsDuplicate(UpsConnection first, UpsConnection second) =>
         first.IsSameDevice(second) || first.Name.Equals(second.Name, StringComparison.OrdinalIgnoreCase);
@@ -172,16 +162,4 @@ internal sealed class UpsConnectionService(
             ? null
             : $"{cluster.Entry.Name} has no node {UpsConnectionTester.FormatNames(unknown)}.";
     }
-
-    private void Record(string type, string summary, string actor) =>
-        events.TryPost(
-            new()
-            {
-                Type = type,
-                Severity = Severity.Info,
-                Source = Source.User,
-                Actor = actor,
-                Summary = summary,
-            }
-        );
 }

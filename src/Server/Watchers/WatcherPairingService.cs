@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Safety;
-using Jarvis.Server.Auth;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;

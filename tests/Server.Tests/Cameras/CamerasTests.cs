@@ -203,6 +203,52 @@ public sealed class CamerasTests
     }
 
     [Fact]
+    public async Task A_stored_password_is_kept_only_for_its_address_and_a_damaged_one_can_be_replaced()
+    {
+        await using var rig = await CameraRig.StartAsync(
+            new()
+            {
+                DisableGeneratedVisitors = true,
+                User = "admin",
+                Password = "right",
+            },
+            connection: new { user = "admin", password = "right" }
+        );
+        await using var other = await FrigateHost.StartAsync(
+            new() { DisableGeneratedVisitors = true },
+            rig.Server.Time,
+            TestContext.Current.CancellationToken
+        );
+        var secrets = rig.Server.Services.GetRequiredService<CameraSecrets>();
+
+        await ConnectAsync(rig.Nvr.Address, null, HttpStatusCode.NoContent);
+        var refusal = await ConnectAsync(other.Address, null, HttpStatusCode.BadRequest);
+        Assert.Equal("CAMERA_SECRET", refusal.GetProperty("code").GetString());
+
+        // A secret cannot be decrypted under another name.
+        secrets.Write(CameraSecrets.Broker, "right");
+        File.Move(secrets.GetPath(CameraSecrets.Broker), secrets.GetPath(CameraSecrets.Nvr), overwrite: true);
+        refusal = await ConnectAsync(rig.Nvr.Address, null, HttpStatusCode.ServiceUnavailable);
+        Assert.Equal("DATA_FOLDER_UNAVAILABLE", refusal.GetProperty("code").GetString());
+
+        await ConnectAsync(rig.Nvr.Address, "right", HttpStatusCode.NoContent);
+        Assert.Equal("right", secrets.ReadPassword(CameraSecrets.Nvr));
+
+        Task<JsonElement> ConnectAsync(Uri address, string? password, HttpStatusCode expected) =>
+            rig.RequestAsync(
+                HttpMethod.Put,
+                $"{CameraRig.SettingsPath}/nvr",
+                new
+                {
+                    address,
+                    user = "admin",
+                    password,
+                },
+                expected
+            );
+    }
+
+    [Fact]
     public async Task An_unreadable_password_is_reported_as_an_error_and_not_as_no_cameras()
     {
         await using var rig = await CameraRig.StartAsync(

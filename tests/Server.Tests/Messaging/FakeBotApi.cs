@@ -71,6 +71,9 @@ internal sealed class FakeBotApi : IAsyncDisposable
     /// <summary>Makes a faulty proxy answer every request with an error that quotes its path.</summary>
     public bool EchoesPath { get; set; }
 
+    /// <summary>Delays the response to <c>getMe</c> until it completes.</summary>
+    public Task GetMeDelay { get; set; } = Task.CompletedTask;
+
     public IReadOnlyList<BotMessage> Messages => Locked(() => _messages.ToList());
 
     /// <summary>Whether the bot has confirmed every update and waits for more.</summary>
@@ -198,6 +201,11 @@ internal sealed class FakeBotApi : IAsyncDisposable
                 var seconds = (int)Math.Ceiling((until - now).TotalSeconds);
                 throw new BotApiException(429, $"Too Many Requests: retry after {seconds}") { RetryAfter = seconds };
             }
+        }
+
+        if (method is "getMe")
+        {
+            await GetMeDelay.WaitAsync(http.RequestAborted);
         }
 
         return method is "getUpdates"

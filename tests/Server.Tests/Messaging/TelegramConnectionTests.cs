@@ -41,6 +41,23 @@ public sealed class TelegramConnectionTests
     }
 
     [Fact]
+    public async Task A_slow_request_to_turn_the_chat_on_does_not_undo_a_later_one_to_turn_it_off()
+    {
+        await using var rig = await StartAsync();
+        await rig.SaveSettingsAsync(enabled: false, allowRedApprovals: false);
+        var settings = rig.Server.Services.GetRequiredService<MessengerSettingsService>();
+        var response = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        rig.Api.GetMeDelay = response.Task;
+
+        var turningOn = settings.SaveAsync(new() { Enabled = true, ChannelId = rig.ChannelId }, "admin", Cancellation);
+        var turningOff = settings.SaveAsync(new() { Enabled = false }, "admin", Cancellation);
+        response.SetResult();
+
+        Assert.All(await Task.WhenAll(turningOn, turningOff), Assert.Null);
+        Assert.False((await settings.GetAsync(Cancellation)).Enabled);
+    }
+
+    [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task After_429_Jarvis_waits_as_long_as_Telegram_says_and_loses_no_answer()
     {

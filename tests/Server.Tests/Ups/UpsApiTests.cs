@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Ups;
 using Microsoft.Extensions.DependencyInjection;
@@ -55,6 +57,33 @@ public sealed class UpsApiTests
         Assert.Contains(history.GetProperty("chargePercent").EnumerateArray(), charge =>
             charge.ValueKind is JsonValueKind.Number && charge.GetDouble() is > 55 and < 61
         );
+    }
+
+    [Fact]
+    public async Task Alerts_follow_the_UPS_while_the_database_is_full()
+    {
+        await using var rig = await UpsRig.StartAsync();
+        await rig.AddAsync();
+        var services = rig.Cluster.Server.Services;
+        await services
+            .GetRequiredService<AppDb>()
+            .WriteSqlAsync(
+                connection =>
+                {
+                    using var command = connection.CreateCommand();
+                    command.CommandText =
+                        "CREATE TRIGGER full BEFORE INSERT ON monitor_entries BEGIN SELECT RAISE(ABORT, 'disk full'); END";
+                    command.ExecuteNonQuery();
+                },
+                ToolRig.Cancellation
+            );
+
+        var powerCut = await rig.FaultAsync("power-cut", ("charge", "60"), ("runtime", "6000"));
+        Assert.Equal("ups-on-battery", await rig.PollAsync(3));
+        Assert.False(await services.GetRequiredService<AlertStore>().Entries.TryCatchUpAsync(ToolRig.Cancellation));
+
+        await rig.Simulator.RemoveFaultAsync(powerCut, ToolRig.Cancellation);
+        Assert.Equal("", await rig.PollAsync());
     }
 
     [Fact]

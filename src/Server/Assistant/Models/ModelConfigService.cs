@@ -1,4 +1,3 @@
-using System.Data.Common;
 using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
@@ -7,9 +6,9 @@ using Jarvis.Server.LanguageModels.Configuration;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Jarvis.Server.LanguageModels.Spending;
+using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Assistant.Models;
@@ -18,7 +17,7 @@ namespace Jarvis.Server.Assistant.Models;
 /// Adds, updates, tests and removes models, and sets the spending caps. Changes run one at a time: a model is tested,
 /// then saved atomically with its key.
 /// </summary>
-internal sealed partial class ModelConfigService(
+internal sealed class ModelConfigService(
     ProviderList providerList,
     ProviderChain chain,
     ModelTester tester,
@@ -26,10 +25,8 @@ internal sealed partial class ModelConfigService(
     ModelKeyFiles keys,
     ProviderHealth health,
     SpendLedger spendLedger,
-    DataFolder folder,
-    EventLog events,
-    ILogger<ModelConfigService> log
-) : IDisposable
+    EventLog events
+)
 {
     private const int MaxModels = 16;
     private const int ClaudeContextTokens = 200_000;
@@ -37,113 +34,127 @@ internal sealed partial class ModelConfigService(
     private const int DefaultContextTokens = 8_192;
     private const string ClaudeName = "Claude";
     private const decimal MicrosPerDollar = 1_000_000;
-    private readonly SemaphoreSlim _changeLock = new(1, 1);
-    private bool _keyFilesCleaned;
+    private readonly EditLock _lock = new();
 
-    public Task<ApiResult<ModelsView>> ReadAsync(CancellationToken cancellationToken) =>
-        HandleStorageErrorsAsync<ModelsView>(async () => await BuildViewAsync(cancellationToken));
+    public async Task<ModelsView> GetViewAsync(CancellationToken cancellationToken)
+    {
+        var stored = await store.ReadAsync(cancellationToken);
+        var state = await spendLedger.GetStateAsync(cancellationToken);
+        var providers = (await providerList.GetAllAsync(cancellationToken)).ToDictionary(
+            p => p.Name,
+            StringComparer.OrdinalIgnoreCase
+        );
+        return new(
+            [
+                .. (await chain.GetOrderedAsync([], "", cancellationToken))
+                    .Where(c => providers.ContainsKey(c.Name))
+                    .Select(c =>
+                        ToView(
+                            c,
+                            providers[c.Name],
+                            providerList.IsConfigured(c.Name) ? null : stored.FirstOrDefault(s => s.Name == c.Name)
+                        )
+                    ),
+            ],
+            new(
+                state.DailyCap / MicrosPerDollar,
+                state.MonthlyCap / MicrosPerDollar,
+                state.Fixed.Daily,
+                state.Fixed.Monthly
+            ),
+            [.. ClaudeModels.Current.Select(model => new KnownModel(model.Id, model.Price.Input, model.Price.Output))]
+        );
+    }
 
-    public Task<ApiResult<ModelsView>> AddAsync(
+    public async Task<ApiResult<ModelsView>> AddAsync(
         ModelRequest request,
         string actor,
         CancellationToken cancellationToken
-    ) =>
-        RunExclusiveAsync(
-            async stored =>
-            {
-                var name = request.Kind is ModelKind.Claude ? ClaudeName : request.Name;
-                if (name is null)
-                {
-                    return ApiError.BadRequest("MODEL_NAME", "Enter a name for the model.");
-                }
+    )
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        var stored = await store.ReadAsync(cancellationToken);
+        var name = request.Kind is ModelKind.Claude ? ClaudeName : request.Name;
+        if (name is null)
+        {
+            return ApiError.BadRequest("MODEL_NAME", "Enter a name for the model.");
+        }
 
-                if (providerList.IsConfigured(name))
-                {
-                    return DefinedInConfiguration(name);
-                }
+        if (providerList.IsConfigured(name))
+        {
+            return DefinedInConfiguration(name);
+        }
 
-                if (
-                    name.Equals(RuleBasedChatClient.Name, StringComparison.OrdinalIgnoreCase)
-                    || request.Kind is not ModelKind.Claude
-                        && name.Equals(ClaudeName, StringComparison.OrdinalIgnoreCase)
-                )
-                {
-                    return ApiError.Conflict("MODEL_EXISTS", $"The name {name} is reserved. Choose another name.");
-                }
+        if (
+            name.Equals(RuleBasedChatClient.Name, StringComparison.OrdinalIgnoreCase)
+            || request.Kind is not ModelKind.Claude && name.Equals(ClaudeName, StringComparison.OrdinalIgnoreCase)
+        )
+        {
+            return ApiError.Conflict("MODEL_EXISTS", $"The name {name} is reserved. Choose another name.");
+        }
 
-                if (stored.Any(s => s.Name.Equals(name, StringComparison.OrdinalIgnoreCase)))
-                {
-                    return ApiError.Conflict(
-                        "MODEL_EXISTS",
-                        $"A model named {name} already exists. Edit it, or choose another name."
-                    );
-                }
+        if (stored.Any(s => s.Name.Equals(name, StringComparison.OrdinalIgnoreCase)))
+        {
+            return ApiError.Conflict(
+                "MODEL_EXISTS",
+                $"A model named {name} already exists. Edit it, or choose another name."
+            );
+        }
 
-                if (stored.Count >= MaxModels)
-                {
-                    return ApiError.Conflict(
-                        "TOO_MANY_MODELS",
-                        $"At most {MaxModels} models can be added. Remove one first."
-                    );
-                }
+        if (stored.Count >= MaxModels)
+        {
+            return ApiError.Conflict("TOO_MANY_MODELS", $"At most {MaxModels} models can be added. Remove one first.");
+        }
 
-                return await SaveAsync(name, request, null, actor, cancellationToken);
-            },
-            cancellationToken
-        );
+        return await SaveAsync(name, request, null, actor, cancellationToken);
+    }
 
-    public Task<ApiResult<ModelsView>> UpdateAsync(
+    public async Task<ApiResult<ModelsView>> UpdateAsync(
         string name,
         ModelRequest request,
         string actor,
         CancellationToken cancellationToken
-    ) =>
-        RunExclusiveAsync(
-            async stored =>
-            {
-                var found = Find(stored, name);
-                if (found.Value is not { } before)
-                {
-                    return found.Error!;
-                }
+    )
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        var stored = await store.ReadAsync(cancellationToken);
+        var found = Find(stored, name);
+        if (found.Value is not { } before)
+        {
+            return found.Error!;
+        }
 
-                if (request.Kind != before.Kind)
-                {
-                    return ApiError.BadRequest(
-                        "MODEL_KIND",
-                        $"The provider type of {before.Name} cannot be changed. Add a new model instead."
-                    );
-                }
+        if (request.Kind != before.Kind)
+        {
+            return ApiError.BadRequest(
+                "MODEL_KIND",
+                $"The provider type of {before.Name} cannot be changed. Add a new model instead."
+            );
+        }
 
-                return await SaveAsync(before.Name, request, before, actor, cancellationToken);
-            },
-            cancellationToken
-        );
+        return await SaveAsync(before.Name, request, before, actor, cancellationToken);
+    }
 
-    public Task<ApiResult<ModelsView>> RemoveAsync(string name, string actor, CancellationToken cancellationToken) =>
-        RunExclusiveAsync(
-            async stored =>
-            {
-                var found = Find(stored, name);
-                if (found.Value is not { } model)
-                {
-                    return found.Error!;
-                }
+    public async Task<ApiResult<ModelsView>> RemoveAsync(string name, string actor, CancellationToken cancellationToken)
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        var stored = await store.ReadAsync(cancellationToken);
+        var found = Find(stored, name);
+        if (found.Value is not { } model)
+        {
+            return found.Error!;
+        }
 
-                using (await folder.LockForChangeAsync(CancellationToken.None))
-                {
-                    await store.RemoveAsync(model.Name, CancellationToken.None);
-                    if (model.HasKey)
-                    {
-                        keys.Remove(model.Name);
-                    }
-                }
+        using (var change = await SecretChange.BeginAsync(keys))
+        {
+            change.Delete(model.Name);
+            await store.RemoveAsync(model.Name, CancellationToken.None);
+            change.Commit();
+        }
 
-                PostEvent("model.removed", actor, $"Removed model {model.Name}.");
-                return await BuildViewAsync(CancellationToken.None);
-            },
-            cancellationToken
-        );
+        events.PostUserEvent("model.removed", Severity.Info, actor, $"Removed model {model.Name}.");
+        return await GetViewAsync(CancellationToken.None);
+    }
 
     public async Task<ApiResult<ModelTestResult>> TestAsync(string name, CancellationToken cancellationToken)
     {
@@ -170,84 +181,79 @@ internal sealed partial class ModelConfigService(
         }
     }
 
-    public Task<ApiResult<AvailableModels>> ListAvailableAsync(
+    public async Task<ApiResult<AvailableModels>> ListAvailableAsync(
         AvailableModelsRequest request,
         CancellationToken cancellationToken
-    ) =>
-        HandleStorageErrorsAsync<AvailableModels>(async () =>
+    )
+    {
+        var isClaude = request.Kind is ModelKind.Claude;
+        var name = isClaude ? ClaudeName : request.Name;
+        var before = (await store.ReadAsync(cancellationToken)).FirstOrDefault(saved =>
+            saved.Kind == request.Kind && saved.Name.Equals(name, StringComparison.OrdinalIgnoreCase)
+        );
+        var key = request.Key?.Trim();
+        var model = new StoredModel
         {
-            var isClaude = request.Kind is ModelKind.Claude;
-            var name = isClaude ? ClaudeName : request.Name;
-            var before = (await store.ReadAsync(cancellationToken)).FirstOrDefault(saved =>
-                saved.Kind == request.Kind && saved.Name.Equals(name, StringComparison.OrdinalIgnoreCase)
-            );
-            var key = request.Key?.Trim();
-            var model = new StoredModel
-            {
-                Name = before?.Name ?? "The server",
-                Kind = request.Kind!.Value,
-                Address = isClaude ? null : ParseAddress(request.Address),
-                Model = isClaude ? ClaudeModels.Default : "",
-                ContextTokens = DefaultContextTokens,
-                MaxOutputTokens = OpenAiCompatibleOptions.DefaultOutputTokens(DefaultContextTokens),
-                HasKey = key is null ? before?.HasKey is true : key.Length > 0,
-            };
-            if (Validate(model, before, key) is { } error)
-            {
-                return error;
-            }
+            Name = before?.Name ?? "The server",
+            Kind = request.Kind!.Value,
+            Address = isClaude ? null : ParseAddress(request.Address),
+            Model = isClaude ? ClaudeModels.Default : "",
+            ContextTokens = DefaultContextTokens,
+            MaxOutputTokens = OpenAiCompatibleOptions.DefaultOutputTokens(DefaultContextTokens),
+            HasKey = key is null ? before?.HasKey is true : key.Length > 0,
+        };
+        if (Validate(model, before, key) is { } error)
+        {
+            return error;
+        }
 
-            var provider = providerList.Create(model, key is { Length: > 0 } ? key : null);
-            try
-            {
-                return new AvailableModels(await provider.ListModelsAsync(cancellationToken));
-            }
-            catch (ProviderException e)
-            {
-                return ApiError.Unprocessable("MODEL_LIST", e.Message);
-            }
-            finally
-            {
-                (provider as IDisposable)?.Dispose();
-            }
-        });
+        var provider = providerList.Create(model, key is { Length: > 0 } ? key : null);
+        try
+        {
+            return new AvailableModels(await provider.ListModelsAsync(cancellationToken));
+        }
+        catch (ProviderException e)
+        {
+            return ApiError.Unprocessable("MODEL_LIST", e.Message);
+        }
+        finally
+        {
+            (provider as IDisposable)?.Dispose();
+        }
+    }
 
-    public Task<ApiResult<ModelsView>> SetCapsAsync(
+    public async Task<ApiResult<ModelsView>> SetCapsAsync(
         CapsRequest request,
         string actor,
         CancellationToken cancellationToken
-    ) =>
-        RunExclusiveAsync(
-            async _ =>
-            {
-                var before = await spendLedger.GetStateAsync(cancellationToken);
-                if (request.DailyUsd is not null && before.Fixed.Daily)
-                {
-                    return CapDefinedInConfiguration("Agent:DailyUsd");
-                }
+    )
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        var before = await spendLedger.GetStateAsync(cancellationToken);
+        if (request.DailyUsd is not null && before.Fixed.Daily)
+        {
+            return CapDefinedInConfiguration("Agent:DailyUsd");
+        }
 
-                if (request.MonthlyUsd is not null && before.Fixed.Monthly)
-                {
-                    return CapDefinedInConfiguration("Agent:MonthlyUsd");
-                }
+        if (request.MonthlyUsd is not null && before.Fixed.Monthly)
+        {
+            return CapDefinedInConfiguration("Agent:MonthlyUsd");
+        }
 
-                await spendLedger.SetCapsAsync(request.DailyUsd, request.MonthlyUsd, cancellationToken);
-                var now = await spendLedger.GetStateAsync(CancellationToken.None);
-                PostEvent(
-                    "spend.capped",
-                    actor,
-                    string.Create(
-                        CultureInfo.InvariantCulture,
-                        $"Set the model spending caps to {now.DailyCap / MicrosPerDollar:0.00} USD a day and "
-                            + $"{now.MonthlyCap / MicrosPerDollar:0.00} USD a month."
-                    )
-                );
-                return await BuildViewAsync(CancellationToken.None);
-            },
-            cancellationToken
+        await spendLedger.SetCapsAsync(request.DailyUsd, request.MonthlyUsd, cancellationToken);
+        var now = await spendLedger.GetStateAsync(CancellationToken.None);
+        events.PostUserEvent(
+            "spend.capped",
+            Severity.Info,
+            actor,
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"Set the model spending caps to {now.DailyCap / MicrosPerDollar:0.00} USD a day and "
+                    + $"{now.MonthlyCap / MicrosPerDollar:0.00} USD a month."
+            )
         );
-
-    public void Dispose() => _changeLock.Dispose();
+        return await GetViewAsync(CancellationToken.None);
+    }
 
     private async Task<ApiResult<ModelsView>> SaveAsync(
         string name,
@@ -302,16 +308,16 @@ internal sealed partial class ModelConfigService(
             model = model with { ContextTokens = context, MaxOutputTokens = Math.Min(output, context / 2) };
         }
 
-        // From here on, finish the change even if the request is cancelled.
-        using (await folder.LockForChangeAsync(CancellationToken.None))
+        using (var change = await SecretChange.BeginAsync(keys))
         {
-            using var swap = key is { Length: > 0 } ? keys.Replace(name, key) : null;
-            await store.SaveAsync(model, CancellationToken.None);
-            swap?.Commit();
-            if (before is { HasKey: true } && !model.HasKey)
+            keys.DeleteTempFiles();
+            if (key is not null)
             {
-                keys.Remove(name);
+                change.Set(name, key);
             }
+
+            await store.SaveAsync(model, CancellationToken.None);
+            change.Commit();
         }
 
         health.RecordSuccess(name);
@@ -323,12 +329,13 @@ internal sealed partial class ModelConfigService(
             saved.ReportedContextTokens = reportedContext;
         }
 
-        PostEvent(
+        events.PostUserEvent(
             before is null ? "model.added" : "model.changed",
+            Severity.Info,
             actor,
             before is null ? $"Added model {name} ({model.Model})." : $"Updated model {name} ({model.Model})."
         );
-        return await BuildViewAsync(CancellationToken.None);
+        return await GetViewAsync(CancellationToken.None);
     }
 
     private static Uri? ParseAddress(string? address) =>
@@ -422,44 +429,13 @@ internal sealed partial class ModelConfigService(
             );
         }
 
-        // Otherwise a user who can change the address could have the saved key sent to their own server.
-        return key is null && before is { HasKey: true } && before.Address?.Authority != address.Authority
+        return key is null && before is { HasKey: true } && !ExternalAddress.HasSameOrigin(before.Address, address)
             ? ApiError.BadRequest(
                 "MODEL_KEY",
-                $"The saved API key belongs to {before.Address?.Authority}. "
+                $"The saved API key belongs to {before.Address?.GetLeftPart(UriPartial.Authority)}. "
                     + $"Enter the key again for the new address, or send an empty key."
             )
             : null;
-    }
-
-    private async Task<ModelsView> BuildViewAsync(CancellationToken cancellationToken)
-    {
-        var stored = await store.ReadAsync(cancellationToken);
-        var state = await spendLedger.GetStateAsync(cancellationToken);
-        var providers = (await providerList.GetAllAsync(cancellationToken)).ToDictionary(
-            p => p.Name,
-            StringComparer.OrdinalIgnoreCase
-        );
-        return new(
-            [
-                .. (await chain.GetOrderedAsync([], "", cancellationToken))
-                    .Where(c => providers.ContainsKey(c.Name))
-                    .Select(c =>
-                        ToView(
-                            c,
-                            providers[c.Name],
-                            providerList.IsConfigured(c.Name) ? null : stored.FirstOrDefault(s => s.Name == c.Name)
-                        )
-                    ),
-            ],
-            new(
-                state.DailyCap / MicrosPerDollar,
-                state.MonthlyCap / MicrosPerDollar,
-                state.Fixed.Daily,
-                state.Fixed.Monthly
-            ),
-            [.. ClaudeModels.Current.Select(model => new KnownModel(model.Id, model.Price.Input, model.Price.Output))]
-        );
     }
 
     private static ModelView ToView(ProviderChainEntry chainEntry, ModelProvider provider, StoredModel? stored) =>
@@ -482,55 +458,6 @@ internal sealed partial class ModelConfigService(
             provider.ReportedContextTokens
         );
 
-    private Task<ApiResult<ModelsView>> RunExclusiveAsync(
-        Func<IReadOnlyList<StoredModel>, Task<ApiResult<ModelsView>>> change,
-        CancellationToken cancellationToken
-    ) =>
-        HandleStorageErrorsAsync<ModelsView>(async () =>
-        {
-            await _changeLock.WaitAsync(cancellationToken);
-            try
-            {
-                if (!_keyFilesCleaned)
-                {
-                    keys.DeleteTempFiles();
-                }
-
-                _keyFilesCleaned = true;
-                return await change(await store.ReadAsync(cancellationToken));
-            }
-            finally
-            {
-                _changeLock.Release();
-            }
-        });
-
-    private async Task<ApiResult<T>> HandleStorageErrorsAsync<T>(Func<Task<ApiResult<T>>> action)
-        where T : class
-    {
-        try
-        {
-            return await action();
-        }
-        catch (DbException e)
-        {
-            return new ApiError(
-                StatusCodes.Status503ServiceUnavailable,
-                "DATABASE_UNAVAILABLE",
-                $"Cannot read or change models because the database is unavailable: {e.Message}"
-            );
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            LogWriteFailed(e.Message);
-            return new ApiError(
-                StatusCodes.Status503ServiceUnavailable,
-                "DATA_FOLDER_UNAVAILABLE",
-                StorageFailure.Describe(e) ?? "Cannot write to the data folder. See the server log for details."
-            );
-        }
-    }
-
     private ApiResult<StoredModel> Find(IReadOnlyList<StoredModel> stored, string name)
     {
         if (providerList.IsConfigured(name))
@@ -543,18 +470,6 @@ internal sealed partial class ModelConfigService(
             : NotFound(name);
     }
 
-    private void PostEvent(string type, string actor, string summary) =>
-        events.TryPost(
-            new()
-            {
-                Type = type,
-                Severity = Severity.Info,
-                Source = Source.User,
-                Actor = actor,
-                Summary = summary,
-            }
-        );
-
     private static ApiError TestFailed(ProviderException e) => ApiError.Unprocessable("MODEL_SILENT", e.Message);
 
     private static ApiError NotFound(string name) =>
@@ -565,7 +480,4 @@ internal sealed partial class ModelConfigService(
 
     private static ApiError CapDefinedInConfiguration(string key) =>
         ApiError.Conflict("CAP_CONFIGURED", $"{key} is set in the configuration. Change it there.");
-
-    [LoggerMessage(Level = LogLevel.Error, Message = "Cannot write to the data folder: {Reason}")]
-    private partial void LogWriteFailed(string reason);
 }

@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -15,6 +16,7 @@ internal static class ModelsApi
         var api = app.MapGroup("/api")
             .WithTags("Assistant")
             .RequireAuthorization("admin")
+            .AddEndpointFilter(new StorageErrorFilter("the models"))
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
         api.MapGet("/models", ReadAsync)
             .ProducesProblem(503)
@@ -53,10 +55,10 @@ internal static class ModelsApi
             .WithSummary("Sets the daily and monthly spending caps.");
     }
 
-    private static async Task<Results<Ok<ModelsView>, ProblemHttpResult>> ReadAsync(
+    private static async Task<Ok<ModelsView>> ReadAsync(
         ModelConfigService service,
         CancellationToken cancellationToken
-    ) => ToResult(await service.ReadAsync(cancellationToken));
+    ) => TypedResults.Ok(await service.GetViewAsync(cancellationToken));
 
     private static async Task<Results<Ok<ModelsView>, ProblemHttpResult>> AddAsync(
         ModelRequest request,

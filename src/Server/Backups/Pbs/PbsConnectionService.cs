@@ -1,18 +1,19 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Backups.Pbs;
 
 /// <summary>Validates, tests and records changes to the connections, one at a time.</summary>
 internal sealed partial class PbsConnectionService(PbsRegistry registry, PbsConnectionTester tester, EventLog events)
-    : IDisposable
 {
     public const int MaxServers = 16;
     private const int MaxKeyLength = 28;
-    private readonly SemaphoreSlim _lock = new(1);
+    private readonly EditLock _lock = new();
 
     public static ApiError Unknown(string key) =>
         ApiError.NotFound("PBS_UNKNOWN", $"No backup server has the key '{key}'.");
@@ -31,84 +32,72 @@ internal sealed partial class PbsConnectionService(PbsRegistry registry, PbsConn
             return resolved.Error!;
         }
 
-        await _lock.WaitAsync(cancellationToken);
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        var all = await registry.ListAsync(cancellationToken);
+        var current = all.FirstOrDefault(c => c.Settings.Key == key);
+        var others = all.Where(c => c != current).Select(c => c.Settings).ToList();
+        var name = string.IsNullOrWhiteSpace(request.Name) ? address.Host : request.Name.Trim();
+        var settings = new PbsConnectionSettings(
+            key ?? CreateKey(name, others),
+            name,
+            address,
+            request.Fingerprint,
+            request.MayBeOffline
+        );
+        if (((key is null ? null : ValidateKey(key, all)) ?? Validate(settings, others)) is { } invalid)
+        {
+            return invalid;
+        }
+
+        var storedToken = ExternalAddress.HasSameOrigin(current?.Settings.Address, address) ? current?.Token : null;
+        var parsed =
+            string.IsNullOrWhiteSpace(request.Token) && storedToken is not null
+                ? storedToken
+                : PbsConnectionTester.ParseToken(request.Token ?? "");
+        if (parsed.Value is not { } token)
+        {
+            return parsed.Error!;
+        }
+
+        // A server that is powered off can still be renamed, or marked as one that may be offline.
+        var isSameConnection = token == storedToken && settings.Fingerprint == current?.Settings.Fingerprint;
+        if (!isSameConnection && await PbsConnectionTester.TestAsync(settings, token, cancellationToken) is { } error)
+        {
+            return error;
+        }
+
         try
         {
-            var all = await registry.ListAsync(cancellationToken);
-            var current = all.FirstOrDefault(c => c.Settings.Key == key);
-            var others = all.Where(c => c != current).Select(c => c.Settings).ToList();
-            var name = string.IsNullOrWhiteSpace(request.Name) ? address.Host : request.Name.Trim();
-            var settings = new PbsConnectionSettings(
-                key ?? CreateKey(name, others),
-                name,
-                address,
-                request.Fingerprint,
-                request.MayBeOffline
-            );
-            if (((key is null ? null : ValidateKey(key, all)) ?? Validate(settings, others)) is { } invalid)
-            {
-                return invalid;
-            }
-
-            // The stored token is never sent to another address.
-            var storedToken = current?.Settings.Address == address ? current.Token : null;
-            var parsed =
-                string.IsNullOrWhiteSpace(request.Token) && storedToken is not null
-                    ? storedToken
-                    : PbsConnectionTester.ParseToken(request.Token ?? "");
-            if (parsed.Value is not { } token)
-            {
-                return parsed.Error!;
-            }
-
-            // A server that is powered off can still be renamed, or marked as one that may be offline.
-            var isSameConnection = token == storedToken && settings.Fingerprint == current?.Settings.Fingerprint;
-            if (
-                !isSameConnection
-                && await PbsConnectionTester.TestAsync(settings, token, cancellationToken) is { } error
-            )
-            {
-                return error;
-            }
-
             var connection = await registry.SaveAsync(settings, token, cancellationToken);
             var (type, verb) = key is null ? ("pbs.added", "added") : ("pbs.changed", "changed");
-            Record(type, $"{actor} {verb} the backup server {name} ({address.Authority}).", actor);
+            events.PostUserEvent(
+                type,
+                Severity.Info,
+                actor,
+                $"{actor} {verb} the backup server {name} ({address.Authority})."
+            );
             return connection;
         }
         catch (SecretUnavailableException e)
         {
             return ApiError.Unavailable("SECRET_UNAVAILABLE", $"Cannot store the API token: {e.Message}");
         }
-        finally
-        {
-            _lock.Release();
-        }
     }
 
     public async Task<ApiError?> RemoveAsync(string key, string actor, CancellationToken cancellationToken)
     {
-        await _lock.WaitAsync(cancellationToken);
-        try
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        var all = await registry.ListAsync(cancellationToken);
+        if (ValidateKey(key, all) is { } error)
         {
-            var all = await registry.ListAsync(cancellationToken);
-            if (ValidateKey(key, all) is { } error)
-            {
-                return error;
-            }
+            return error;
+        }
 
-            await registry.RemoveAsync(key, cancellationToken);
-            var name = all.First(c => c.Settings.Key == key).Settings.Name;
-            Record("pbs.removed", $"{actor} removed the backup server {name}.", actor);
-            return null;
-        }
-        finally
-        {
-            _lock.Release();
-        }
+        await registry.RemoveAsync(key, cancellationToken);
+        var name = all.First(c => c.Settings.Key == key).Settings.Name;
+        events.PostUserEvent("pbs.removed", Severity.Info, actor, $"{actor} removed the backup server {name}.");
+        return null;
     }
-
-    public void Dispose() => _lock.Dispose();
 
     private static ApiError? ValidateKey(string key, IReadOnlyList<PbsConnection> all)
     {
@@ -157,16 +146,4 @@ internal sealed partial class PbsConnectionService(PbsRegistry registry, PbsConn
 
     [GeneratedRegex("[^a-z0-9]+")]
     private static partial Regex KeySeparators();
-
-    private void Record(string type, string summary, string actor) =>
-        events.TryPost(
-            new()
-            {
-                Type = type,
-                Severity = Severity.Info,
-                Source = Source.User,
-                Actor = actor,
-                Summary = summary,
-            }
-        );
 }

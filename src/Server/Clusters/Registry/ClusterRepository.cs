@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Persistence;
 
@@ -59,10 +60,10 @@ internal sealed partial class ClusterRepository(
     /// <summary>Stores a new cluster and its token. If the database write fails, the token is rolled back.</summary>
     public async Task AddAsync(StoredCluster cluster, string token)
     {
-        using var changeLock = await folder.LockForChangeAsync(CancellationToken.None);
-        using var swap = tokens.Replace(cluster.Key, ClusterConnectionTester.NormalizeToken(token));
+        using var change = await SecretChange.BeginAsync(tokens);
+        change.Set(cluster.Key, ClusterConnectionTester.NormalizeToken(token));
         await SaveAsync(cluster);
-        swap.Commit();
+        change.Commit();
     }
 
     /// <summary>Stores a cluster without changing its token.</summary>
@@ -75,14 +76,18 @@ internal sealed partial class ClusterRepository(
     /// <summary>Stores the values that are not null. If the database write fails, the token is rolled back.</summary>
     public async Task SaveChangeAsync(string key, StoredCluster? stored, string? token, bool? paused)
     {
-        using var changeLock = await folder.LockForChangeAsync(CancellationToken.None);
-        using var swap = token is null ? null : tokens.Replace(key, ClusterConnectionTester.NormalizeToken(token));
+        using var change = await SecretChange.BeginAsync(tokens);
+        if (token is not null)
+        {
+            change.Set(key, ClusterConnectionTester.NormalizeToken(token));
+        }
+
         if (stored is not null || paused is not null)
         {
             await store.ChangeAsync(key, stored, paused, CancellationToken.None);
         }
 
-        swap?.Commit();
+        change.Commit();
         if (stored is not null)
         {
             _stored[key] = stored;

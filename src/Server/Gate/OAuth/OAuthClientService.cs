@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Jarvis.Server.Auth;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
 

@@ -48,6 +48,13 @@ internal static class ExternalAddress
     }
 
     /// <summary>
+    /// Whether the scheme, host and port are the same. Only then may a stored secret be kept for a changed address.
+    /// Otherwise a user who can change the address could have the secret sent to their own server.
+    /// </summary>
+    public static bool HasSameOrigin(Uri? previous, Uri current) =>
+        previous?.GetLeftPart(UriPartial.Authority) == current.GetLeftPart(UriPartial.Authority);
+
+    /// <summary>
     /// Whether the host is this machine or on a private network. Only such hosts may receive a password unencrypted.
     /// </summary>
     public static bool IsPrivateHost(string host) =>

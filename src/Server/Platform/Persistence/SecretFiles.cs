@@ -5,20 +5,20 @@ namespace Jarvis.Server.Platform.Persistence;
 
 /// <summary>
 /// Stores secrets that users entered in the dashboard: one encrypted file each in a subfolder of the data folder,
-/// readable only by the owner.
+/// readable only by the owner. Use <see cref="Editing.SecretChange"/> to change one together with the database.
 /// </summary>
 internal abstract class SecretFiles(SecretProtector protector, string subfolder, string extension)
 {
-    private readonly DataFolder _folder = new(protector.Folder);
+    public DataFolder Folder { get; } = new(protector.Folder);
 
-    public string GetPath(string key) => Path.Combine(_folder.File(subfolder), $"{key}.{extension}");
+    public string GetPath(string key) => Path.Combine(Folder.File(subfolder), $"{key}.{extension}");
 
     public bool Exists(string key) => File.Exists(GetPath(key));
 
     /// <summary>Whether the file was moved to the quarantine with a lost key, and has not been written again.</summary>
     public bool IsQuarantined(string key)
     {
-        var quarantine = _folder.File(DataFiles.Quarantine);
+        var quarantine = Folder.File(DataFiles.Quarantine);
         return !Exists(key)
             && Directory.Exists(quarantine)
             && Directory
@@ -35,41 +35,18 @@ internal abstract class SecretFiles(SecretProtector protector, string subfolder,
     /// <exception cref="UnauthorizedAccessException">The file cannot be written.</exception>
     public void Write(string key, string secret)
     {
-        _folder.EnsureExists();
+        Folder.EnsureExists();
         protector.WriteFile(GetPath(key), Encoding.UTF8.GetBytes(secret));
     }
 
-    /// <summary>
-    /// Replaces the file. The previous secret is restored if the result is disposed without being committed.
-    /// </summary>
-    /// <exception cref="IOException">The file cannot be written; nothing was changed.</exception>
-    /// <exception cref="UnauthorizedAccessException">The file cannot be written; nothing was changed.</exception>
-    public SecretSwap Replace(string key, string secret)
-    {
-        var file = GetPath(key);
-        // Copy the old secret now, because the disk may be full later. Restoring it is a rename, which needs no space.
-        var swap = new SecretSwap(file, File.Exists(file) ? $"{file}.{Guid.NewGuid():N}.new" : null);
-        try
-        {
-            if (swap.PreviousFile is { } previousFile)
-            {
-                File.Copy(file, previousFile);
-            }
-
-            Write(key, secret);
-            return swap;
-        }
-        catch
-        {
-            swap.Commit();
-            throw;
-        }
-    }
-
+    /// <summary>Deletes the file if it exists.</summary>
     public void Remove(string key)
     {
-        File.Delete(GetPath(key));
-        DeleteTempFiles($"{key}.{extension}.*.new");
+        if (Directory.Exists(Folder.File(subfolder)))
+        {
+            File.Delete(GetPath(key));
+            DeleteTempFiles($"{key}.{extension}.*.new");
+        }
     }
 
     /// <summary>
@@ -82,50 +59,14 @@ internal abstract class SecretFiles(SecretProtector protector, string subfolder,
 
     private void DeleteTempFiles(string pattern)
     {
-        if (!Directory.Exists(_folder.File(subfolder)))
+        if (!Directory.Exists(Folder.File(subfolder)))
         {
             return;
         }
 
-        foreach (var file in Directory.EnumerateFiles(_folder.File(subfolder), pattern))
+        foreach (var file in Directory.EnumerateFiles(Folder.File(subfolder), pattern))
         {
             File.Delete(file);
-        }
-    }
-}
-
-/// <summary>A replaced secret that is rolled back unless it is committed after the related database change.</summary>
-internal sealed class SecretSwap(string file, string? previousFile) : IDisposable
-{
-    private bool _completed;
-
-    /// <summary>The copy of the previous secret; null if there was none.</summary>
-    public string? PreviousFile => previousFile;
-
-    public void Commit()
-    {
-        _completed = true;
-        if (previousFile is not null)
-        {
-            File.Delete(previousFile);
-        }
-    }
-
-    public void Dispose()
-    {
-        if (_completed)
-        {
-            return;
-        }
-
-        _completed = true;
-        if (previousFile is null)
-        {
-            File.Delete(file);
-        }
-        else
-        {
-            File.Move(previousFile, file, overwrite: true);
         }
     }
 }

@@ -64,6 +64,11 @@ public sealed class ModelSetupTests
             "MODEL_KEY",
             (await PostAsync(server, token, "/api/models/available", moved, 400)).GetProperty("code").GetString()
         );
+        var otherScheme = moved with { address = request.address.Replace("http:", "https:", StringComparison.Ordinal) };
+        Assert.Equal(
+            "MODEL_KEY",
+            (await PostAsync(server, token, "/api/models/available", otherScheme, 400)).GetProperty("code").GetString()
+        );
     }
 
     [Fact]

@@ -158,16 +158,7 @@ internal sealed class CustomRunbookService(
 
     private async Task PublishAsync(StoredRunbook runbook, string user, string action)
     {
-        events.TryPost(
-            new()
-            {
-                Type = "monitor.runbook",
-                Severity = Severity.Info,
-                Source = Source.User,
-                Actor = user,
-                Summary = $"{user} {action} the runbook {runbook.Name}.",
-            }
-        );
+        events.PostUserEvent("monitor.runbook", Severity.Info, user, $"{user} {action} the runbook {runbook.Name}.");
         await registry.ReloadAsync();
         remediationEngine.RecheckAll();
     }

@@ -1,10 +1,8 @@
-using Jarvis.Server.Events;
-
-namespace Jarvis.Server.Auth;
+namespace Jarvis.Server.Events;
 
 internal static class UserEventExtensions
 {
-    /// <summary>Records a user's action, such as a sign-in or the creation of an API key, in the event log.</summary>
+    /// <summary>Records a user's action, such as a sign-in or a change of settings, in the event log.</summary>
     public static void PostUserEvent(
         this EventLog events,
         string type,
