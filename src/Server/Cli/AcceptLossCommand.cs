@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 

@@ -3,6 +3,7 @@ using Jarvis.Server.Cli.Diagnostics;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Cli;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Cli;

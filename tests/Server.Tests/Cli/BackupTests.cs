@@ -7,6 +7,7 @@ using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Tests.Events;
 using Microsoft.Data.Sqlite;

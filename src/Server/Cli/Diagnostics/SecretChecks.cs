@@ -1,4 +1,5 @@
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Cli.Diagnostics;

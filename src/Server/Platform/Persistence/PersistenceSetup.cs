@@ -1,3 +1,4 @@
+using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.DependencyInjection.Extensions;

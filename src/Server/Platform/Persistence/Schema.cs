@@ -9,6 +9,9 @@ namespace Jarvis.Server.Platform.Persistence;
 /// <param name="Steps">SQL scripts. Step n migrates from version n to n + 1.</param>
 public sealed record Schema(string Owner, params IReadOnlyList<string> Steps);
 
+/// <summary>The schema version that this release writes to a database.</summary>
+public sealed record SchemaTarget(string Database, string Owner, int Version);
+
 /// <summary>The database was created by a newer release.</summary>
 public sealed class SchemaTooNewException : Exception
 {

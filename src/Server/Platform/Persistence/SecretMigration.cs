@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Jarvis.Server.Platform.Persistence.Backups;
 
 namespace Jarvis.Server.Platform.Persistence;
 

@@ -2,6 +2,7 @@ using Jarvis.Server.Auth;
 using Jarvis.Server.Cli.Diagnostics;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Workers;
 using Jarvis.Server.Tests.Cli;
 using Microsoft.Data.Sqlite;

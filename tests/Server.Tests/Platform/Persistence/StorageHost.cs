@@ -1,4 +1,5 @@
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Persistence.Backups;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;

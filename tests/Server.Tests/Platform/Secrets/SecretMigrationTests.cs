@@ -1,5 +1,6 @@
 using Jarvis.Server.Cli.Diagnostics;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Tests.Platform.Secrets;

@@ -2,10 +2,7 @@ using System.Globalization;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Platform.Persistence;
-
-/// <summary>The schema version that this release writes to a database.</summary>
-public sealed record SchemaTarget(string Database, string Owner, int Version);
+namespace Jarvis.Server.Platform.Persistence.Backups;
 
 /// <summary>Backs up the data folder before the first migration of an upgrade. Not thread-safe: <see cref="StorageGuard"/>
 /// serializes the calls.</summary>

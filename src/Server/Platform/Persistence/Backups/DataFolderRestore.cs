@@ -5,7 +5,7 @@ using System.IO.Pipelines;
 using System.Security.Cryptography;
 using Microsoft.Extensions.Options;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Server.Platform.Persistence.Backups;
 
 /// <summary>Replaces the data folder with the contents of a backup, atomically.</summary>
 /// <param name="folder">The data folder to restore.</param>

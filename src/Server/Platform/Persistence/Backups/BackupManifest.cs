@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Server.Platform.Persistence.Backups;
 
 /// <summary>The first entry of a backup archive: its contents and the version that created it.</summary>
 /// <param name="Format">The archive format version. Other versions are rejected.</param>

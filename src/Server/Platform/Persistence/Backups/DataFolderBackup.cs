@@ -6,7 +6,7 @@ using System.Security.Cryptography;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Server.Platform.Persistence.Backups;
 
 /// <summary>Backs up the data folder to a single archive. The server may be running.</summary>
 public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)

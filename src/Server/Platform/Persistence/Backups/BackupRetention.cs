@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Jarvis.Server.Platform.Persistence;
+namespace Jarvis.Server.Platform.Persistence.Backups;
 
 /// <summary>Selects the old backups that <see cref="DataFolderBackup"/> named with a timestamp.</summary>
 internal static partial class BackupRetention
