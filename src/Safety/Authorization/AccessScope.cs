@@ -18,7 +18,6 @@ public sealed record AccessScope
     public static AccessScope Nothing { get; } = new();
 
     /// <summary>Cluster keys.</summary>
-    [AllowNull]
     public IReadOnlyList<string> Clusters
     {
         get => field ?? [];
@@ -26,7 +25,6 @@ public sealed record AccessScope
     }
 
     /// <summary>Node names.</summary>
-    [AllowNull]
     public IReadOnlyList<string> Nodes
     {
         get => field ?? [];
@@ -34,7 +32,6 @@ public sealed record AccessScope
     }
 
     /// <summary>Pool IDs. A pool includes the pools nested in it.</summary>
-    [AllowNull]
     public IReadOnlyList<string> Pools
     {
         get => field ?? [];
@@ -42,7 +39,6 @@ public sealed record AccessScope
     }
 
     /// <summary>Guest tags.</summary>
-    [AllowNull]
     public IReadOnlyList<string> Tags
     {
         get => field ?? [];

@@ -66,16 +66,6 @@ internal static class AssistantSetup
             .AddWorker<InterruptedRequestReporter>();
         builder.Services.AddWorker<ConversationSummarizer>();
         builder.Services.AddSingleton<ModelConfigService>().AddSingleton<ModelTester>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-        {
-            foreach (
-                var context in (System.Text.Json.Serialization.JsonSerializerContext[])
-                    [AgentJson.Default, ModelsJson.Default]
-            )
-            {
-                o.SerializerOptions.TypeInfoResolverChain.Insert(0, context);
-            }
-        });
         return builder;
     }
 

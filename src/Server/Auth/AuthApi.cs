@@ -1,6 +1,5 @@
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Auth.Sessions;
@@ -452,20 +451,3 @@ public sealed record CurrentUserResponse(
     /// <summary>The part of the infrastructure that the account can access, or null for all of it.</summary>
     public AccessScope? Scope { get; init; }
 }
-
-[JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(LoginRequest))]
-[JsonSerializable(typeof(SignInResponse))]
-[JsonSerializable(typeof(CurrentUserResponse))]
-[JsonSerializable(typeof(WallSignInRequest))]
-[JsonSerializable(typeof(PasswordRequest))]
-[JsonSerializable(typeof(ConfirmRequest))]
-[JsonSerializable(typeof(IReadOnlyList<SessionView>))]
-[JsonSerializable(typeof(IReadOnlyList<UserView>))]
-[JsonSerializable(typeof(CreateUserRequest))]
-[JsonSerializable(typeof(UpdateUserRequest))]
-[JsonSerializable(typeof(IReadOnlyList<WallTokenView>))]
-[JsonSerializable(typeof(CreateWallTokenRequest))]
-[JsonSerializable(typeof(NewWallToken))]
-[JsonSerializable(typeof(SignInPolicy))]
-internal sealed partial class AuthJson : JsonSerializerContext;

@@ -64,7 +64,6 @@ public static class AuthSetup
         services.TryAddSingleton<IPasswordHasher<Account>, PasswordHasher<Account>>();
         services.AddWorker<SessionCleanupWorker>().AddWorker<PasswordResetWatcher>();
         services.AddHealthChecks().AddCheck<AccountsHealthCheck>("accounts");
-        services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, AuthJson.Default));
 
         services.AddSingleton<ReauthenticationProofs>().AddOidc();
         services.AddHttpContextAccessor();

@@ -26,9 +26,6 @@ internal static class BackupsSetup
         builder.Services.AddSingleton<SharedNamespaceDetector>();
         builder.Services.AddSingleton<BackupJobService>();
         builder.Services.AddSingleton<IWeeklyReportSection, BackupReportSection>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, BackupsJson.Default)
-        );
         return builder;
     }
 }

@@ -183,11 +183,6 @@ internal sealed record CameraStatusEventData(
 );
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
-[JsonSerializable(typeof(CamerasView))]
-[JsonSerializable(typeof(DetectionPage))]
-[JsonSerializable(typeof(FacesView))]
-[JsonSerializable(typeof(CameraSettingsView))]
-[JsonSerializable(typeof(NvrRequest))]
 [JsonSerializable(typeof(CameraRules))]
 [JsonSerializable(typeof(NvrSettings))]
 [JsonSerializable(typeof(FrigateLoginRequest))]

@@ -33,9 +33,6 @@ internal static class CamerasSetup
             .AddSingleton<CameraQueryService>();
         builder.Services.AddWorker<CameraImageStore>();
         builder.Services.AddWorker<CameraMonitor>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, CamerasJson.Default)
-        );
         return builder;
     }
 }

@@ -14,8 +14,5 @@ internal static class CapacitySetup
             .AddSingleton<ReplicationRunner>()
             .AddSingleton<IIntegrationStatus, HaIntegrationStatus>()
             .AddSingleton<IWeeklyReportSection, StorageTrendSection>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, CapacityJson.Default)
-        );
     }
 }

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
-using Jarvis.Server.Capacity.HighAvailability;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Capacity;
@@ -27,10 +24,3 @@ public enum StorageTrend
     Stable,
     Growing,
 }
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(StorageOutlookList))]
-[JsonSerializable(typeof(HaOverview))]
-[JsonSerializable(typeof(GuestHaState))]
-[JsonSerializable(typeof(GuestHaChoices))]
-internal sealed partial class CapacityJson : JsonSerializerContext;

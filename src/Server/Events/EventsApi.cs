@@ -180,7 +180,5 @@ internal sealed record EventFilter
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(EventPageView))]
-[JsonSerializable(typeof(VerifyResult))]
 [JsonSerializable(typeof(TruncatedData))]
 internal sealed partial class EventsJson : JsonSerializerContext;

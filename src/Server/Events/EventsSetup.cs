@@ -42,9 +42,6 @@ public static class EventsSetup
         builder.Services.AddSingleton<EventMeters>().AddSingleton<EventLog>();
         builder.Services.AddHostedService(services => services.GetRequiredService<EventLog>());
         builder.Services.AddHealthChecks().AddCheck<EventLogHealthCheck>("events");
-        builder.Services.ConfigureHttpJsonOptions(json =>
-            json.SerializerOptions.TypeInfoResolverChain.Insert(0, EventsJson.Default)
-        );
         return builder;
     }
 }

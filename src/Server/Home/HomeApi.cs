@@ -113,9 +113,9 @@ internal static class HomeApi
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
-[JsonSerializable(typeof(HomeView))]
-[JsonSerializable(typeof(HomeSetupView))]
-[JsonSerializable(typeof(ConnectHomeRequest))]
-[JsonSerializable(typeof(EntityPage))]
-[JsonSerializable(typeof(IReadOnlyList<PresenceRow>))]
+[JsonSerializable(typeof(HomeLinkView))]
+[JsonSerializable(typeof(HomeSettings))]
+[JsonSerializable(typeof(LockView))]
+[JsonSerializable(typeof(PersonView))]
+[JsonSerializable(typeof(PresenceSettings))]
 internal sealed partial class HomeJson : JsonSerializerContext;

@@ -24,9 +24,6 @@ internal static class HomeSetup
             .AddSingleton<ISimulatedSource>(s => s.GetRequiredService<HomeAssistantStateWorker>());
         builder.Services.AddWorker<HomeAssistantStateWorker>();
         builder.Services.AddSingleton<PresenceStore>().AddSingleton<PhoneScanner>().AddWorker<PresenceTracker>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, HomeJson.Default)
-        );
         return builder;
     }
 }

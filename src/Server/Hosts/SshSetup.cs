@@ -51,9 +51,6 @@ internal static class SshSetup
             .AddSingleton<IGaugeSource, SensorGaugeSource>()
             .AddWorker<TemperaturePoller>();
         builder.Services.AddWorker<SshConnectionPool>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, SshJson.Default)
-        );
         return builder;
     }
 

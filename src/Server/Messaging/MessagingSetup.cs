@@ -38,9 +38,6 @@ internal static class MessagingSetup
             .AddSingleton<IMessageButtonSource, NotificationButtonSource>()
             .AddWorker<MessengerPoller>()
             .AddWorker<MessengerOutputWorker>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, MessagingJson.Default)
-        );
         return builder;
     }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 
 namespace Jarvis.Server.Messaging;
@@ -50,11 +49,3 @@ public sealed record MessengerLinkView(
 
 /// <summary>A one-time code. Open <c>Url</c>, or send <c>/start CODE</c> to the bot.</summary>
 public sealed record MessengerLinkCode(string Code, Uri Url, DateTimeOffset ExpiresAt);
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(MessengerSettingsView))]
-[JsonSerializable(typeof(MessengerSettingsRequest))]
-[JsonSerializable(typeof(MessengerAccountView))]
-[JsonSerializable(typeof(IReadOnlyList<MessengerLinkView>))]
-[JsonSerializable(typeof(MessengerLinkCode))]
-internal sealed partial class MessagingJson : JsonSerializerContext;

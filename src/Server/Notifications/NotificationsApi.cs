@@ -166,13 +166,9 @@ internal static class NotificationsApi
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
-[JsonSerializable(typeof(NotificationsView))]
-[JsonSerializable(typeof(IReadOnlyList<DeliveryView>))]
-[JsonSerializable(typeof(ChannelRequest))]
-[JsonSerializable(typeof(HeartbeatRequest))]
-[JsonSerializable(typeof(ChannelTestResult))]
 [JsonSerializable(typeof(Notification))]
 [JsonSerializable(typeof(ApprovalEventData))]
 [JsonSerializable(typeof(DigestView))]
 [JsonSerializable(typeof(Dictionary<string, string>))]
+[JsonSerializable(typeof(NotificationSettings))]
 internal sealed partial class NotificationsJson : JsonSerializerContext;

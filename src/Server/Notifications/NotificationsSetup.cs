@@ -44,9 +44,6 @@ internal static class NotificationsSetup
             .Services.AddSingleton<MessagePublisher>()
             .AddWorker<NotificationEventConsumer>()
             .AddWorker<NotificationScheduler>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, NotificationsJson.Default)
-        );
         return builder;
     }
 }

@@ -108,8 +108,5 @@ internal static class SearchApi
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
-[JsonSerializable(typeof(IReadOnlyList<SearchResultView>))]
-[JsonSerializable(typeof(ManualEntryView[]))]
-[JsonSerializable(typeof(ManualPageView))]
 [JsonSerializable(typeof(PageDeclaration[]))]
 internal sealed partial class SearchJson : JsonSerializerContext;

@@ -21,9 +21,6 @@ internal static class SearchSetup
                 s.GetRequiredService<EmbeddingModel>(),
                 s.GetRequiredService<EmbeddingCache>()
             ));
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, SearchJson.Default)
-        );
         return builder;
     }
 }

@@ -120,8 +120,3 @@ public sealed record CreateFirstAdminRequest
     ]
     public required string Password { get; init; }
 }
-
-[JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(SetupState))]
-[JsonSerializable(typeof(CreateFirstAdminRequest))]
-internal sealed partial class SetupJson : JsonSerializerContext;

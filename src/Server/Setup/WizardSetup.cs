@@ -16,7 +16,6 @@ public static class WizardSetup
             services.AddSingleton(typeof(SetupStep), step);
         }
 
-        services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, SetupJson.Default));
         return builder;
     }
 

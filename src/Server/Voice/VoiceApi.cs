@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Tls;
@@ -83,8 +81,3 @@ internal static class VoiceApi
             ? TypedResults.Ok(challenge)
             : TypedResults.NoContent();
 }
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, GenerationMode = JsonSourceGenerationMode.Metadata)]
-[JsonSerializable(typeof(Challenge))]
-[JsonSerializable(typeof(VoiceView))]
-internal sealed partial class VoiceJson : JsonSerializerContext;

@@ -29,9 +29,6 @@ internal static class VoiceSetup
             .AddSingleton<IPlanDelivery>(services => services.GetRequiredService<SpokenPlans>())
             .AddSingleton<VoiceService>();
         SpeechServerClient.AddHttpClient(builder.Services);
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, VoiceJson.Default)
-        );
         return builder;
     }
 

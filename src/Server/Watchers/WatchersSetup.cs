@@ -25,21 +25,15 @@ internal static class WatchersSetup
             .AddWorker<MainLocationWorker>()
             .AddWorker<SilentWatcherMonitor>()
             .AddWorker<FailingWatcherMonitor>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, WatchersJson.Default)
-        );
     }
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
-[JsonSerializable(typeof(IReadOnlyList<WatcherView>))]
-[JsonSerializable(typeof(WatcherSetupView))]
-[JsonSerializable(typeof(WatcherPairingRequest))]
-[JsonSerializable(typeof(NewWatcherPairing))]
 [JsonSerializable(typeof(AuthorityView))]
 [JsonSerializable(typeof(WatcherPairRequest))]
 [JsonSerializable(typeof(WatcherPairResponse))]
 [JsonSerializable(typeof(WatcherCheckIn))]
 [JsonSerializable(typeof(WatcherCheckInResponse))]
 [JsonSerializable(typeof(List<PairedWatcher>))]
+[JsonSerializable(typeof(WatcherSettings))]
 internal sealed partial class WatchersJson : JsonSerializerContext;

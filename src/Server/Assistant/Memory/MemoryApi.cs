@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
@@ -228,10 +227,3 @@ internal static class MemoryApi
     private static ProblemHttpResult MemoryNotFound() =>
         ApiError.NotFound("MEMORY_UNKNOWN", "You have no memory with this ID.").ToProblem();
 }
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
-[JsonSerializable(typeof(MemoryPage))]
-[JsonSerializable(typeof(EditMemoryRequest))]
-[JsonSerializable(typeof(ClearMemoriesResponse))]
-[JsonSerializable(typeof(IReadOnlyList<MemoryEntry>))]
-internal sealed partial class MemoryJson : JsonSerializerContext;

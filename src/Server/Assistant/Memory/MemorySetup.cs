@@ -34,9 +34,6 @@ internal static class MemorySetup
             .AddSingleton<EmbeddingService>()
             .AddSingleton<MemorySearch>()
             .AddWorker<MemoryMaintenanceWorker>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, MemoryJson.Default)
-        );
         return builder;
     }
 

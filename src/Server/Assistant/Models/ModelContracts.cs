@@ -98,8 +98,7 @@ public sealed record ModelRequest
     [Range(64, 128_000)]
     public int? MaxOutputTokens { get; init; }
 
-    // Not init-only: the source-generated deserializer overwrites the initializer of an omitted init-only property.
-    public bool CallsTools { get; set; } = true;
+    public bool CallsTools { get; init; } = true;
 
     /// <summary>
     /// US dollars per million input tokens. Omit for a free model, or for a Claude model with a known price.
@@ -140,12 +139,3 @@ public sealed record CapsRequest
     [Range(0.0, 100_000.0)]
     public decimal? MonthlyUsd { get; init; }
 }
-
-[JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
-[JsonSerializable(typeof(ModelsView))]
-[JsonSerializable(typeof(ModelTestResult))]
-[JsonSerializable(typeof(ModelRequest))]
-[JsonSerializable(typeof(AvailableModels))]
-[JsonSerializable(typeof(AvailableModelsRequest))]
-[JsonSerializable(typeof(CapsRequest))]
-internal sealed partial class ModelsJson : JsonSerializerContext;

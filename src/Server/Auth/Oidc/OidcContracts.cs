@@ -87,12 +87,7 @@ public sealed record OidcSignInTest(
 }
 
 [JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(OidcStatus))]
-[JsonSerializable(typeof(OidcAuthorization))]
-[JsonSerializable(typeof(OidcCallbackRequest))]
-[JsonSerializable(typeof(OidcConfirmation))]
-[JsonSerializable(typeof(OidcSettingsView))]
-[JsonSerializable(typeof(OidcSettingsRequest))]
-[JsonSerializable(typeof(OidcConnectionTest))]
-[JsonSerializable(typeof(OidcSignInTest))]
+[JsonSerializable(typeof(IReadOnlyList<string>))]
+[JsonSerializable(typeof(OidcGroupMapping))]
+[JsonSerializable(typeof(OidcSettings))]
 internal sealed partial class OidcJson : JsonSerializerContext;

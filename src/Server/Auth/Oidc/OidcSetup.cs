@@ -29,7 +29,6 @@ internal static class OidcSetup
                     PooledConnectionLifetime = TimeSpan.FromMinutes(2),
                 })
             .LimitResponses(OidcClient.RequestTimeout, OidcClient.MaxResponseBytes);
-        services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, OidcJson.Default));
     }
 
     public static void MapOidc(this IEndpointRouteBuilder app)

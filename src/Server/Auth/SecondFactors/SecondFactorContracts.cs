@@ -118,15 +118,3 @@ public sealed record PasskeyApprovalRequest
     [Required, StringLength(128)]
     public required string Seen { get; init; }
 }
-
-[JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(SecondFactorsView))]
-[JsonSerializable(typeof(SecondFactorPrompt))]
-[JsonSerializable(typeof(AddPasskeyRequest))]
-[JsonSerializable(typeof(TotpSetupResponse))]
-[JsonSerializable(typeof(AddTotpRequest))]
-[JsonSerializable(typeof(RecoveryCodesResponse))]
-[JsonSerializable(typeof(SecondFactorPolicyView))]
-[JsonSerializable(typeof(SecondFactorPolicyRequest))]
-[JsonSerializable(typeof(PasskeyApprovalRequest))]
-internal sealed partial class SecondFactorJson : JsonSerializerContext;

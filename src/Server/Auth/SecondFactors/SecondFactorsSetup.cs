@@ -13,8 +13,5 @@ internal static class SecondFactorsSetup
             .AddSingleton<EnrollmentRequirement>()
             .AddSingleton<EnrollmentService>()
             .AddSingleton<SecondFactorAdministration>()
-            .AddSingleton<PasskeyApprovalService>()
-            .ConfigureHttpJsonOptions(o =>
-                o.SerializerOptions.TypeInfoResolverChain.Insert(0, SecondFactorJson.Default)
-            );
+            .AddSingleton<PasskeyApprovalService>();
 }

@@ -93,10 +93,6 @@ public sealed record ScheduleUpdateRequest([property: JsonRequired] bool Paused)
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(Dictionary<int, string>))]
-[JsonSerializable(typeof(ScheduleList))]
-[JsonSerializable(typeof(SchedulePreview))]
-[JsonSerializable(typeof(ScheduleRunList))]
-[JsonSerializable(typeof(ScheduleUpdateRequest))]
 internal sealed partial class SchedulesJson : JsonSerializerContext;
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]

@@ -30,9 +30,6 @@ internal static class SchedulesSetup
             .AddSingleton<ScheduleRunRecorder>()
             .AddSingleton<ScheduleRunner>()
             .AddWorker<ScheduleWorker>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, SchedulesJson.Default)
-        );
         return builder;
     }
 }

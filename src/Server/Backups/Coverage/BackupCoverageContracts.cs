@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Backups.Jobs;
 using Jarvis.Server.Clusters.State;
 
@@ -158,8 +156,3 @@ public enum BackupCauseKind
     JobOnOtherNode,
     NoCopyOnTarget,
 }
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(BackupCoverage))]
-[JsonSerializable(typeof(BackupJobList))]
-internal sealed partial class BackupsJson : JsonSerializerContext;

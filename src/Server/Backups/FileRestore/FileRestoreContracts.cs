@@ -1,6 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
-
 namespace Jarvis.Server.Backups.FileRestore;
 
 /// <summary>A directory in a backup, with directories first.</summary>
@@ -33,7 +30,3 @@ public enum BackupEntryKind
     /// <summary>A symbolic link, device, socket or pipe, which has no content.</summary>
     Other,
 }
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(BackupDirectory))]
-internal sealed partial class FileRestoreJson : JsonSerializerContext;

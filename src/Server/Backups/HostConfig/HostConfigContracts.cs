@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Backups.HostConfig;
@@ -64,9 +62,3 @@ public enum HostConfigChangeKind
     Removed,
     Modified,
 }
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(IReadOnlyList<HostConfigNode>))]
-[JsonSerializable(typeof(HostConfigBackupResult))]
-[JsonSerializable(typeof(HostConfigChanges))]
-internal sealed partial class HostConfigJson : JsonSerializerContext;

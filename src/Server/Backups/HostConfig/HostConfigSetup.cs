@@ -13,9 +13,6 @@ internal static class HostConfigSetup
             .AddSingleton<HostConfigStore>()
             .AddClusterData<HostConfigService>()
             .AddWorker<HostConfigWorker>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, HostConfigJson.Default)
-        );
         return builder;
     }
 }

@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Registry;
@@ -168,11 +167,3 @@ public sealed record PbsServerSettings(
     bool MayBeOffline,
     IReadOnlyList<string> GrantCommands
 );
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(PbsServerList))]
-[JsonSerializable(typeof(PbsSnapshotPage))]
-[JsonSerializable(typeof(PbsProbeResponse))]
-[JsonSerializable(typeof(PbsServerRequest))]
-[JsonSerializable(typeof(PbsServerSettings))]
-internal sealed partial class PbsApiJson : JsonSerializerContext;

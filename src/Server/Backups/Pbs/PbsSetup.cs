@@ -17,9 +17,6 @@ internal static class PbsSetup
             .AddSingleton<PbsConnectionTester>()
             .AddSingleton<PbsConnectionService>()
             .AddWorker<PbsMonitor>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, PbsApiJson.Default)
-        );
         return builder;
     }
 }

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Hosts.Commands;
 
@@ -254,11 +253,3 @@ internal sealed class SshHostService(
 
     private sealed record TestProblem(string Message, bool IsFatal);
 }
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
-[JsonSerializable(typeof(IReadOnlyList<SshHostView>))]
-[JsonSerializable(typeof(AcceptKeyRequest))]
-[JsonSerializable(typeof(IReadOnlyList<SshClusterView>))]
-[JsonSerializable(typeof(IReadOnlyList<SshNodeAvailability>))]
-[JsonSerializable(typeof(SshSetupRequest))]
-internal sealed partial class SshJson : JsonSerializerContext;

@@ -4,6 +4,5 @@ using System.Text.Json.Serialization;
 namespace Jarvis.Server.Investigation.Agent;
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(InvestigationResponse))]
 [JsonSerializable(typeof(InvestigationResult))]
 internal sealed partial class InvestigationJson : JsonSerializerContext;

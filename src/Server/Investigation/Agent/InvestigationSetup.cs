@@ -30,9 +30,6 @@ internal static class InvestigationSetup
                 s.GetRequiredService<InvestigationEvidenceReader>
             ))
             .AddSingleton(s => new Lazy<ModelInvestigator>(s.GetRequiredService<ModelInvestigator>));
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, InvestigationJson.Default)
-        );
         return builder;
     }
 }

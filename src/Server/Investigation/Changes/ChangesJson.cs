@@ -4,6 +4,5 @@ using System.Text.Json.Serialization;
 namespace Jarvis.Server.Investigation.Changes;
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(ChangeTimelineResponse))]
 [JsonSerializable(typeof(IReadOnlyDictionary<string, string>))]
 internal sealed partial class ChangesJson : JsonSerializerContext;

@@ -17,9 +17,6 @@ internal static class ChangesSetup
         builder.Services.AddSingleton<RebootRecorder>();
         builder.Services.AddSingleton<IChangeTimeline, ChangeTimeline>();
         builder.Services.AddWorker<ConfigTrackingWorker>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, ChangesJson.Default)
-        );
         return builder;
     }
 }

@@ -45,7 +45,6 @@ internal static class ProvidersSetup
                 "Agent:OpenAiCompatible: each entry needs a unique Name other than Claude."
             )
             .ValidateOnStart();
-        services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, SpendJson.Default));
         services
             .AddSingleton(s => GetFixedCaps(s.GetRequiredService<IConfiguration>()))
             .AddSingleton<SpendLedger>()

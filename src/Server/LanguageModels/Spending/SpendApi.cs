@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -69,7 +67,3 @@ internal static class SpendApi
         );
     }
 }
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(SpendView))]
-internal sealed partial class SpendJson : JsonSerializerContext;

@@ -74,7 +74,6 @@ public sealed record ServiceCheckHistory(
 );
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(CreateServiceCheckRequest))]
-[JsonSerializable(typeof(ServiceCheckList))]
 [JsonSerializable(typeof(ServiceCheckHistory))]
+[JsonSerializable(typeof(ServiceCheckSettings))]
 internal sealed partial class ServiceChecksJson : JsonSerializerContext;

@@ -23,8 +23,5 @@ internal static class ServiceChecksSetup
             // For tools: the runner needs the safety gate, which needs the tools.
             .AddSingleton(s => new Lazy<IGuestServiceChecks>(s.GetRequiredService<IGuestServiceChecks>))
             .AddWorker<ServiceCheckWorker>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, ServiceChecksJson.Default)
-        );
     }
 }

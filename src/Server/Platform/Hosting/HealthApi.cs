@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
@@ -94,8 +93,3 @@ public sealed record HealthStatusView(HealthStatus Status);
 public sealed record HealthView(HealthStatus Status, DateTimeOffset CheckedAt, IReadOnlyList<HealthCheckView> Checks);
 
 public sealed record HealthCheckView(string Name, HealthStatus Status, string? Description, double Milliseconds);
-
-[JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(HealthStatusView))]
-[JsonSerializable(typeof(HealthView))]
-internal sealed partial class HealthJson : JsonSerializerContext;

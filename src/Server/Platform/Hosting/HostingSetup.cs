@@ -152,7 +152,6 @@ public static class HostingSetup
             o.SerializerOptions.Converters.Add(
                 new JsonStringEnumConverter(JsonNamingPolicy.CamelCase, allowIntegerValues: false)
             );
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, HealthJson.Default);
         });
         services.AddValidation();
         services.TryAddSingleton<WorkerSupervisor>();

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Platform.Http;
@@ -48,8 +46,3 @@ internal static class WeeklyReportApi
                 .ToProblem();
     }
 }
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(WeeklyReport))]
-[JsonSerializable(typeof(WeeklyReportRecipients))]
-internal sealed partial class WeeklyReportJson : JsonSerializerContext;

@@ -10,10 +10,7 @@ internal static class WeeklyReportSetup
         builder
             .Services.AddSingleton<WeeklyReportBuilder>()
             .AddSingleton<AvailabilityReader>()
-            .AddSingleton<IWeeklyReportSource>(services => services.GetRequiredService<WeeklyReportBuilder>())
-            .ConfigureHttpJsonOptions(o =>
-                o.SerializerOptions.TypeInfoResolverChain.Insert(0, WeeklyReportJson.Default)
-            );
+            .AddSingleton<IWeeklyReportSource>(services => services.GetRequiredService<WeeklyReportBuilder>());
         return builder;
     }
 }

@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
 
@@ -101,11 +100,3 @@ public sealed record RunbookDraft(
     IReadOnlyList<string> Tools,
     string Yaml
 );
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(CustomRunbookRequest))]
-[JsonSerializable(typeof(List<CustomRunbookView>))]
-[JsonSerializable(typeof(RunbookPreview))]
-[JsonSerializable(typeof(List<RunbookDraft>))]
-[JsonSerializable(typeof(JsonElement))]
-internal sealed partial class CustomRunbookJson : JsonSerializerContext;

@@ -9,8 +9,5 @@ internal static class CustomRunbooksSetup
             .AddSingleton<CustomRunbookRegistry>()
             .AddSingleton<CustomRunbookService>()
             .AddSingleton<RunbookPreviewService>()
-            .AddSingleton<RunbookDraftService>()
-            .ConfigureHttpJsonOptions(o =>
-                o.SerializerOptions.TypeInfoResolverChain.Insert(0, CustomRunbookJson.Default)
-            );
+            .AddSingleton<RunbookDraftService>();
 }
