@@ -81,6 +81,13 @@ public sealed class SafetyKernel : IDisposable
         set => _context.Rules.SelfProtection = value;
     }
 
+    /// <summary>
+    /// Returns why the target itself is protected under the rules in force, as a clause such as "it has the tag
+    /// jarvis-protected", or null. Lets a plan leave out what the gate would refuse.
+    /// </summary>
+    public string? FindProtection(TargetState state) =>
+        new ProtectedTargets(_context.Rules.Options.Protected).GetProtectionReason(state);
+
     /// <summary>Returns the text with known and suspected secrets redacted.</summary>
     public string Redacted(string text) => _context.Rules.Output.Redact(text);
 

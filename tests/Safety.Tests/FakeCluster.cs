@@ -34,6 +34,8 @@ internal sealed class FakeCluster
 
     public ConcurrentDictionary<string, AccessScope> Scopes { get; } = new();
 
+    public ConcurrentDictionary<string, Guid> AccountIds { get; } = new();
+
     public ConcurrentQueue<Notice> Notices { get; } = new();
 
     public ImmutableList<Consequence> Consequences { get; set; } = [];
@@ -61,6 +63,8 @@ internal sealed class FakeCluster
                     : ValueTask.FromResult<IReadOnlyList<TargetState>>([.. Find(query)]),
             RoleOf = (user, _) => ValueTask.FromResult<Role?>(Roles.TryGetValue(user, out var role) ? role : null),
             ScopeOf = (user, _) => ValueTask.FromResult<AccessScope?>(Scopes.GetValueOrDefault(user)),
+            AccountIdOf = (user, _) =>
+                ValueTask.FromResult<Guid?>(AccountIds.TryGetValue(user, out var id) ? id : null),
             AllowsScoped = (tool, _) => tool is not "get_status",
             Foresee = (_, _) => ValueTask.FromResult<IReadOnlyList<Consequence>>(Consequences),
             Snapshot = (guest, name, _) =>

@@ -155,6 +155,7 @@ internal sealed class ToolExecutor(KernelContext context)
             Plan = call.Plan,
             IsApprovedByUser = verdict.Consent is Consent.Approval,
             Rechecker = new(context, call, caller),
+            Rules = context.Rules,
             ScheduleApproval = (verdict.Consent is Consent.Own ? call.ApprovedBy(caller.Person!, false) : call)
                 .Schedule
                 ?.Approval,

@@ -58,6 +58,11 @@ public sealed class ToolRun
 
     internal RunRechecker? Rechecker { private get; init; }
 
+    internal SafetyRules? Rules { private get; init; }
+
+    /// <summary>Also true while its state cannot be read, and before it has cancelled the run's token.</summary>
+    public bool IsKillSwitchOn => Rechecker!.IsKillSwitchOn;
+
     /// <summary>The name of the snapshot taken before the run, if any.</summary>
     public string? Snapshot { get; internal set; }
 
@@ -80,6 +85,23 @@ public sealed class ToolRun
     /// </summary>
     public Task<string?> FindRefusalAsync(CancellationToken cancellationToken) =>
         Rechecker!.FindRefusalAsync(cancellationToken);
+
+    /// <summary>
+    /// Checks the kill switch, the caller's current role and scope, and the current protection of these targets and of
+    /// their dependents. A run that works on its targets one after another calls it before each step, so that one
+    /// protected target does not stop the work on the others.
+    /// </summary>
+    /// <exception cref="WrongStateException">The run must not change these targets.</exception>
+    public async Task RequireAllowedAsync(IEnumerable<Target> targets, CancellationToken cancellationToken)
+    {
+        if (await Rechecker!.FindRefusalAsync(targets, cancellationToken) is { } refusal)
+        {
+            throw new WrongStateException(refusal);
+        }
+    }
+
+    /// <summary>Redacts secrets in text that the tool stores itself. The gate redacts the result and the progress.</summary>
+    public string Redact(string text) => Rules!.Output.Redact(text);
 
     /// <summary>Records a read-back that the tool has made itself while it waited for the change.</summary>
     public void Report(Verification result) => _verifier.Report(result);

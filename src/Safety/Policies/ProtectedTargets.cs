@@ -6,6 +6,9 @@ namespace Jarvis.Safety;
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record TargetRule
 {
+    /// <summary>The tag that protects a guest without any rule.</summary>
+    public const string ProtectedTag = "jarvis-protected";
+
     public required Kind Kind { get; init; }
     public string? Cluster { get; init; }
     public string? Id { get; init; }
@@ -35,7 +38,7 @@ public sealed record TargetRule
 /// <summary>Protected targets can be read and started, but never stopped, changed or removed.</summary>
 internal sealed class ProtectedTargets(IReadOnlyList<TargetRule> rules)
 {
-    public const string Tag = "jarvis-protected";
+    public const string Tag = TargetRule.ProtectedTag;
 
     /// <summary>Returns the reason why the effect on this target is not allowed, or null.</summary>
     public string? GetRefusalReason(Touched touched)
@@ -66,7 +69,8 @@ internal sealed class ProtectedTargets(IReadOnlyList<TargetRule> rules)
         return null;
     }
 
-    private string? GetProtectionReason(TargetState state)
+    /// <summary>Returns the clause that explains why the target itself is protected, or null.</summary>
+    public string? GetProtectionReason(TargetState state)
     {
         foreach (var rule in rules)
         {

@@ -5,11 +5,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace Jarvis.Server.Clusters;
 
 /// <summary>Reports whether each cluster is reachable and whether metric history is being stored.</summary>
-internal sealed class ClusterHealthCheck(
-    LiveClusters clusters,
-    MetricHistory history,
-    IOpenShutdownSource? shutdowns = null
-) : IHealthCheck
+internal sealed class ClusterHealthCheck(LiveClusters clusters, MetricHistory history) : IHealthCheck
 {
     public Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context,
@@ -33,10 +29,10 @@ internal sealed class ClusterHealthCheck(
         );
     }
 
-    private string? DescribeProblem(LiveCluster cluster) =>
+    private static string? DescribeProblem(LiveCluster cluster) =>
         cluster.Current.View.Header switch
         {
-            { UnreachableSince: not null } when shutdowns?.FindOpenShutdown(cluster) is { ExplainsSilence: true } =>
+            { UnreachableSince: not null } when cluster.PlannedDowntime.OpenShutdown is { ExplainsSilence: true } =>
                 $"{cluster.Key} was shut down",
             { UnreachableSince: { } since } header =>
                 $"{cluster.Key} has been unreachable since {since:u}: {header.Error}",

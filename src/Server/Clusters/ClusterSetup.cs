@@ -2,6 +2,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
@@ -87,6 +88,8 @@ internal static class ClusterSetup
             .Services.AddSingleton<TargetResolver>()
             .AddSingleton<TargetRefresher>()
             .AddSingleton<ProxmoxTaskRunner>()
+            .AddSingleton<LongRunTracker>()
+            .AddSingleton<RunningWorkReader>()
             .AddSingleton<RunTasks>()
             .AddSingleton<ActionRecordReader>()
             .AddSingleton<ActionHistory>()

@@ -37,14 +37,6 @@ internal sealed class CallerFactory(AccountStore accounts, SessionService sessio
     public async ValueTask<Guid?> GetAccountIdAsync(string user, CancellationToken cancellationToken) =>
         (await GetCurrentAccessAsync(user, cancellationToken))?.AccountId;
 
-    /// <summary>Returns the access of the caller's own account. Null if it was deleted, even if its name is in use again.</summary>
-    public async ValueTask<AccountAccess?> GetCurrentAccessAsync(Caller caller, CancellationToken cancellationToken) =>
-        caller.Person is { } user
-        && await GetCurrentAccessAsync(user, cancellationToken) is { } access
-        && (caller.AccountId is null || caller.AccountId == access.AccountId)
-            ? access
-            : null;
-
     /// <summary>Like <see cref="GetCurrentRoleAsync"/>, with the account's current scope and its ID.</summary>
     public async ValueTask<AccountAccess?> GetCurrentAccessAsync(string user, CancellationToken cancellationToken)
     {

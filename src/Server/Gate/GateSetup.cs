@@ -1,4 +1,5 @@
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Gate.Endpoints;
 using Jarvis.Server.Gate.OAuth;
 using Jarvis.Server.Gate.Targets;
@@ -24,6 +25,9 @@ internal static class GateSetup
             .Services.AddSingleton<CallerFactory>()
             .AddSingleton<ICallerResolver, CallerResolver>()
             .AddSingleton<TargetStateProvider>()
+            .AddSingleton<ProtectionReader>()
+            .AddSingleton<TaskRunReconciler>()
+            .AddSingleton<Func<SafetyKernel>>(services => services.GetRequiredService<SafetyKernel>)
             .AddClusterData<ClusterApprovalCleanup>()
             .AddGuestData<GuestGrantCleanup>()
             .AddAccountData<AccountRequestCleanup>()
@@ -68,7 +72,7 @@ internal static class GateSetup
                     Reconcile = (run, cancellationToken) =>
                         services.GetServices<IRunReconciler>().FirstOrDefault(r => r.Handles(run.Tool)) is { } owner
                             ? owner.ReconcileAsync(run, cancellationToken)
-                            : targets.ReconcileAsync(run, cancellationToken),
+                            : services.GetRequiredService<TaskRunReconciler>().ReconcileAsync(run, cancellationToken),
                     Tell = services.GetRequiredService<SafetyEventPublisher>().Publish,
                     BeforeStoreOpen = () => guard.BeforeOpen(DataFiles.Safety),
                     AfterStoreOpen = () => guard.AfterOpen(DataFiles.Safety),

@@ -22,8 +22,8 @@ namespace Jarvis.Server.Monitoring;
 internal static class MonitoringSetup
 {
     /// <summary>
-    /// Registers only what turns the cluster state into alerts. The caller adds an <see cref="IAlertSilencePolicy"/>, an
-    /// <see cref="IPlannedDowntimeSource"/>, and the stores of maintenance windows and service checks.
+    /// Registers only what turns the cluster state into alerts. The caller adds an <see cref="IAlertSilencePolicy"/>
+    /// and the stores of maintenance windows and service checks.
     /// </summary>
     public static IHostApplicationBuilder AddDetection(this IHostApplicationBuilder builder, AlertCheckSet checks)
     {

@@ -1,5 +1,5 @@
 using Jarvis.Safety;
-using Jarvis.Server.Gate.Targets;
+using Jarvis.Server.Gate;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -14,7 +14,7 @@ public sealed class ReconcileTests
         var upid = (await rig.RunAsync("create_snapshot", new { guest = 104, name = "one" }))
             .GetProperty("upid")
             .GetString()!;
-        var targets = rig.Cluster.Server.Services.GetRequiredService<TargetStateProvider>();
+        var reconciler = rig.Cluster.Server.Services.GetRequiredService<TaskRunReconciler>();
 
         Assert.Equal(
             RunState.Completed,
@@ -35,7 +35,7 @@ public sealed class ReconcileTests
         Task<Reconciled> ReconcileAsync(string? task, params Target[] runTargets) =>
             ReconcileToolAsync("some_tool", task, runTargets);
         async Task<Reconciled> ReconcileToolAsync(string tool, string? task, params Target[] runTargets) =>
-            await targets.ReconcileAsync(
+            await reconciler.ReconcileAsync(
                 new("a1", tool, "{}", runTargets, task, rig.Cluster.Server.Time.GetUtcNow()),
                 ToolRig.Cancellation
             );

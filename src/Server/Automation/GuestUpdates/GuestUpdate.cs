@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Operations.Packages;
@@ -6,9 +7,11 @@ using Jarvis.Server.Operations.Packages;
 namespace Jarvis.Server.Automation.GuestUpdates;
 
 /// <summary>The progress or result of one guest in a <c>safe_update_guest</c> run.</summary>
-public sealed record GuestUpdate
+public sealed record GuestUpdate : IRunRecord
 {
     internal const string ToolName = "safe_update_guest";
+
+    internal static readonly LongRunKind RunKind = new("guest update");
 
     public required Guid Id { get; init; }
 

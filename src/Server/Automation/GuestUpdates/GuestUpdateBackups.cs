@@ -57,21 +57,13 @@ internal sealed class GuestUpdateBackups(
     /// <exception cref="WrongStateException">The backup must not be restored over the guest.</exception>
     public async Task TestAsync(GuestUpdateJob job, CancellationToken cancellationToken)
     {
-        var clusterLock = drillRunner.GetClusterLock(job.Cluster.Key);
-        await clusterLock.WaitAsync(cancellationToken);
-        try
+        using var test = await drillRunner.BeginAsync(job.Cluster.Key, job.Run, cancellationToken);
+        var handle = await RequireRestorableAsync(job, cancellationToken);
+        var spec = await drillPlanner.PlanAsync(handle, job.Update.Backup, null, null, cancellationToken);
+        var drill = await drillRunner.RunAsync(spec, new(null, BootTimeout), job.Run, test, cancellationToken);
+        if (drill.Result is not RestoreDrillResult.Passed)
         {
-            var handle = await RequireRestorableAsync(job, cancellationToken);
-            var spec = await drillPlanner.PlanAsync(handle, job.Update.Backup, null, null, cancellationToken);
-            var drill = await drillRunner.RunAsync(spec, new(null, BootTimeout), job.Run, cancellationToken);
-            if (drill.Result is not RestoreDrillResult.Passed)
-            {
-                throw new WrongStateException($"The restore test of the backup did not pass. {drill.Message}");
-            }
-        }
-        finally
-        {
-            clusterLock.Release();
+            throw new WrongStateException($"The restore test of the backup did not pass. {drill.Message}");
         }
     }
 

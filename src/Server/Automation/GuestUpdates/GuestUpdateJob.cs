@@ -1,5 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
@@ -8,6 +9,7 @@ namespace Jarvis.Server.Automation.GuestUpdates;
 internal sealed class GuestUpdateJob
 {
     public required ToolRun Run { get; init; }
+    public required LongRun LongRun { get; init; }
     public required LiveCluster Cluster { get; init; }
     public required GuestUpdateRequest Request { get; init; }
 

@@ -1,5 +1,5 @@
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Clusters.LongRuns;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
@@ -7,7 +7,7 @@ namespace Jarvis.Server.Automation.GuestUpdates;
 /// Reports an update that a restart, a cancellation or the kill switch interrupted. Never resumes or rolls back: the
 /// approval ended with the run, and the guest may have received data since.
 /// </summary>
-internal sealed class GuestUpdateReconciler(GuestUpdateStore store, GuestUpdateTracker tracker) : IRunReconciler
+internal sealed class GuestUpdateReconciler(GuestUpdateStore store, GuestUpdateReporter reporter) : IRunReconciler
 {
     public bool Handles(string tool) => tool is GuestUpdate.ToolName;
 
@@ -23,7 +23,7 @@ internal sealed class GuestUpdateReconciler(GuestUpdateStore store, GuestUpdateT
 
         foreach (var update in unfinished)
         {
-            await tracker.ReportAsync(update);
+            await reporter.ReportAsync(update);
         }
 
         if (unfinished.Count > 0)

@@ -61,7 +61,7 @@ internal sealed class GuestUpdateSnapshotCleaner(
     {
         var progress = $"Deleting {job.Update.DescribeRestorePoint()}.";
         await store.SaveAsync(job.Update with { Step = GuestUpdateStep.DeleteSnapshot, Message = progress });
-        job.Run.Progress(progress);
+        job.LongRun.BeginStage(progress);
         var handle = await steps.RequireChangeableAsync(job, cancellationToken);
         if (job.Update.Snapshot is not { } name)
         {

@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Power;
 using Jarvis.Server.Operations.Snapshots;
 
@@ -10,7 +11,6 @@ namespace Jarvis.Server.Automation.GuestUpdates;
 /// <summary>Records the steps of a guest update, and runs those that call Proxmox.</summary>
 internal sealed class GuestUpdateSteps(
     TargetResolver resolver,
-    GuestUpdateGuard guard,
     GuestLockWaiter lockWaiter,
     SafetySnapshotService snapshots,
     ProxmoxTaskRunner taskRunner,
@@ -31,7 +31,7 @@ internal sealed class GuestUpdateSteps(
         var update = job.Update with { State = GuestUpdateState.Running, Step = step, Message = progress };
         await store.SaveAsync(update);
         job.Update = update;
-        job.Run.Progress(progress);
+        job.LongRun.BeginStage(progress);
     }
 
     /// <summary>Finds the guest on its current node, and confirms that the run may still change it.</summary>
@@ -45,7 +45,8 @@ internal sealed class GuestUpdateSteps(
 
         var handle = resolver.CreateHandle(job.Cluster, guest);
         await lockWaiter.WaitAsync(handle, job.Run, cancellationToken);
-        await guard.RequireAllowedAsync(job.Run.Caller, job.Cluster.Key, guest.Vmid, cancellationToken);
+        var target = new Target(job.Cluster.Key, Kind.Guest, PlanText.FormatNumber(guest.Vmid));
+        await job.Run.RequireAllowedAsync([target], cancellationToken);
         var config = await handle.Client.GetGuestConfigNowAsync(guest.Node, handle.Type, guest.Vmid, cancellationToken);
         if (GuestIdentity.FromSettings(config.Settings) != job.Identity)
         {

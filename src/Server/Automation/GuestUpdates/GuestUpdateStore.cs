@@ -1,59 +1,45 @@
-using System.Data.Common;
-using System.Text.Json;
+using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
-/// <summary>
-/// Stores the latest guest updates of each cluster. Every method throws <see cref="DbException"/> while the database is
-/// unavailable.
-/// </summary>
-internal sealed class GuestUpdateStore(AppDb db)
+/// <summary>Stores the latest guest updates of each cluster.</summary>
+internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs)
+    : RunRecordStore<GuestUpdate, GuestUpdateEntity>(db, runs, GuestUpdatesJson.Default.GuestUpdate)
 {
     private const int MaxPerCluster = 500;
 
-    /// <summary>Returns the updates of a cluster, newest first.</summary>
-    public async Task<IReadOnlyList<GuestUpdate>> ListAsync(string cluster, CancellationToken cancellationToken) =>
-        Parse(
-            await db.ReadAsync(context => Query(context, cluster).Select(e => e.Document).ToList(), cancellationToken)
-        );
+    public override string Description => "Guest update history";
 
-    public async Task<IReadOnlyList<GuestUpdate>> ListRunAsync(string auditId, CancellationToken cancellationToken) =>
-        Parse(
-            await db.ReadAsync(
-                context =>
-                    context.Set<GuestUpdateEntity>().Where(e => e.AuditId == auditId).Select(e => e.Document).ToList(),
-                cancellationToken
-            )
-        );
+    public Task<List<GuestUpdate>> ListRunAsync(string auditId, CancellationToken cancellationToken) =>
+        ReadAsync(row => row.AuditId == auditId, cancellationToken);
 
-    /// <summary>Cannot be cancelled, because a stopped run must still record how far it got.</summary>
-    public Task SaveAsync(GuestUpdate update) =>
-        db.WriteAsync(
-            context =>
+    /// <summary>Lists the updates of the guests in the caller's scope, newest first.</summary>
+    public async Task<GuestUpdateList> ListProgressAsync(
+        IEnumerable<LiveCluster> clusters,
+        CancellationToken cancellationToken
+    )
+    {
+        List<GuestUpdate> updates = [];
+        foreach (var cluster in clusters)
+        {
+            var visible = cluster.Current;
+            foreach (var (update, run) in await ListWithRunsAsync(cluster.Key, cancellationToken))
             {
-                context.Upsert(
-                    new GuestUpdateEntity
-                    {
-                        Id = update.Id,
-                        AuditId = update.AuditId,
-                        Cluster = update.Cluster,
-                        StartedAt = update.StartedAt,
-                        Document = JsonSerializer.Serialize(update, GuestUpdatesJson.Default.GuestUpdate),
-                    }
-                );
-                foreach (var id in Query(context, update.Cluster).Skip(MaxPerCluster).Select(e => e.Id).ToList())
+                if (cluster.CanSeeAll() || visible.Guest(update.Vmid) is not null)
                 {
-                    context.Set<GuestUpdateEntity>().Where(e => e.Id == id).ExecuteDelete();
+                    updates.Add(update.IsUnfinished() && run is null ? update.MarkInterrupted() : update);
                 }
-            },
-            CancellationToken.None
-        );
+            }
+        }
 
-    private static List<GuestUpdate> Parse(List<string> documents) =>
-        documents.ConvertAll(d => JsonSerializer.Deserialize(d, GuestUpdatesJson.Default.GuestUpdate)!);
+        return new([.. updates.OrderByDescending(u => u.StartedAt).ThenBy(u => u.Vmid)]);
+    }
 
-    private static IQueryable<GuestUpdateEntity> Query(AppDbContext context, string cluster) =>
-        context.Set<GuestUpdateEntity>().Where(e => e.Cluster == cluster).OrderByDescending(e => e.StartedAt);
+    protected override GuestUpdateEntity CreateRow(GuestUpdate record) =>
+        new() { AuditId = record.AuditId, StartedAt = record.StartedAt };
+
+    protected override List<Guid> FindExpired(GuestUpdate saved, IQueryable<GuestUpdateEntity> rows) =>
+        [.. rows.OrderByDescending(e => e.StartedAt).Skip(MaxPerCluster).Select(e => e.Id)];
 }

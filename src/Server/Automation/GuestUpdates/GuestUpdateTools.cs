@@ -5,6 +5,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Apps;
 using Jarvis.Server.Automation.Bulk;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Packages;
 
@@ -16,8 +17,8 @@ internal sealed class GuestUpdateTools(
     GuestUpdatePlanner planner,
     GuestUpdater updater,
     GuestUpdateStore store,
-    GuestUpdateTracker tracker,
-    GuestUpdateGuard guard,
+    GuestUpdateReporter reporter,
+    LongRunTracker runs,
     PendingUpdateCache pendingUpdates,
     TimeProvider time
 )
@@ -95,9 +96,17 @@ internal sealed class GuestUpdateTools(
             CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
         };
         var isScheduled = run.Caller is Caller.Schedule;
+        var updates = targets.ToDictionary(GetVmid, target => CreateUpdate(GetVmid(target), target.Name));
+        using var longRun = runs.Begin(
+            GuestUpdate.RunKind,
+            liveCluster.Key,
+            run,
+            [.. updates.Values.Select(u => u.Id)]
+        );
         var jobs = targets.ConvertAll(target => new GuestUpdateJob
         {
             Run = run,
+            LongRun = longRun,
             Cluster = liveCluster,
             Request = request,
             Identity = target.Identity,
@@ -108,23 +117,21 @@ internal sealed class GuestUpdateTools(
                 communityScript
                 || (!isScheduled && run.Plan!.Binds.Contains(GuestUpdatePlanner.GetScriptBinding(GetVmid(target)))),
             BackupStorage = FindBackupStorage(run, target),
-            Update = CreateUpdate(GetVmid(target), target.Name),
+            Update = updates[GetVmid(target)],
         });
         List<GuestUpdate> results;
-        tracker.Begin(run.AuditId);
         try
         {
             results = await RunJobsAsync(jobs, stopAtFailure, cancellationToken);
             foreach (var (skipped, reason) in GetSkipped(run, liveCluster))
             {
                 var update = CreateUpdate(skipped.Vmid, skipped.Name);
-                results.Add(await ReportAsync(update.Finish(GuestUpdateState.Skipped, $"Skipped. {reason}")));
+                results.Add(await ReportAsync(run, update.Finish(GuestUpdateState.Skipped, $"Skipped. {reason}")));
             }
         }
         finally
         {
             jobs.ForEach(job => pendingUpdates.Invalidate(liveCluster, job.Update.Vmid));
-            tracker.End(run.AuditId);
         }
 
         GuestUpdateReadBack.Report(run, results);
@@ -166,7 +173,7 @@ internal sealed class GuestUpdateTools(
         GuestUpdate? failed = null;
         foreach (var (index, job) in jobs.Index())
         {
-            job.Run.Step = $"Updating {job.Update.Name} ({index + 1} of {jobs.Count}).";
+            job.LongRun.BeginPart($"Updating {job.Update.Name} ({index + 1} of {jobs.Count}).");
             var result =
                 stopAtFailure && failed is not null
                     ? job.Update.Finish(
@@ -174,7 +181,7 @@ internal sealed class GuestUpdateTools(
                         $"Skipped, because the update of {failed.Name} failed."
                     )
                     : await updater.RunAsync(job, cancellationToken);
-            results.Add(await ReportAsync(result));
+            results.Add(await ReportAsync(job.Run, result));
             if (result.NeedsAttention() && result.State is not GuestUpdateState.Blocked && !job.IsResultAdvisory)
             {
                 failed ??= result;
@@ -184,11 +191,11 @@ internal sealed class GuestUpdateTools(
         return results;
     }
 
-    private async Task<GuestUpdate> ReportAsync(GuestUpdate update)
+    private async Task<GuestUpdate> ReportAsync(ToolRun run, GuestUpdate update)
     {
         // The message can quote apt, whose output can contain a repository's credentials.
-        var redacted = update with { Message = guard.Redact(update.Message!) };
-        await tracker.ReportAsync(redacted);
+        var redacted = update with { Message = run.Redact(update.Message!) };
+        await reporter.ReportAsync(redacted);
         return redacted;
     }
 

@@ -38,13 +38,13 @@ internal static class GuestUpdatesApi
     private static async Task<Results<Ok<GuestUpdateList>, ProblemHttpResult>> ListAsync(
         string? cluster,
         LiveClusters clusters,
-        GuestUpdateTracker tracker,
+        GuestUpdateStore store,
         CancellationToken cancellationToken
     )
     {
         if (string.IsNullOrEmpty(cluster))
         {
-            return TypedResults.Ok(await tracker.ListAsync(clusters.All, cancellationToken));
+            return TypedResults.Ok(await store.ListProgressAsync(clusters.All, cancellationToken));
         }
 
         if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
@@ -52,6 +52,6 @@ internal static class GuestUpdatesApi
             return problem!;
         }
 
-        return TypedResults.Ok(await tracker.ListAsync([match], cancellationToken));
+        return TypedResults.Ok(await store.ListProgressAsync([match], cancellationToken));
     }
 }

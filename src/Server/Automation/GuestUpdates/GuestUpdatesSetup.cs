@@ -1,6 +1,6 @@
 using Jarvis.Server.Automation.GuestUpdates.Comparison;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
@@ -10,10 +10,8 @@ internal static class GuestUpdatesSetup
     public static IHostApplicationBuilder AddGuestUpdates(this IHostApplicationBuilder builder)
     {
         builder
-            .Services.AddSingleton<GuestUpdateStore>()
-            .AddClusterTable<GuestUpdateEntity>("Guest update history")
-            .AddSingleton<GuestUpdateTracker>()
-            .AddSingleton<GuestUpdateGuard>()
+            .Services.AddClusterData<GuestUpdateStore>()
+            .AddSingleton<GuestUpdateReporter>()
             .AddSingleton<GuestUpdatePlanner>()
             .AddSingleton<IGuestUpdateObstacles, GuestUpdateObstacles>()
             .AddSingleton<GuestAptRunner>()

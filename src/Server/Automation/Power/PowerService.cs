@@ -1,6 +1,7 @@
 using Jarvis.Server.Automation.Power.Plans;
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Ups;
@@ -11,7 +12,7 @@ namespace Jarvis.Server.Automation.Power;
 internal sealed class PowerService(
     PowerSettingsStore store,
     PowerSequenceStore sequences,
-    PowerSequenceTracker tracker,
+    LongRunTracker runs,
     ShutdownSurveyor surveyor,
     ShutdownPlanner planner,
     ShutdownProtection protection,
@@ -32,7 +33,7 @@ internal sealed class PowerService(
         var list = (await sequences.ListAsync(cluster.Key, cancellationToken)).ConvertAll(s =>
             s with
             {
-                IsRunning = tracker.IsRunning(s),
+                IsRunning = runs.IsRunning(s),
             }
         );
         var powerOffId = list.Find(sequence => sequence.ExplainsSilence(cluster))?.Id;
@@ -181,7 +182,8 @@ internal sealed class PowerService(
     )
     {
         // Holding the cluster keeps a run from starting in between.
-        if (!tracker.TryBegin(cluster.Key, id))
+        using var hold = runs.TryBeginExclusive(PowerSequence.RunKind, cluster.Key, call: null);
+        if (hold is null)
         {
             return ApiError.Conflict(
                 "POWER_SEQUENCE_RUNNING",
@@ -189,29 +191,19 @@ internal sealed class PowerService(
             );
         }
 
-        try
+        if (
+            (await sequences.ListAsync(cluster.Key, cancellationToken)).Find(s => s.Id == id && s.IsOpen())
+            is not { } sequence
+        )
         {
-            if (
-                (await sequences.ListAsync(cluster.Key, cancellationToken)).Find(s => s.Id == id && s.IsOpen())
-                is not { } sequence
-            )
-            {
-                return ApiError.NotFound(
-                    "POWER_SEQUENCE_UNKNOWN",
-                    "The shutdown was not found, or is already finished."
-                );
-            }
+            return ApiError.NotFound("POWER_SEQUENCE_UNKNOWN", "The shutdown was not found, or is already finished.");
+        }
 
-            var summary =
-                $"Discarded the record of the shutdown of {sequence.GetSubject(cluster)} without restoring anything.";
-            await sequences.SaveAsync(sequence with { State = PowerSequenceState.Completed, Message = summary });
-            reporter.PublishChange(cluster.Key, user, summary);
-            return null;
-        }
-        finally
-        {
-            tracker.End(cluster.Key);
-        }
+        var summary =
+            $"Discarded the record of the shutdown of {sequence.GetSubject(cluster)} without restoring anything.";
+        await sequences.SaveAsync(sequence with { State = PowerSequenceState.Completed, Message = summary });
+        reporter.PublishChange(cluster.Key, user, summary);
+        return null;
     }
 
     private static string? Validate(LiveCluster cluster, ShutdownSettings settings)
@@ -247,10 +239,10 @@ internal sealed class PowerService(
     {
         if (
             await sequences.FindOpenAsync(cluster.Key, null, cancellationToken) is { IsAutomatic: true } sequence
-            && tracker.IsRunning(sequence)
+            && runs.IsRunning(sequence)
         )
         {
-            tracker.RequestPause(cluster.Key, reason);
+            runs.Find(PowerSequence.RunKind, cluster.Key)?.RequestPause(reason);
         }
     }
 }

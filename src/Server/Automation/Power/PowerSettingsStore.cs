@@ -41,6 +41,10 @@ internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IAccountData
     public async Task<PowerSettings> GetAsync(string cluster, CancellationToken cancellationToken) =>
         Get(await LoadAsync(cancellationToken), cluster);
 
+    /// <summary>Returns null without a plan, and until the settings have been read.</summary>
+    public StoredPowerPlan? FindCachedPlan(string cluster) =>
+        Volatile.Read(ref _cache)?.GetValueOrDefault(cluster)?.Plan;
+
     /// <summary>Applies a change, which can be evaluated twice. Writes nothing if the settings stay the same.</summary>
     public async Task<PowerSettings> UpdateAsync(string cluster, Func<PowerSettings, PowerSettings> change)
     {

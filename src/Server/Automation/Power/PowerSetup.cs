@@ -1,8 +1,6 @@
 using Jarvis.Server.Automation.Power.Plans;
 using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
 
@@ -16,7 +14,6 @@ internal static class PowerSetup
             .Services.AddClusterData<PowerSequenceStore>()
             .AddClusterData<PowerSettingsStore>()
             .AddAccountData<PowerSettingsStore>()
-            .AddSingleton<PowerSequenceTracker>()
             .AddSingleton<PowerSessionServices>()
             .AddSingleton<PowerReporter>()
             .AddSingleton<GuestRoleReader>()
@@ -31,9 +28,7 @@ internal static class PowerSetup
             .AddSingleton<StartRunner>()
             .AddSingleton<PowerSequenceRunner>()
             .AddSingleton<IRunReconciler, PowerSequenceReconciler>()
-            .AddSingleton<PowerDowntimeSource>()
-            .AddSingleton<IPlannedDowntimeSource>(services => services.GetRequiredService<PowerDowntimeSource>())
-            .AddSingleton<IOpenShutdownSource>(services => services.GetRequiredService<PowerDowntimeSource>())
+            .AddWorker<PowerDowntimePublisher>()
             .AddSingleton<PowerPlanInvoker>()
             .AddSingleton<PowerPlanReadiness>()
             .AddSingleton<PowerService>()

@@ -1,4 +1,5 @@
 using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Checks;
@@ -10,8 +11,8 @@ namespace Jarvis.Server.Automation.Power;
 [AlertKind(Kind, "has an unfinished shutdown", Cleared = "The shutdown of {name} is finished.")]
 internal sealed class UnfinishedShutdownCheck(
     PowerSequenceStore store,
-    PowerSequenceTracker tracker,
-    PowerDowntimeSource downtime
+    LongRunTracker runs,
+    PowerDowntimePublisher downtime
 ) : IAlertCheck
 {
     public const string Kind = "shutdown-unfinished";
@@ -28,10 +29,7 @@ internal sealed class UnfinishedShutdownCheck(
         foreach (var sequence in (await store.ListAsync(cluster.Key, cancellationToken)).Where(s => s.IsOpen()))
         {
             await RecordReturnedNodesAsync(cluster, sequence);
-            if (
-                Describe(cluster, sequence) is { } summary
-                && !await downtime.IsAttendedAsync(sequence, cancellationToken)
-            )
+            if (Describe(cluster, sequence) is { } summary && !downtime.IsAttended(sequence))
             {
                 var target = sequence.Node is null ? ResourceRef.Cluster : ResourceRef.Node(sequence.Node);
                 conditions.Add(
@@ -69,7 +67,7 @@ internal sealed class UnfinishedShutdownCheck(
 
         bool HasReturned(SequenceNode node) =>
             !node.IsOnAgain
-            && !tracker.IsRunning(sequence)
+            && !runs.IsRunning(sequence)
             && snapshot.View.Header is { Error: null, ObservedAt: { } observedAt }
             && snapshot.Node(node.Name) is { Status: NodeStatus.Online } view
             && NodePowerSteps.IsBack(node, view.StartedAt, observedAt);

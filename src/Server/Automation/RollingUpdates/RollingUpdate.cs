@@ -1,14 +1,18 @@
 using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Events;
 using Jarvis.Server.Operations.Packages;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
 
 /// <summary>The progress of a rolling update. It is saved before every step, so that another run can continue it.</summary>
-public sealed record RollingUpdate
+public sealed record RollingUpdate : IRunRecord
 {
     internal const string StartTool = "rolling_update";
     internal const string ResumeTool = "resume_rolling_update";
+
+    /// <summary>At most one runs in each cluster.</summary>
+    internal static readonly LongRunKind RunKind = new("rolling update");
 
     public required Guid Id { get; init; }
     public required string Cluster { get; init; }

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
@@ -12,7 +13,7 @@ namespace Jarvis.Server.Automation.RollingUpdates;
 /// <summary>Decides which nodes a rolling update works on or skips, and where their guests go.</summary>
 internal sealed class RollingUpdatePlanner(
     RollingUpdateChecks checks,
-    RollingUpdateGuard guard,
+    ProtectionReader protections,
     RollingUpdateReporter reporter,
     ManagedSnapshotService snapshots,
     NodeShellService shellService,
@@ -116,7 +117,7 @@ internal sealed class RollingUpdatePlanner(
             return Skip(plan, "The node is not online.");
         }
 
-        if (await guard.FindProtectionAsync(cluster.Key, name, cancellationToken) is { } protection)
+        if (await protections.FindOnNodeAsync(cluster.Key, name, cancellationToken) is { } protection)
         {
             return Skip(plan, protection);
         }

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Callers;
 
@@ -14,7 +15,7 @@ internal sealed class RollingUpdateReconciler(
     SafetyKernel kernel,
     LiveClusters clusters,
     RollingUpdateStore store,
-    RollingUpdateTracker tracker,
+    LongRunTracker runs,
     RollingUpdateReporter reporter,
     ICallerResolver callers,
     TimeProvider time
@@ -32,7 +33,7 @@ internal sealed class RollingUpdateReconciler(
             return new(RunState.Unknown, "The cluster is not being monitored.");
         }
 
-        if (tracker.IsActive(cluster.Key))
+        if (runs.IsRunning(RollingUpdate.RunKind, cluster.Key))
         {
             return new(RunState.Failed, "The rolling update did not finish in this run.");
         }
@@ -59,13 +60,13 @@ internal sealed class RollingUpdateReconciler(
     )
     {
         // Holding the cluster keeps this write from overwriting the progress of a run that a user resumes right now.
-        if (!tracker.TryBegin(cluster.Key))
+        if (runs.TryBeginExclusive(RollingUpdate.RunKind, cluster.Key, call: null) is not { } hold)
         {
             return new(RunState.Unknown, "Another rolling update is running.");
         }
 
         RollingUpdate? update;
-        try
+        using (hold)
         {
             update = await store.FindLatestAsync(cluster.Key, cancellationToken);
             if (update is null || update.AuditIds[^1] != auditId)
@@ -80,10 +81,6 @@ internal sealed class RollingUpdateReconciler(
                 Message = await reporter.DescribeAsync(cluster, update, "The server stopped during the update."),
             };
             await store.SaveAsync(update);
-        }
-        finally
-        {
-            tracker.End(cluster.Key);
         }
 
         reporter.Publish(update);

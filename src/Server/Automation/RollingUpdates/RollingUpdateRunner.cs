@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Nodes;
 
@@ -11,8 +12,7 @@ internal sealed class RollingUpdateRunner(
     LiveClusters clusters,
     RollingUpdateSteps steps,
     RollingUpdateStore store,
-    RollingUpdateTracker tracker,
-    RollingUpdateGuard guard,
+    LongRunTracker runs,
     RollingUpdateReporter reporter,
     CephRebootGuard ceph,
     TargetResolver resolver,
@@ -25,30 +25,20 @@ internal sealed class RollingUpdateRunner(
     {
         var cluster = clusters.Find(planned.Cluster)
             ?? throw new InvalidOperationException($"There is no cluster {planned.Cluster}.");
-        if (!tracker.TryBegin(cluster.Key))
-        {
-            throw new WrongStateException($"A rolling update is already running in {cluster.Key}.");
-        }
-
-        try
-        {
-            var session = new RollingUpdateSession(cluster, run, planned, store, time);
-            await session.SaveAsync(
-                planned with
-                {
-                    State = RollingUpdateState.Running,
-                    RequestedBy = run.Caller.Person,
-                    RequesterId = run.Caller.AccountId,
-                    AuditIds = [.. planned.AuditIds, run.AuditId],
-                    Message = null,
-                }
-            );
-            return await RunToEndAsync(session, cancellationToken);
-        }
-        finally
-        {
-            tracker.End(cluster.Key);
-        }
+        using var longRun = runs.TryBeginExclusive(RollingUpdate.RunKind, cluster.Key, run, planned.Id)
+            ?? throw new WrongStateException($"A rolling update is already running in {cluster.Key}.");
+        var session = new RollingUpdateSession(cluster, run, longRun, planned, store, time);
+        await session.SaveAsync(
+            planned with
+            {
+                State = RollingUpdateState.Running,
+                RequestedBy = run.Caller.Person,
+                RequesterId = run.Caller.AccountId,
+                AuditIds = [.. planned.AuditIds, run.AuditId],
+                Message = null,
+            }
+        );
+        return await RunToEndAsync(session, cancellationToken);
     }
 
     private async Task<RollingUpdate> RunToEndAsync(RollingUpdateSession session, CancellationToken cancellationToken)
@@ -71,7 +61,7 @@ internal sealed class RollingUpdateRunner(
         }
         catch (Exception e)
         {
-            var isStopped = session.Run.Cancelled || guard.IsKillSwitchOn;
+            var isStopped = session.Run.Cancelled || session.Run.IsKillSwitchOn;
             await EndAsync(
                 session,
                 isStopped ? RollingUpdateState.Stopped : RollingUpdateState.Failed,
@@ -116,21 +106,22 @@ internal sealed class RollingUpdateRunner(
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 // The kill switch cancels the token asynchronously, and also counts as on while it cannot be read.
-                if (guard.IsKillSwitchOn)
+                if (session.Run.IsKillSwitchOn)
                 {
                     throw new WrongStateException("The kill switch is on.");
                 }
 
-                if (tracker.IsPausing(cluster.Key))
+                if (session.LongRun.PauseReason is not null)
                 {
                     return false;
                 }
 
                 var current = session.Update.FindCurrentNode() ?? node;
                 await session.SaveAsync(current with { State = RollingUpdateNodeState.InProgress, Step = step });
-                session.Run.Step = $"{node.Name} ({index + 1} of {remaining.Count}): {GetLabel(step)}.";
-                session.Run.Progress("", (double)index / remaining.Count);
-                await guard.RequireAccessAsync(session.Run.Caller, cluster.Key, cancellationToken);
+                session.LongRun.BeginPart(
+                    $"{node.Name} ({index + 1} of {remaining.Count}): {GetLabel(step)}.",
+                    (double)index / remaining.Count
+                );
                 await refresher.PublishAsync(cluster, resolver.GetClient(cluster));
                 cancellationToken.ThrowIfCancellationRequested();
                 await steps.RunAsync(session, step, cancellationToken);
@@ -152,7 +143,7 @@ internal sealed class RollingUpdateRunner(
 
     private async Task EndAsync(RollingUpdateSession session, RollingUpdateState state, string reason)
     {
-        var message = await reporter.DescribeAsync(session.Cluster, session.Update, guard.Redact(reason));
+        var message = await reporter.DescribeAsync(session.Cluster, session.Update, session.Run.Redact(reason));
         try
         {
             await session.SaveAsync(session.Update with { State = state, Message = message });
@@ -165,18 +156,15 @@ internal sealed class RollingUpdateRunner(
         reporter.Publish(session.Update);
     }
 
-    private string DescribeFailure(RollingUpdateSession session, Exception error, bool isStopped)
+    private static string DescribeFailure(RollingUpdateSession session, Exception error, bool isStopped)
     {
         var place = session.Update.FindCurrentNode() is { Step: { } step } node
             ? $" on {node.Name} at \"{GetLabel(step)}\""
             : "";
-        var cause = error switch
-        {
-            not OperationCanceledException => error.Message,
-            _ when guard.IsKillSwitchOn => "The kill switch is on. Work that had started may continue.",
-            _ when session.Run.Cancelled => "The run was cancelled. Work that had started may continue.",
-            _ => "The run timed out. Work that had started may continue.",
-        };
+        var cause =
+            error is OperationCanceledException
+                ? $"{session.LongRun.DescribeCancellation()} Work that had started may continue."
+                : error.Message;
         return $"The update {(isStopped ? "was stopped" : "failed")}{place}. {cause}";
     }
 

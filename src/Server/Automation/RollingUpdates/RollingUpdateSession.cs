@@ -1,5 +1,6 @@
 using System.Globalization;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
@@ -8,6 +9,7 @@ namespace Jarvis.Server.Automation.RollingUpdates;
 internal sealed class RollingUpdateSession(
     LiveCluster cluster,
     ToolRun run,
+    LongRun longRun,
     RollingUpdate update,
     RollingUpdateStore store,
     TimeProvider time
@@ -16,6 +18,8 @@ internal sealed class RollingUpdateSession(
     public LiveCluster Cluster => cluster;
 
     public ToolRun Run => run;
+
+    public LongRun LongRun => longRun;
 
     public RollingUpdate Update { get; private set; } = update;
 

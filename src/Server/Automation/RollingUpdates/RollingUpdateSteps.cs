@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Snapshots;
@@ -11,7 +12,6 @@ namespace Jarvis.Server.Automation.RollingUpdates;
 /// <summary>Runs the steps of a rolling update on one node. Each step records what it is about to change first.</summary>
 internal sealed class RollingUpdateSteps(
     RollingUpdateChecks checks,
-    RollingUpdateGuard guard,
     EvacuationTools evacuations,
     ManagedSnapshotService snapshots,
     RollingUpdatePackageSteps packages,
@@ -25,18 +25,12 @@ internal sealed class RollingUpdateSteps(
         CancellationToken cancellationToken
     )
     {
-        // A guest can be given protection at any time after the approval.
-        var cluster = session.Cluster.Key;
-        var node = session.Node;
-        var protection =
+        var (cluster, node) = (session.Cluster.Key, session.Node);
+        var targets =
             step is RollingUpdateStep.Return
-                ? guard.FindGuestProtection(cluster, node.MigratedGuests)
-                : await guard.FindProtectionAsync(cluster, node.Name, cancellationToken);
-        if (protection is not null)
-        {
-            throw new WrongStateException(protection);
-        }
-
+                ? node.MigratedGuests.Select(vmid => new Target(cluster, Kind.Guest, PlanText.FormatNumber(vmid)))
+                : [new Target(cluster, Kind.Node, node.Name)];
+        await session.Run.RequireAllowedAsync(targets, cancellationToken);
         await (
             step switch
             {

@@ -1,53 +1,46 @@
-using System.Data.Common;
-using System.Text.Json;
+using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
 
-/// <summary>
-/// Stores the latest rolling updates of each cluster. Every method throws <see cref="DbException"/> while the database
-/// is unavailable.
-/// </summary>
-internal sealed class RollingUpdateStore(AppDb db)
+/// <summary>Stores the latest rolling updates of each cluster.</summary>
+internal sealed class RollingUpdateStore(AppDb db, LongRunTracker runs)
+    : RunRecordStore<RollingUpdate, RollingUpdateEntity>(db, runs, RollingUpdatesJson.Default.RollingUpdate)
 {
-    public const int MaxPerCluster = 20;
+    private const int MaxPerCluster = 20;
 
-    /// <summary>Returns the updates of a cluster, newest first.</summary>
-    public async Task<IReadOnlyList<RollingUpdate>> ListAsync(string cluster, CancellationToken cancellationToken)
-    {
-        var documents = await db.ReadAsync(
-            context => Query(context, cluster).Select(e => e.Document).ToList(),
-            cancellationToken
-        );
-        return [.. documents.Select(d => JsonSerializer.Deserialize(d, RollingUpdatesJson.Default.RollingUpdate)!)];
-    }
+    public override string Description => "Rolling update history";
 
     public async Task<RollingUpdate?> FindLatestAsync(string cluster, CancellationToken cancellationToken) =>
-        await ListAsync(cluster, cancellationToken) is [var latest, ..] ? latest : null;
+        (await ListAsync(cluster, cancellationToken)).FirstOrDefault();
 
-    /// <summary>Cannot be cancelled, because a stopped run must still record how far it got.</summary>
-    public Task SaveAsync(RollingUpdate update) =>
-        db.WriteAsync(
-            context =>
+    /// <summary>Lists the updates for users. One that is stored as running but does not run is shown as interrupted.</summary>
+    public async Task<RollingUpdateList> ListProgressAsync(
+        IEnumerable<LiveCluster> clusters,
+        CancellationToken cancellationToken
+    )
+    {
+        List<RollingUpdate> items = [];
+        foreach (var cluster in clusters)
+        {
+            foreach (var (update, run) in await ListWithRunsAsync(cluster.Key, cancellationToken))
             {
-                context.Upsert(
-                    new RollingUpdateEntity
-                    {
-                        Id = update.Id,
-                        Cluster = update.Cluster,
-                        StartedAt = update.StartedAt,
-                        Document = JsonSerializer.Serialize(update, RollingUpdatesJson.Default.RollingUpdate),
-                    }
-                );
-                foreach (var id in Query(context, update.Cluster).Skip(MaxPerCluster).Select(e => e.Id).ToList())
+                var state = update.State switch
                 {
-                    context.Set<RollingUpdateEntity>().Where(e => e.Id == id).ExecuteDelete();
-                }
-            },
-            CancellationToken.None
-        );
+                    RollingUpdateState.Running when run is null => RollingUpdateState.Interrupted,
+                    RollingUpdateState.Running when run.PauseReason is not null => RollingUpdateState.Pausing,
+                    var stored => stored,
+                };
+                items.Add(update with { State = state });
+            }
+        }
 
-    private static IQueryable<RollingUpdateEntity> Query(AppDbContext context, string cluster) =>
-        context.Set<RollingUpdateEntity>().Where(e => e.Cluster == cluster).OrderByDescending(e => e.StartedAt);
+        return new([.. items.OrderByDescending(u => u.StartedAt)]);
+    }
+
+    protected override RollingUpdateEntity CreateRow(RollingUpdate record) => new() { StartedAt = record.StartedAt };
+
+    protected override List<Guid> FindExpired(RollingUpdate saved, IQueryable<RollingUpdateEntity> rows) =>
+        [.. rows.OrderByDescending(e => e.StartedAt).Skip(MaxPerCluster).Select(e => e.Id)];
 }

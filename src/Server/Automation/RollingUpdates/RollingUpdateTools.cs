@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Packages;
@@ -14,9 +15,8 @@ internal sealed class RollingUpdateTools(
     TargetResolver resolver,
     RollingUpdatePlanner planner,
     RollingUpdateRunner runner,
-    RollingUpdateTracker tracker,
+    LongRunTracker runs,
     RollingUpdateStore store,
-    PowerSequenceTracker powerSequences,
     TimeProvider time
 )
 {
@@ -98,13 +98,11 @@ internal sealed class RollingUpdateTools(
     public async Task<string> PauseRollingUpdateAsync(ToolRun run, ClusterKey? cluster = null)
     {
         var liveCluster = GetCluster(cluster);
-        if (!tracker.RequestPause(liveCluster.Key))
-        {
-            throw new WrongStateException($"No rolling update is running in {liveCluster.Key}.");
-        }
-
+        var update = runs.Find(RollingUpdate.RunKind, liveCluster.Key)
+            ?? throw new WrongStateException($"No rolling update is running in {liveCluster.Key}.");
+        update.RequestPause("a user paused it");
         await run.VerifyAsync(async token =>
-            (await tracker.ListAsync([liveCluster], token)).Items switch
+            (await store.ListProgressAsync([liveCluster], token)).Items switch
             {
                 [{ State: RollingUpdateState.Pausing }, ..] => Verification.Verified("the rolling update is pausing"),
                 [{ State: RollingUpdateState.Paused }, ..] => Verification.Verified("the rolling update is paused"),
@@ -126,10 +124,11 @@ internal sealed class RollingUpdateTools(
     public async Task<RollingUpdateList> GetRollingUpdatesAsync(
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) =>
-        new([
-            .. (await tracker.ListAsync(resolver.GetClusters(cluster), cancellationToken)).Items.Take(MaxListedUpdates),
-        ]);
+    )
+    {
+        var updates = await store.ListProgressAsync(resolver.GetClusters(cluster), cancellationToken);
+        return new([.. updates.Items.Take(MaxListedUpdates)]);
+    }
 
     private async Task<Plan> PlanRollingUpdateAsync(
         IReadOnlyList<NodeName>? nodes,
@@ -205,7 +204,7 @@ internal sealed class RollingUpdateTools(
     private Plan PlanPause(ClusterKey? cluster)
     {
         var key = GetCluster(cluster).Key;
-        return tracker.IsActive(key)
+        return runs.IsRunning(RollingUpdate.RunKind, key)
             ? new() { Summary = $"Pause the rolling update of {key} after its current step." }
             : throw new WrongStateException($"No rolling update is running in {key}.");
     }
@@ -236,12 +235,12 @@ internal sealed class RollingUpdateTools(
     private LiveCluster GetIdleCluster(ClusterKey? key)
     {
         var cluster = GetCluster(key);
-        if (tracker.IsActive(cluster.Key))
+        if (runs.IsRunning(RollingUpdate.RunKind, cluster.Key))
         {
             throw new WrongStateException($"A rolling update is already running in {cluster.Key}.");
         }
 
-        if (powerSequences.IsActive(cluster.Key))
+        if (runs.IsRunning(PowerSequence.RunKind, cluster.Key))
         {
             throw new WrongStateException($"Cannot update {cluster.Key}: a shutdown or start is running.");
         }

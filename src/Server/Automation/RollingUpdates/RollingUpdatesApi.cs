@@ -18,13 +18,13 @@ internal static class RollingUpdatesApi
     private static async Task<Results<Ok<RollingUpdateList>, ProblemHttpResult>> ListAsync(
         string? cluster,
         LiveClusters clusters,
-        RollingUpdateTracker tracker,
+        RollingUpdateStore store,
         CancellationToken cancellationToken
     )
     {
         if (string.IsNullOrEmpty(cluster))
         {
-            return TypedResults.Ok(await tracker.ListAsync(clusters.All, cancellationToken));
+            return TypedResults.Ok(await store.ListProgressAsync(clusters.All, cancellationToken));
         }
 
         if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
@@ -32,6 +32,6 @@ internal static class RollingUpdatesApi
             return problem!;
         }
 
-        return TypedResults.Ok(await tracker.ListAsync([match], cancellationToken));
+        return TypedResults.Ok(await store.ListProgressAsync([match], cancellationToken));
     }
 }

@@ -3,6 +3,7 @@ using Jarvis.Proxmox;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Scheduling;
@@ -45,8 +46,8 @@ internal sealed class BackupJobTimetable(
         foreach (var guests in found.Guests.GroupBy(guest => guest.Node))
         {
             // Any further task waits for the oldest one, and has not logged its guests yet.
-            var task = GuestLockWaiter
-                .GetRunningTasks(found.Cluster.Unfiltered.View, guests.Key)
+            var task = RunningWork
+                .ListTasks(found.Cluster.Unfiltered.View, guests.Key)
                 .Where(t => t is { Type: BackupLog.TaskType, Target: "" })
                 .MinBy(t => t.StartedAt);
             if (

@@ -1,11 +1,8 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Operations.Power;
-using TaskState = Jarvis.Server.Clusters.State.TaskState;
 
 namespace Jarvis.Server.Automation.Schedules;
 
@@ -24,24 +21,6 @@ internal sealed class GuestLockWaiter(TimeProvider time)
 
     /// <summary>The lock of a hibernated VM is its state, and does not end.</summary>
     public static bool IsBlocking(string? lockName) => lockName is not (null or PowerTransition.HibernationLock);
-
-    /// <summary>Leaves out consoles, and the tasks of an offline node, which stay in the list as running.</summary>
-    public static IEnumerable<TaskView> GetRunningTasks(ClusterView view, string node) =>
-        view.Nodes.Any(n => n.Name == node && n.Status is NodeStatus.Online)
-            ? view.Tasks.Where(task =>
-                task.State is TaskState.Running
-                && task.Node == node
-                && !task.Type.EndsWith("proxy", StringComparison.Ordinal)
-            )
-            : [];
-
-    /// <summary>A backup task of several guests names none of them, so the lock tells which one it is at.</summary>
-    public static bool HasRunningTask(ClusterView view, GuestView guest) =>
-        GetRunningTasks(view, guest.Node)
-            .Any(task =>
-                task.Target == PlanText.FormatNumber(guest.Vmid)
-                || (task.Type is BackupLog.TaskType && guest.Lock is "backup")
-            );
 
     /// <summary>Returns when the guest is unlocked, or when waiting longer is pointless.</summary>
     public async Task WaitAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
@@ -68,7 +47,8 @@ internal sealed class GuestLockWaiter(TimeProvider time)
 
             run.Progress($"Waiting for another operation on {handle.Guest.DisplayName}");
             await Task.Delay(PollInterval, time, cancellationToken);
-            if (HasRunningTask(handle.Cluster.Unfiltered.View, handle.Guest with { Lock = status.Lock }))
+            var locked = handle.Guest with { Lock = status.Lock };
+            if (RunningWork.ListTasks(handle.Cluster.Unfiltered.View, locked).Count > 0)
             {
                 lastTaskAt = time.GetTimestamp();
             }

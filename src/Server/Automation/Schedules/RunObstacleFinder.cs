@@ -1,15 +1,14 @@
-using Jarvis.Safety;
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.Schedules;
 
 /// <summary>Finds what a run must wait for, apart from other scheduled runs.</summary>
 internal sealed class RunObstacleFinder(
-    SafetyKernel kernel,
+    RunningWorkReader workReader,
     LiveClusters clusters,
     BackupJobTimetable timetable,
     PowerSequenceStore sequences,
@@ -58,24 +57,26 @@ internal sealed class RunObstacleFinder(
         CancellationToken cancellationToken
     )
     {
-        var (cluster, view) = (found.Cluster, found.Cluster.Unfiltered.View);
-        var calls = kernel.Invoker.ListRunning();
+        var work = workReader.Read(found.Cluster);
         // A node runs one backup at a time, and Proxmox gives up on a backup that has waited for three hours.
         var needsIdleNode = action.IsBackup || ScheduledAction.NodeTools.Contains(action.Tool);
         foreach (var guest in found.Guests)
         {
-            if (calls.FirstOrDefault(call => Affects(call, cluster, guest)) is { } running)
+            var onGuest = work.OnGuest(guest);
+            var onNode = work.OnNode(guest.Node);
+            var nodeWide = onNode.Actions.Where(call => ScheduledAction.NodeTools.Contains(call.Tool));
+            if (onGuest.Actions.Concat(nodeWide).FirstOrDefault() is { } running)
             {
                 return new($"“{ToolTitles.Describe(running.Tool)}” is in progress for {guest.DisplayName}.", true);
             }
 
-            if (GuestLockWaiter.HasRunningTask(view, guest))
+            if (onGuest.Tasks.Count > 0)
             {
                 var task = guest.Lock is "backup" ? "A backup" : "A Proxmox task";
                 return new($"{task} of {guest.DisplayName} is in progress.", IsWork: true);
             }
 
-            if (needsIdleNode && GuestLockWaiter.GetRunningTasks(view, guest.Node).Any(IsBackup))
+            if (needsIdleNode && onNode.Tasks.Any(IsBackup))
             {
                 return new($"A backup is in progress on {guest.Node}.", IsWork: true);
             }
@@ -123,11 +124,4 @@ internal sealed class RunObstacleFinder(
             ? new($"A backup job of {starting.Guest.DisplayName} is about to start.")
             : null;
     }
-
-    private static bool Affects(UnfinishedRun call, LiveCluster cluster, GuestView guest) =>
-        call.Targets.Contains(new(cluster.Key, Kind.Guest, PlanText.FormatNumber(guest.Vmid)))
-        || (
-            ScheduledAction.NodeTools.Contains(call.Tool)
-            && call.Targets.Contains(new(cluster.Key, Kind.Node, guest.Node))
-        );
 }

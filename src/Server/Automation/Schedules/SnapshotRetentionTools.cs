@@ -31,7 +31,6 @@ internal sealed class SnapshotRetentionTools(
     private const int MaxGuests = 100;
     private const int MaxPrefixLength = 24;
     private const int TwelveHours = 43_200;
-    private const string ProtectedTag = "jarvis-protected";
 
     [
         Tool(
@@ -213,7 +212,8 @@ internal sealed class SnapshotRetentionTools(
             .GroupBy(r => r.Vmid)
             .Select(group => (Guest: liveCluster.Current.Guest(group.Key), Names: group.Select(r => r.Name)))
             .Where(e =>
-                e.Guest is { Missing: false } g && !g.Tags.Contains(ProtectedTag, StringComparer.OrdinalIgnoreCase)
+                e.Guest is { Missing: false } g
+                && !g.Tags.Contains(TargetRule.ProtectedTag, StringComparer.OrdinalIgnoreCase)
             )
             .Take(MaxGuests)
             .ToList();

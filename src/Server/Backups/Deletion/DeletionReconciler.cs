@@ -1,8 +1,8 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Callers;
 
 namespace Jarvis.Server.Backups.Deletion;
 

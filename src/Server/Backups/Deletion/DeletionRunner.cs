@@ -4,6 +4,7 @@ using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.Queries.Guests;
 
 namespace Jarvis.Server.Backups.Deletion;
@@ -17,11 +18,14 @@ internal sealed class DeletionRunner(
     DeletedGuestStore store,
     DeletionRecorder recorder,
     SharedVolumeCheck sharedVolumes,
+    LongRunTracker runs,
     TimeProvider time
 )
 {
     public const string KeptBackupAdvice =
         "No retention removes it. If you do not need it, turn off its protection in Proxmox.";
+
+    private static readonly LongRunKind RunKind = new("guest deletion");
 
     public async Task<DeletedGuest> RunAsync(
         GuestHandle handle,
@@ -31,6 +35,7 @@ internal sealed class DeletionRunner(
         CancellationToken cancellationToken
     )
     {
+        using var longRun = runs.Begin(RunKind, handle.Cluster.Key, run);
         StorageVolume? backup = null;
         DeletedGuestEntity record;
         try
@@ -38,6 +43,7 @@ internal sealed class DeletionRunner(
             if (storage is not null)
             {
                 var before = await RequireUnchangedAsync(handle, run, cancellationToken);
+                longRun.BeginStage("Creating the final backup.");
                 backup = await taskRunner.CreateProtectedBackupAsync(
                     handle,
                     storage,
@@ -75,6 +81,7 @@ internal sealed class DeletionRunner(
             throw new TaskFailedException(DescribeAbort(handle, backup, "The deletion was cancelled."));
         }
 
+        longRun.BeginStage($"Deleting {handle.Guest.DisplayName}.");
         Exception? failure = null;
         try
         {

@@ -1,4 +1,4 @@
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Backups.Deletion;

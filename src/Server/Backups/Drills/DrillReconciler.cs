@@ -1,6 +1,6 @@
 using System.Data.Common;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Clusters.LongRuns;
 
 namespace Jarvis.Server.Backups.Drills;
 

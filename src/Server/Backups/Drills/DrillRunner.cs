@@ -1,8 +1,8 @@
-using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.LongRuns;
 
 namespace Jarvis.Server.Backups.Drills;
 
@@ -17,30 +17,42 @@ internal sealed class DrillRunner(
     DrillBootChecker bootChecker,
     DrillCleaner cleaner,
     DrillCleanupWorker worker,
+    LongRunTracker runs,
     TimeProvider time
 )
 {
     /// <summary>Proxmox gives up on a proxied request after 30 s.</summary>
     private static readonly TimeSpan MaxRequestAge = TimeSpan.FromMinutes(2);
 
-    private readonly ConcurrentDictionary<string, SemaphoreSlim> _clusterLocks = new(StringComparer.Ordinal);
+    private static readonly LongRunKind RunKind = new("restore test");
 
-    /// <summary>One drill is planned and run per cluster at a time, so that two cannot count on the same free space.</summary>
-    public SemaphoreSlim GetClusterLock(string cluster) => _clusterLocks.GetOrAdd(cluster, _ => new(1, 1));
+    /// <summary>
+    /// Waits for the cluster's other drills. Call it before planning, so that two cannot count on the same free space.
+    /// </summary>
+    public Task<LongRun> BeginAsync(string cluster, ToolRun run, CancellationToken cancellationToken)
+    {
+        if (runs.IsRunning(RunKind, cluster))
+        {
+            run.Progress("Waiting for another restore test to finish.");
+        }
+
+        return runs.BeginExclusiveAsync(RunKind, cluster, run, cancellationToken);
+    }
 
     public async Task<RestoreDrill> RunAsync(
         DrillSpec spec,
         BootCheck check,
         ToolRun run,
+        LongRun longRun,
         CancellationToken cancellationToken
     )
     {
         var drill = await CreateAsync(spec, run, cancellationToken);
         try
         {
-            await recorder.FinishAsync(drill, await TestAsync(drill, spec, check, run, cancellationToken));
+            await recorder.FinishAsync(drill, await TestAsync(drill, spec, check, run, longRun, cancellationToken));
             cancellationToken.ThrowIfCancellationRequested();
-            run.Progress("Removing the temporary guest.");
+            longRun.BeginStage("Removing the temporary guest.");
             await cleaner.CleanUpAsync(drill, cancellationToken);
             return drill.ToContract();
         }
@@ -98,6 +110,7 @@ internal sealed class DrillRunner(
         DrillSpec spec,
         BootCheck check,
         ToolRun run,
+        LongRun longRun,
         CancellationToken cancellationToken
     )
     {
@@ -112,6 +125,7 @@ internal sealed class DrillRunner(
         };
         try
         {
+            longRun.BeginStage(drill.Message);
             var restore = await RestoreAsync(drill, spec, run, cancellationToken);
             if (DrillTaskErrors.FindFailure(restore, "The backup could not be restored") is { } restoreFailure)
             {
@@ -119,11 +133,11 @@ internal sealed class DrillRunner(
             }
 
             drill.RestoreSeconds = Math.Round(restore.Duration.TotalSeconds, 1);
-            run.Progress("Isolating the temporary guest.");
+            longRun.BeginStage("Isolating the temporary guest.");
             var config = await IsolateAsync(drill, guest, cancellationToken);
 
             drill.Message = "Booting the temporary guest.";
-            run.Progress(drill.Message);
+            longRun.BeginStage(drill.Message);
             var bootStartedAt = time.GetTimestamp();
             var start = await guest.Client.StartGuestAsync(drill.Node, guest.Type, guest.Vmid, cancellationToken);
             await recorder.SaveAsync(drill);
@@ -170,7 +184,6 @@ internal sealed class DrillRunner(
             settings["name"] = DrillOwnership.GetName(drill);
         }
 
-        run.Progress(drill.Message);
         Upid upid;
         try
         {

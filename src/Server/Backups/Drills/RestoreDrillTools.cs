@@ -57,43 +57,34 @@ internal sealed class RestoreDrillTools(
         var (backup, targetNode, targetStorage) = run.Plan?.Binds is [var first, var second, var third]
             ? (first, second, third)
             : (volume?.Value, node?.Value, storage?.Value);
-        var clusterLock = runner.GetClusterLock(resolver.GetGuest(guest, cluster).Cluster.Key);
-        if (clusterLock.CurrentCount == 0)
+        using var longRun = await runner.BeginAsync(
+            resolver.GetGuest(guest, cluster).Cluster.Key,
+            run,
+            cancellationToken
+        );
+        var source = resolver.GetGuest(guest, cluster);
+        var spec = await planner.PlanAsync(source, backup, targetNode, targetStorage, cancellationToken);
+        var check = new BootCheck(CreateArguments(spec, command), TimeSpan.FromSeconds(bootTimeoutS));
+        var drill = await runner.RunAsync(spec, check, run, longRun, cancellationToken);
+        if (drill.Result is RestoreDrillResult.Passed)
         {
-            run.Progress("Waiting for another restore test to finish.");
+            await run.VerifyAsync(async token =>
+                await source.Client.IsVmidFreeAsync(drill.TemporaryVmid, token)
+                    ? Verification.Verified("the restored guest booted and no longer exists")
+                    : Verification.NotConfirmed(
+                        $"the restored guest booted, but still exists as guest {drill.TemporaryVmid}"
+                    )
+            );
         }
 
-        await clusterLock.WaitAsync(cancellationToken);
-        try
-        {
-            var source = resolver.GetGuest(guest, cluster);
-            var spec = await planner.PlanAsync(source, backup, targetNode, targetStorage, cancellationToken);
-            var check = new BootCheck(CreateArguments(spec, command), TimeSpan.FromSeconds(bootTimeoutS));
-            var drill = await runner.RunAsync(spec, check, run, cancellationToken);
-            if (drill.Result is RestoreDrillResult.Passed)
-            {
-                await run.VerifyAsync(async token =>
-                    await source.Client.IsVmidFreeAsync(drill.TemporaryVmid, token)
-                        ? Verification.Verified("the restored guest booted and no longer exists")
-                        : Verification.NotConfirmed(
-                            $"the restored guest booted, but still exists as guest {drill.TemporaryVmid}"
-                        )
-                );
-            }
-
-            var leftover = drill.CleanupMessage is null
-                ? ""
-                : $" Temporary guest {drill.TemporaryVmid} has not been removed: {drill.CleanupMessage}";
-            return drill.Result is RestoreDrillResult.Passed
-                ? drill
-                : throw new TaskFailedException(
-                    $"The restore test of {source.Guest.DisplayName} did not pass. {drill.Message}{leftover}"
-                );
-        }
-        finally
-        {
-            clusterLock.Release();
-        }
+        var leftover = drill.CleanupMessage is null
+            ? ""
+            : $" Temporary guest {drill.TemporaryVmid} has not been removed: {drill.CleanupMessage}";
+        return drill.Result is RestoreDrillResult.Passed
+            ? drill
+            : throw new TaskFailedException(
+                $"The restore test of {source.Guest.DisplayName} did not pass. {drill.Message}{leftover}"
+            );
     }
 
     // Root in a privileged container can reach the host, so a command needs the same approval as in any guest.

@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Coverage;
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
 

@@ -14,8 +14,7 @@ internal sealed class ChangeRecorder(
     MetricHistory history,
     ClusterStateHistory stateHistory,
     GuestFileSystems fileSystems,
-    TimeProvider clock,
-    IOpenShutdownSource? shutdowns = null
+    TimeProvider clock
 ) : IClusterData
 {
     private static readonly TimeSpan FailureReportInterval = TimeSpan.FromMinutes(5);
@@ -30,7 +29,7 @@ internal sealed class ChangeRecorder(
 
     public void Record(ClusterChange change, bool hasNewMetrics)
     {
-        var shutdown = shutdowns?.FindOpenShutdown(change.Cluster);
+        var shutdown = change.Cluster.PlannedDowntime.OpenShutdown;
         foreach (var newEvent in ChangeEventFactory.Create(change))
         {
             events.TryPost(
@@ -56,11 +55,6 @@ internal sealed class ChangeRecorder(
         LiveCluster cluster,
         CancellationToken cancellationToken
     ) => stateHistory.GetGuestNamesAsync(cluster, cancellationToken);
-
-    /// <summary>Whether a shutdown explains a failed read of this node, or with null of the whole cluster.</summary>
-    public bool IsFailureExpected(LiveCluster cluster, string? node) =>
-        shutdowns?.FindOpenShutdown(cluster) is { } shutdown
-        && (shutdown.ExplainsSilence || (node is not null && shutdown.Nodes.Contains(node)));
 
     /// <summary>
     /// Reports the first failure of a read immediately. Further failures within five minutes are reported as a count.

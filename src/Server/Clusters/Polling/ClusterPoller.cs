@@ -395,7 +395,7 @@ internal sealed partial class ClusterPoller(
         catch (ProxmoxException failure)
         {
             LogReadFailed(cluster.Key, subject, failure.Kind, failure.Message);
-            if (!recorder.IsFailureExpected(cluster, node))
+            if (cluster.PlannedDowntime.OpenShutdown?.ExplainsFailedRead(node) is not true)
             {
                 recorder.RecordReadFailure(cluster.Key, subject, failure.Message);
             }

@@ -14,6 +14,7 @@ public sealed class LiveCluster
     private volatile ClusterSnapshot _current;
     private volatile ClusterEntry _entry;
     private volatile Func<Task>? _refreshHandler;
+    private PlannedDowntime _plannedDowntime = new();
 
     internal LiveCluster(ClusterEntry entry, double cadenceSeconds)
     {
@@ -105,7 +106,20 @@ public sealed class LiveCluster
 
     internal FormerGuests FormerGuests { get; } = new();
 
-    internal PlannedReboots PlannedReboots { get; } = new();
+    internal PlannedDowntime PlannedDowntime => Volatile.Read(ref _plannedDowntime);
+
+    /// <summary>The change can be evaluated more than once.</summary>
+    internal void UpdatePlannedDowntime(Func<PlannedDowntime, PlannedDowntime> change) =>
+        ImmutableInterlocked.Update(ref _plannedDowntime, change);
+
+    /// <summary>Lists the node as rebooting until the result is disposed.</summary>
+    internal IDisposable BeginPlannedReboot(string node)
+    {
+        UpdatePlannedDowntime(downtime => downtime with { RebootingNodes = downtime.RebootingNodes.Add(node) });
+        return new CallbackDisposable(() =>
+            UpdatePlannedDowntime(downtime => downtime with { RebootingNodes = downtime.RebootingNodes.Remove(node) })
+        );
+    }
 
     internal bool HasTaskSubscribers => !_taskSubscribers.IsEmpty;
 

@@ -15,7 +15,6 @@ internal sealed class ReplicationCheck(
     BackgroundReader reader,
     ErrorCatalog catalog,
     ErrorExplainer explainer,
-    IPlannedDowntimeSource plannedDowntime,
     TimeProvider time
 ) : NodeAlertCheck(time)
 {
@@ -51,7 +50,7 @@ internal sealed class ReplicationCheck(
         List<AlertCondition> conditions = [];
         foreach (var job in failing)
         {
-            if (await FailedDuringShutdownAsync(context, job, cancellationToken))
+            if (FailedDuringShutdown(context, job))
             {
                 continue;
             }
@@ -64,14 +63,10 @@ internal sealed class ReplicationCheck(
     }
 
     /// <summary>Such a job stays failed until Proxmox retries it. An alert from before the shutdown stays open.</summary>
-    private async Task<bool> FailedDuringShutdownAsync(
-        AlertCheckContext context,
-        FailingReplication job,
-        CancellationToken cancellationToken
-    ) =>
+    private bool FailedDuringShutdown(AlertCheckContext context, FailingReplication job) =>
         job is { To: { } target, LastTry: { } at }
         && !context.Previous.Any(condition => ResourceRef.Parse(condition.Target).Vmid == job.Vmid)
-        && await plannedDowntime.WasOffAsync(context.Cluster, target, at, cancellationToken);
+        && context.Cluster.PlannedDowntime.WasShutDown(target, at, context.Cluster.Current, Time.GetUtcNow());
 
     /// <summary>The job's error is often only an exit code, and its log has the cause.</summary>
     private async Task<ErrorExplanation?> ExplainAsync(

@@ -9,7 +9,6 @@ namespace Jarvis.Server.Monitoring.Detection;
 internal sealed class EvaluationContextFactory(
     RemediationRuleStore rules,
     ServiceCheckRegistry serviceChecks,
-    IPlannedDowntimeSource plannedDowntime,
     TimeProvider time
 )
 {
@@ -20,19 +19,20 @@ internal sealed class EvaluationContextFactory(
         var key = state.Cluster.Key;
         var windows = await rules.GetWindowsOrCachedAsync(cancellationToken);
         var checks = await GetServiceChecksAsync(cancellationToken);
-        var rebooting = state.Cluster.PlannedReboots.Nodes;
-        var downtime = await plannedDowntime.FindAsync(state.Cluster, cancellationToken);
         var now = time.GetUtcNow();
+        var downtime = state.Cluster.PlannedDowntime;
+        IReadOnlyList<string> rebooting = downtime.RebootingNodes;
+        var shutDown = downtime.GetCoverage(state.Cluster.Current, now);
         return new(time.GetElapsedTime(_startedAt), now, (target, node) =>
             windows.FirstOrDefault(w => w.Covers(key, target, node, now))?.Description
             ?? FindReboot(rebooting, target, node)
-            ?? (downtime?.Covers(target, node) is true ? "a shutdown by Jarvis" : null)
+            ?? (shutDown.Covers(target, node) ? "a shutdown by Jarvis" : null)
         )
         {
             HasServiceCheck = vmid =>
                 checks.Any(c => c.Definition.Vmid == vmid && c.Definition.Cluster == key && c.Settings.Enabled),
             RebootingNodes = rebooting,
-            IsClusterShutDown = downtime is { IsWholeCluster: true },
+            IsClusterShutDown = shutDown.IsWholeCluster,
         };
     }
 

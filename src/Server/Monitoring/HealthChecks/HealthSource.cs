@@ -20,8 +20,7 @@ internal sealed class HealthSource(
     ExpectedStorageStates expectedStates,
     SimulatedSources demo,
     WorkerSupervisor workers,
-    TimeProvider time,
-    IOpenShutdownSource? shutdowns = null
+    TimeProvider time
 ) : IHealthSource
 {
     public HealthDetails GetHealth(LiveCluster cluster) => HealthEvaluator.Evaluate(GetInputs(cluster));
@@ -78,7 +77,7 @@ internal sealed class HealthSource(
                     byOwner[owner].Where(alert => alert.Cluster != owner || IsShownWith(alert, cluster))
                 )
             ),
-            OpenShutdown = shutdowns?.FindOpenShutdown(cluster),
+            OpenShutdown = cluster.PlannedDowntime.OpenShutdown,
             FailingJobs = workers.FailingJobs,
             Unchecked = uncheckedItems.List(cluster),
             IsExpected = (kind, target) => expectedStates.Explains(cluster, kind, target),

@@ -109,7 +109,7 @@ internal sealed class ServiceCheckRunner(
             snapshot.Node(guest.Node)?.Status is NodeStatus.Offline && alerter.FindOutage(cluster.Key, guest) is null;
         return now - guest.StartedAt < BootTime
             || isNodeShutDown
-            || cluster.PlannedReboots.Nodes.Contains(guest.Node)
+            || cluster.PlannedDowntime.RebootingNodes.Contains(guest.Node)
             || RecentTaskTracker.IsInterrupting(snapshot.View, guest, now);
     }
 

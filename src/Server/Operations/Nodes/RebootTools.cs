@@ -139,7 +139,7 @@ internal sealed class RebootTools(
         }
 
         await qdevice.RequireConnectedAsync(liveCluster, node.Value, run, cancellationToken);
-        using var planned = liveCluster.PlannedReboots.Begin(node.Value);
+        using var planned = liveCluster.BeginPlannedReboot(node.Value);
         return await ceph.RunAsync(
             liveCluster,
             node.Value,
@@ -196,7 +196,7 @@ internal sealed class RebootTools(
         events.TryPost(
             new()
             {
-                Type = PlannedReboots.RequestedEvent,
+                Type = PlannedDowntime.RebootRequestedEvent,
                 Severity = Severity.Info,
                 Source = Source.System,
                 Summary = $"Jarvis requested a reboot of node {node}.",

@@ -3,7 +3,6 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Operations.Nodes;
@@ -13,7 +12,6 @@ internal sealed class WakeTools(
     TargetResolver resolver,
     ProxmoxTaskRunner taskRunner,
     NodeWaker waker,
-    IPlannedDowntimeSource plannedDowntime,
     TimeProvider time
 )
 {
@@ -52,8 +50,8 @@ internal sealed class WakeTools(
     {
         var (liveCluster, _) = resolver.GetNode(node, cluster);
         var client = resolver.GetClient(liveCluster);
-        var downtime = await plannedDowntime.FindAsync(liveCluster, cancellationToken);
         var sentAt = time.GetUtcNow();
+        var shutDown = liveCluster.PlannedDowntime.GetCoverage(liveCluster.Current, sentAt);
         var (mac, sentBy) = await waker.SendAsync(liveCluster, node.Value, null, cancellationToken);
         run.Progress($"Sent the Wake-on-LAN packet for {node} ({mac}) from {sentBy}.");
         try
@@ -92,7 +90,7 @@ internal sealed class WakeTools(
             );
         }
 
-        var nextStep = downtime?.Nodes.Contains(node.Value) is true ? RestoreHint : "";
+        var nextStep = shutDown.Nodes.Contains(node.Value) ? RestoreHint : "";
         run.Report(Verification.Verified($"{node} is online{nextStep}"));
         await taskRunner.RefreshClusterAsync(liveCluster, client);
         return new(node.Value, mac, sentBy, IsOnline: true, Math.Round((time.GetUtcNow() - sentAt).TotalSeconds));

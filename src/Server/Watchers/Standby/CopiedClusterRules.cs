@@ -8,8 +8,7 @@ namespace Jarvis.Server.Watchers.Standby;
 /// <summary>Answers detection's questions about what is expected, such as an offline backup server, from the watcher's copy.</summary>
 internal sealed class CopiedClusterRules(WatcherFiles files, LiveClusters clusters)
     : IAlertSilencePolicy,
-        IExpectedStorageStateSource,
-        IPlannedDowntimeSource
+        IExpectedStorageStateSource
 {
     public CopiedClusters Current { get; set; } = files.ReadClusters();
 
@@ -42,19 +41,6 @@ internal sealed class CopiedClusterRules(WatcherFiles files, LiveClusters cluste
         LiveCluster cluster,
         CancellationToken cancellationToken
     ) => Task.FromResult<IReadOnlyList<string>>([]);
-
-    /// <summary>
-    /// A watcher knows no power sequences. It detects as usual, and holds its alerts back during an announced absence.
-    /// </summary>
-    public Task<PlannedDowntime?> FindAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
-        Task.FromResult<PlannedDowntime?>(null);
-
-    public Task<bool> WasOffAsync(
-        LiveCluster cluster,
-        string node,
-        DateTimeOffset at,
-        CancellationToken cancellationToken
-    ) => Task.FromResult(false);
 
     private WatcherCluster? Find(string key) => Current.Clusters.FirstOrDefault(cluster => cluster.Key == key);
 }

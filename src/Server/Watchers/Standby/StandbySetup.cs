@@ -74,7 +74,6 @@ internal static class StandbySetup
             .AddSingleton<CopiedClusterRules>()
             .AddSingleton<IAlertSilencePolicy>(s => s.GetRequiredService<CopiedClusterRules>())
             .AddSingleton<IExpectedStorageStateSource>(s => s.GetRequiredService<CopiedClusterRules>())
-            .AddSingleton<IPlannedDowntimeSource>(s => s.GetRequiredService<CopiedClusterRules>())
             .AddSingleton<WatchedClusters>()
             .AddSingleton<SettingsCopy>()
             .AddSingleton<WatcherMessenger>()

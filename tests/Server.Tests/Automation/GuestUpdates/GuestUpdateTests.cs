@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Automation.Schedules;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
@@ -155,6 +156,35 @@ public sealed class GuestUpdateTests
 
         Assert.Equal(GuestUpdateState.Unknown, (await WaitForEndAsync(rig, 104)).State);
         Assert.Equal(0, await CountRollbacksAsync(rig, "pve3"));
+    }
+
+    [Fact]
+    public async Task A_guest_that_is_protected_during_its_update_is_not_rolled_back()
+    {
+        await using var rig = await StartAsync(104);
+        await StartBadUpdateAsync(rig);
+
+        await rig.PutToProxmoxAsync("/nodes/pve3/qemu/104/config", ("tags", "jarvis-protected"));
+
+        AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.Failed, "(104) is protected");
+        Assert.Equal(0, await CountRollbacksAsync(rig, "pve3"));
+    }
+
+    [Fact]
+    public async Task A_running_update_is_listed_with_its_stage_as_work_on_its_guest()
+    {
+        await using var rig = await StartAsync(104);
+        var cluster = rig.Cluster.Clusters.Only!;
+        var reader = rig.Cluster.Server.Services.GetRequiredService<RunningWorkReader>();
+        var update = await StartBadUpdateAsync(rig);
+        await rig.TickAsync();
+
+        var work = reader.Read(cluster);
+
+        var action = Assert.Single(work.OnGuest(cluster.Current.Guest(104)!).Actions);
+        Assert.Equal((update.AuditId, Tool, "Verifying the update."), (action.AuditId, action.Tool, action.Stage));
+        Assert.Empty(work.OnGuest(cluster.Current.Guest(102)!).Actions);
+        Assert.Empty(work.OnNode("pve3").Actions);
     }
 
     [Fact]

@@ -216,7 +216,6 @@ public sealed class ClusterPowerToolsTests
         await using var rig = await PowerRig.StartAsync(withMonitor: true);
         var cluster = rig.Tools.Cluster.Clusters.Find(PowerRig.Key)!;
         var health = rig.Services.GetRequiredService<IHealthSource>();
-        var downtime = rig.Services.GetRequiredService<PowerDowntimeSource>();
 
         var run = await rig.Tools.ApproveAsync("shutdown_cluster", new { });
         await rig.WaitForStepAsync(PowerSequenceStep.StopGuests);
@@ -227,11 +226,11 @@ public sealed class ClusterPowerToolsTests
         await rig.Tools.WaitForRunAsync(run, TimeSpan.FromSeconds(2));
         Assert.Equal(
             "The cluster was shut down, and its guests have not been started again.",
-            downtime.FindOpenShutdown(cluster)?.Summary
+            cluster.PlannedDowntime.OpenShutdown?.Summary
         );
 
         await rig.CompleteAsync("start_cluster");
-        Assert.Null(downtime.FindOpenShutdown(cluster));
+        Assert.Null(cluster.PlannedDowntime.OpenShutdown);
     }
 
     private static async Task AssertRoundTripAsync(string? version, string suspendedHa)

@@ -1,5 +1,6 @@
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Automation.RollingUpdates;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Compatibility.Api;
 using Jarvis.Server.Tests.Operations;
@@ -175,20 +176,23 @@ public sealed class PowerEdgeCaseTests
     {
         await using var rig = await PowerRig.StartAsync();
         await rig.SetUpPlanAsync();
-        var updates = rig.Services.GetRequiredService<RollingUpdateTracker>();
-        Assert.True(updates.TryBegin(PowerRig.Key));
+        var runs = rig.Services.GetRequiredService<LongRunTracker>();
+        using var update = runs.TryBeginExclusive(RollingUpdate.RunKind, PowerRig.Key, call: null);
+        Assert.NotNull(update);
 
         await rig.CutPowerAsync(charge: 90);
         await rig.AdvanceAsync(TimeSpan.FromSeconds(40));
 
-        Assert.True(updates.IsPausing(PowerRig.Key));
+        Assert.NotNull(update.PauseReason);
     }
 
     [Fact]
     public async Task A_rolling_update_is_refused_during_a_shutdown_or_start()
     {
         await using var rig = await PowerRig.StartAsync();
-        Assert.True(rig.Services.GetRequiredService<PowerSequenceTracker>().TryBegin(PowerRig.Key, Guid.NewGuid()));
+        var runs = rig.Services.GetRequiredService<LongRunTracker>();
+        using var shutdown = runs.TryBeginExclusive(PowerSequence.RunKind, PowerRig.Key, call: null);
+        Assert.NotNull(shutdown);
 
         await rig.Tools.AssertRefusedAsync("rolling_update", new { }, "a shutdown or start is running");
     }

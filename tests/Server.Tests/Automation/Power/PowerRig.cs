@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Events;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Operations;
@@ -156,7 +157,7 @@ internal sealed class PowerRig(ToolRig tools, NutRig? nut) : IAsyncDisposable
     {
         await AdvanceUntilAsync(async () =>
             (await FindSequenceAsync())?.State == state
-            && !Services.GetRequiredService<PowerSequenceTracker>().IsActive(ClusterKey)
+            && !Services.GetRequiredService<LongRunTracker>().IsRunning(PowerSequence.RunKind, ClusterKey)
         );
         return (await FindSequenceAsync())!;
     }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Jarvis.Server.Automation.RollingUpdates;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Tests.Clusters;
@@ -41,7 +42,9 @@ internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDispos
     /// <summary>Every state of the cluster that the first server has seen.</summary>
     public IReadOnlyCollection<ClusterView> Views => _views;
 
-    private RollingUpdateTracker Tracker => tools.Cluster.Server.Services.GetRequiredService<RollingUpdateTracker>();
+    private RollingUpdateStore Store => tools.Cluster.Server.Services.GetRequiredService<RollingUpdateStore>();
+
+    private LongRunTracker Runs => tools.Cluster.Server.Services.GetRequiredService<LongRunTracker>();
 
     public static async Task<RollingUpdateRig> StartAsync(bool withSsh = false)
     {
@@ -115,7 +118,7 @@ internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDispos
     }
 
     public async Task<RollingUpdate?> FindAsync() =>
-        (await Tracker.ListAsync([Cluster], ToolRig.Cancellation)).Items is [var latest, ..] ? latest : null;
+        (await Store.ListProgressAsync([Cluster], ToolRig.Cancellation)).Items is [var latest, ..] ? latest : null;
 
     public Task WaitForStepAsync(string node, RollingUpdateStep step) =>
         AdvanceUntilAsync(async () =>
@@ -135,7 +138,7 @@ internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDispos
 
     public async Task<RollingUpdate> WaitForEndAsync()
     {
-        await AdvanceUntilAsync(() => Task.FromResult(!Tracker.IsActive(Cluster.Key)));
+        await AdvanceUntilAsync(() => Task.FromResult(!Runs.IsRunning(RollingUpdate.RunKind, Cluster.Key)));
         return (await FindAsync())!;
     }
 

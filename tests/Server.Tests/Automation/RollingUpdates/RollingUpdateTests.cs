@@ -192,7 +192,7 @@ public sealed class RollingUpdateTests
         Assert.True(changed.IsSuccessStatusCode, changed.ReasonPhrase);
         var update = await rig.WaitForEndAsync();
 
-        Assert.Contains("sam, who requested the update, may no longer", update.Message, StringComparison.Ordinal);
+        Assert.Contains("sam, who requested the action, may no longer", update.Message, StringComparison.Ordinal);
         Assert.Empty(await rig.GetRebootedNodesAsync());
     }
 

@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Workers;
 using Jarvis.Server.Ups;
@@ -12,11 +13,10 @@ namespace Jarvis.Server.Automation.Power.Plans;
 internal sealed class PowerPlanWorker(
     PowerSettingsStore settingsStore,
     PowerSequenceStore sequences,
-    PowerSequenceTracker tracker,
+    LongRunTracker longRuns,
     PowerPlanInvoker invoker,
     PowerReporter reporter,
     ShutdownProtection protection,
-    RollingUpdateTracker rollingUpdates,
     IUpsStatusSource upses,
     LiveClusters clusters,
     TimeProvider time,
@@ -74,7 +74,7 @@ internal sealed class PowerPlanWorker(
         if (plan.Mode is PowerPlanMode.Armed && now - outage?.OnBatterySince >= PowerPlanPolicy.MinCutDuration)
         {
             // It would migrate guests and upgrade nodes during the shutdown. Its current step needs time to end.
-            rollingUpdates.RequestPause(cluster.Key);
+            longRuns.Find(RollingUpdate.RunKind, cluster.Key)?.RequestPause("the power is out");
         }
 
         if (IsBusy(cluster, ups, outage, now))
@@ -129,7 +129,7 @@ internal sealed class PowerPlanWorker(
             {
                 if (PowerPlanPolicy.FindPauseReason(run.Step, ups, outage) is { } reason)
                 {
-                    tracker.RequestPause(cluster.Key, reason);
+                    longRuns.Find(PowerSequence.RunKind, cluster.Key)?.RequestPause(reason);
                 }
 
                 return true;
@@ -158,12 +158,12 @@ internal sealed class PowerPlanWorker(
     )
     {
         var now = time.GetUtcNow();
-        if (tracker.IsActive(cluster.Key))
+        if (longRuns.Find(PowerSequence.RunKind, cluster.Key) is { } active)
         {
             if (step is PowerPlanStep.ShutDown)
             {
                 // The plan takes over from a user's run, which may be a start or concern only one node.
-                tracker.RequestPause(cluster.Key, "the power plan must shut down the cluster");
+                active.RequestPause("the power plan must shut down the cluster");
             }
 
             return outage;

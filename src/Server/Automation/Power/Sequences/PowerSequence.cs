@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 
@@ -8,8 +9,11 @@ namespace Jarvis.Server.Automation.Power.Sequences;
 /// A shutdown and the start that undoes it. Each change is saved before it is made, so that any later run can continue
 /// in either direction.
 /// </summary>
-public sealed record PowerSequence
+public sealed record PowerSequence : IRunRecord
 {
+    /// <summary>At most one shutdown or start runs in each cluster.</summary>
+    internal static readonly LongRunKind RunKind = new("shutdown or start");
+
     public required Guid Id { get; init; }
     public required string Cluster { get; init; }
 

@@ -1,5 +1,5 @@
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Clusters.LongRuns;
 
 namespace Jarvis.Server.Automation.Power.Sequences;
 

@@ -2,6 +2,7 @@ using System.Data.Common;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Power.Plans;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Automation.Power.Sequences;
@@ -18,6 +19,7 @@ public sealed record PowerSequenceReport(
 /// <summary>Opens or continues a sequence for an authorized run, and records how the run ends.</summary>
 internal sealed class PowerSequenceRunner(
     PowerSessionServices services,
+    LongRunTracker runs,
     ShutdownRunner shutdowns,
     StartRunner starts,
     PowerReporter reporter,
@@ -146,12 +148,9 @@ internal sealed class PowerSequenceRunner(
         Func<PowerSession, Task> steps
     )
     {
-        if (!services.Tracker.TryBegin(cluster.Key, sequence.Id))
-        {
-            throw new WrongStateException($"A shutdown or start is already running in {cluster.Entry.Name}.");
-        }
-
-        var session = new PowerSession(cluster, run, sequence, services);
+        using var longRun = runs.TryBeginExclusive(PowerSequence.RunKind, cluster.Key, run, sequence.Id)
+            ?? throw new WrongStateException($"A shutdown or start is already running in {cluster.Entry.Name}.");
+        var session = new PowerSession(cluster, run, longRun, sequence, services);
         var activity = sequence.State is PowerSequenceState.Starting ? "start" : "shutdown";
         try
         {
@@ -176,9 +175,8 @@ internal sealed class PowerSequenceRunner(
         }
         catch (Exception e)
         {
-            var message = services.Guard.Redact(
-                $"The {activity} of {sequence.GetSubject(cluster)} did not finish. {DescribeCause(run, e)}"
-            );
+            var cause = e is OperationCanceledException ? longRun.DescribeCancellation() : e.Message;
+            var message = run.Redact($"The {activity} of {sequence.GetSubject(cluster)} did not finish. {cause}");
             await TrySaveMessageAsync(session, message);
             reporter.PublishFailure(session.Sequence, message, run.Caller is Caller.PowerPlan);
             throw new TaskFailedException(string.Join(' ', session.Sequence.StartProblems.Prepend(message)));
@@ -193,8 +191,6 @@ internal sealed class PowerSequenceRunner(
             {
                 absence.Cancel(sequence);
             }
-
-            services.Tracker.End(cluster.Key);
         }
 
         var ended = session.Sequence;
@@ -206,15 +202,6 @@ internal sealed class PowerSequenceRunner(
             [.. ended.StartProblems, .. ended.ShutdownProblems]
         );
     }
-
-    private string DescribeCause(ToolRun run, Exception error) =>
-        error switch
-        {
-            not OperationCanceledException => error.Message,
-            _ when services.Guard.IsKillSwitchOn => "The kill switch is on.",
-            _ when run.Cancelled => "The run was cancelled.",
-            _ => "The run timed out.",
-        };
 
     private static async Task TrySaveMessageAsync(PowerSession session, string message)
     {

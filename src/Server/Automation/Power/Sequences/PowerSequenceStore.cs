@@ -1,25 +1,26 @@
 using System.Collections.Concurrent;
-using System.Data.Common;
-using System.Text.Json;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Automation.Power.Sequences;
 
 /// <summary>
-/// Stores the open and the latest completed sequences of each cluster. The monitor reads them in every evaluation, so
-/// they are cached. A method that needs the database throws <see cref="DbException"/> while it is unavailable.
+/// Stores the open and the latest completed sequences of each cluster. They are cached, because workers read them
+/// often and need them while the database is unavailable.
 /// </summary>
-internal sealed class PowerSequenceStore(AppDb db) : IClusterData
+internal sealed class PowerSequenceStore(AppDb db, LongRunTracker runs)
+    : RunRecordStore<PowerSequence, PowerSequenceEntity>(db, runs, PowerJson.Default.PowerSequence)
 {
     private const int MaxCompletedPerCluster = 10;
 
     private ConcurrentDictionary<Guid, PowerSequence>? _cache;
 
-    public string Description => "Shutdown history, and the record of what a shutdown must still restore";
+    /// <summary>Raised after the result of <see cref="ListCached"/> has changed.</summary>
+    public event Action? Changed;
 
-    /// <summary>Returns the sequences of a cluster, newest first.</summary>
-    public async Task<List<PowerSequence>> ListAsync(string cluster, CancellationToken cancellationToken)
+    public override string Description => "Shutdown history, and the record of what a shutdown must still restore";
+
+    public override async Task<List<PowerSequence>> ListAsync(string cluster, CancellationToken cancellationToken)
     {
         await LoadAsync(cancellationToken);
         return ListCached(cluster);
@@ -40,77 +41,50 @@ internal sealed class PowerSequenceStore(AppDb db) : IClusterData
         CancellationToken cancellationToken
     ) => (await ListAsync(cluster, cancellationToken)).Find(sequence => sequence.IsOpen() && sequence.Node == node);
 
-    public Task SaveAsync(PowerSequence sequence) => SaveAsync(() => sequence);
-
     /// <summary>Changes the latest version of a sequence, unless it has been deleted.</summary>
     public Task UpdateAsync(Guid id, Func<PowerSequence, PowerSequence> change) =>
         SaveAsync(() => Volatile.Read(ref _cache)?.GetValueOrDefault(id) is { } latest ? change(latest) : null);
 
-    /// <summary>Cannot be cancelled, because a stopped run must still record how far it got.</summary>
-    /// <param name="getLatest">Called inside the transaction, so that parallel steps never store an older version last.</param>
-    public async Task SaveAsync(Func<PowerSequence?> getLatest)
+    public override async Task SaveAsync(Func<PowerSequence?> getLatest)
     {
-        var cache = await LoadAsync(CancellationToken.None);
-        await db.WriteAsync(
-            context =>
-            {
-                if (getLatest() is not { } sequence)
-                {
-                    return;
-                }
-
-                context.Upsert(
-                    new PowerSequenceEntity
-                    {
-                        Id = sequence.Id,
-                        Cluster = sequence.Cluster,
-                        Document = JsonSerializer.Serialize(sequence, PowerJson.Default.PowerSequence),
-                    }
-                );
-                cache[sequence.Id] = sequence;
-
-                var expired = cache
-                    .Values.Where(other => other.Cluster == sequence.Cluster && !other.IsOpen())
-                    .OrderByDescending(other => other.UpdatedAt)
-                    .Skip(MaxCompletedPerCluster);
-                foreach (var id in expired.Select(other => other.Id))
-                {
-                    context.Set<PowerSequenceEntity>().Where(e => e.Id == id).ExecuteDelete();
-                    cache.TryRemove(id, out _);
-                }
-            },
-            CancellationToken.None
-        );
+        await LoadAsync(CancellationToken.None);
+        await base.SaveAsync(getLatest);
     }
 
-    public void DeleteRows(AppDbContext context, string key) =>
-        context.Set<PowerSequenceEntity>().Where(e => e.Cluster == key).ExecuteDelete();
-
-    public async Task OnDeletedAsync(string key)
+    public override async Task OnDeletedAsync(string key)
     {
-        var cache = await LoadAsync(CancellationToken.None);
-        foreach (var sequence in cache.Values.Where(sequence => sequence.Cluster == key))
+        await LoadAsync(CancellationToken.None);
+        ListCached(key).ForEach(sequence => _cache!.TryRemove(sequence.Id, out _));
+        Changed?.Invoke();
+    }
+
+    public async Task LoadAsync(CancellationToken cancellationToken)
+    {
+        if (Volatile.Read(ref _cache) is null)
         {
-            cache.TryRemove(sequence.Id, out _);
+            var stored = await ReadAsync(_ => true, cancellationToken);
+            Interlocked.CompareExchange(ref _cache, new(stored.ToDictionary(sequence => sequence.Id)), null);
+            Changed?.Invoke();
         }
     }
 
-    private async Task<ConcurrentDictionary<Guid, PowerSequence>> LoadAsync(CancellationToken cancellationToken)
-    {
-        if (Volatile.Read(ref _cache) is { } cache)
-        {
-            return cache;
-        }
+    protected override PowerSequenceEntity CreateRow(PowerSequence record) => new();
 
-        var documents = await db.ReadAsync(
-            context => context.Set<PowerSequenceEntity>().Select(e => e.Document).ToList(),
-            cancellationToken
-        );
-        var loaded = new ConcurrentDictionary<Guid, PowerSequence>(
-            documents
-                .Select(document => JsonSerializer.Deserialize(document, PowerJson.Default.PowerSequence)!)
-                .ToDictionary(sequence => sequence.Id)
-        );
-        return Interlocked.CompareExchange(ref _cache, loaded, null) ?? loaded;
+    protected override List<Guid> FindExpired(PowerSequence saved, IQueryable<PowerSequenceEntity> rows) =>
+        [
+            .. ListCached(saved.Cluster)
+                .Where(other => other.Id != saved.Id)
+                .Prepend(saved)
+                .Where(sequence => !sequence.IsOpen())
+                .OrderByDescending(sequence => sequence.UpdatedAt)
+                .Skip(MaxCompletedPerCluster)
+                .Select(sequence => sequence.Id),
+        ];
+
+    protected override void OnSaved(PowerSequence record, List<Guid> expired)
+    {
+        _cache![record.Id] = record;
+        expired.ForEach(id => _cache.TryRemove(id, out _));
+        Changed?.Invoke();
     }
 }

@@ -1,7 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Automation.Power.Sequences;
@@ -13,6 +13,7 @@ public sealed class SequencePausedException(string message) : Exception(message)
 internal sealed class PowerSession(
     LiveCluster cluster,
     ToolRun run,
+    LongRun longRun,
     PowerSequence sequence,
     PowerSessionServices services
 )
@@ -53,7 +54,7 @@ internal sealed class PowerSession(
     /// <summary>Records something that went wrong but does not stop the run.</summary>
     public Task AddProblemAsync(string problem)
     {
-        string[] redacted = [services.Guard.Redact(problem)];
+        string[] redacted = [run.Redact(problem)];
         return SaveAsync(s =>
             s.State is PowerSequenceState.Starting
                 ? s with
@@ -88,7 +89,7 @@ internal sealed class PowerSession(
     {
         await RequireMayContinueAsync(cancellationToken);
         await SaveAsync(s => s with { Step = step });
-        run.Progress(label);
+        longRun.BeginStage(label);
     }
 
     /// <exception cref="WrongStateException">The gate's rules no longer allow the run.</exception>
@@ -144,7 +145,7 @@ internal sealed class PowerSession(
     {
         // A node that has been told to power off cannot be held back, so the others follow.
         var canPause = Sequence.Step is not PowerSequenceStep.PowerOff;
-        if (canPause && services.Tracker.FindPauseReason(cluster.Key) is { } reason)
+        if (canPause && longRun.PauseReason is { } reason)
         {
             throw new SequencePausedException(reason);
         }
@@ -152,10 +153,4 @@ internal sealed class PowerSession(
 }
 
 /// <summary>What every <see cref="PowerSession"/> needs.</summary>
-internal sealed record PowerSessionServices(
-    PowerSequenceStore Store,
-    PowerSequenceTracker Tracker,
-    TargetResolver Resolver,
-    RollingUpdateGuard Guard,
-    TimeProvider Time
-);
+internal sealed record PowerSessionServices(PowerSequenceStore Store, TargetResolver Resolver, TimeProvider Time);

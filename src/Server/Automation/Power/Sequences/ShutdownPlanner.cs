@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
@@ -14,8 +15,7 @@ internal sealed class ShutdownPlanner(
     TargetResolver resolver,
     ShutdownSurveyor surveyor,
     ShutdownProtection protection,
-    PowerSequenceTracker tracker,
-    RollingUpdateTracker rollingUpdates
+    LongRunTracker runs
 )
 {
     public const string IncludeDescription =
@@ -31,7 +31,7 @@ internal sealed class ShutdownPlanner(
     /// <exception cref="WrongStateException">A shutdown or start is running.</exception>
     public void RequireIdle(LiveCluster cluster)
     {
-        if (tracker.IsActive(cluster.Key))
+        if (runs.IsRunning(PowerSequence.RunKind, cluster.Key))
         {
             throw new WrongStateException($"A shutdown or start is already running in {cluster.Entry.Name}.");
         }
@@ -66,7 +66,7 @@ internal sealed class ShutdownPlanner(
     )
     {
         RequireIdle(cluster);
-        if (rollingUpdates.IsActive(cluster.Key))
+        if (runs.IsRunning(RollingUpdate.RunKind, cluster.Key))
         {
             throw new WrongStateException($"A rolling update is running in {cluster.Entry.Name}. Pause it first.");
         }

@@ -1,4 +1,3 @@
-using Jarvis.Safety;
 using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate.Targets;
@@ -12,7 +11,7 @@ namespace Jarvis.Server.Automation.Power.Sequences;
 public sealed record ProtectedResource(string Id, string Reason, bool IsRunning);
 
 /// <summary>Lists the protected targets of a shutdown. The gate decides whether they may be included.</summary>
-internal sealed class ShutdownProtection(RollingUpdateGuard guard, TargetStateProvider targets)
+internal sealed class ShutdownProtection(ProtectionReader protections)
 {
     public async Task<List<ProtectedResource>> ListAsync(
         LiveCluster cluster,
@@ -23,8 +22,7 @@ internal sealed class ShutdownProtection(RollingUpdateGuard guard, TargetStatePr
         List<ProtectedResource> found = [];
         foreach (var node in nodes)
         {
-            var states = await targets.FindAsync(new(Kind.Node, node, cluster.Key), cancellationToken);
-            if (states is [var state] && guard.FindProtection(state) is { } reason)
+            if (await protections.FindForNodeAsync(cluster.Key, node, cancellationToken) is { } reason)
             {
                 found.Add(new(ResourceRef.Node(node), reason, IsRunning: true));
             }
@@ -34,7 +32,7 @@ internal sealed class ShutdownProtection(RollingUpdateGuard guard, TargetStatePr
             var guest in cluster.Current.View.Guests.Where(g => !g.Missing && !g.Template && nodes.Contains(g.Node))
         )
         {
-            if (guard.FindGuestProtection(cluster.Key, [guest.Vmid]) is { } reason)
+            if (protections.FindForGuest(cluster.Key, guest.Vmid) is { } reason)
             {
                 found.Add(new(guest.Ref, reason, guest.MayBeRunning()));
             }

@@ -74,7 +74,7 @@ internal sealed class OwnRecordsReader(ProblemService problems, Lazy<AuditTrail>
     {
         var query = new EventQuery
         {
-            Type = PlannedReboots.RequestedEvent,
+            Type = PlannedDowntime.RebootRequestedEvent,
             Cluster = reader.Cluster.Key,
             Target = ResourceRef.Node(node),
             To = until,

@@ -1,0 +1,39 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Gate.Targets;
+
+/// <summary>
+/// Asks the gate which nodes and guests are protected, so that a plan can skip or list them. Each method returns a
+/// sentence that names the target, or null.
+/// </summary>
+/// <param name="getKernel">Resolved on use, because the kernel is built from the tools that use this class.</param>
+/// <param name="targets">Resolves a node and its running guests.</param>
+internal sealed class ProtectionReader(Func<SafetyKernel> getKernel, TargetStateProvider targets)
+{
+    public string? FindForGuest(string cluster, int vmid) => Describe(targets.FindGuest(cluster, vmid));
+
+    public async Task<string?> FindForNodeAsync(string cluster, string node, CancellationToken cancellationToken) =>
+        Describe(await FindNodeAsync(cluster, node, cancellationToken));
+
+    /// <summary>Also considers the guests that run on the node.</summary>
+    public async Task<string?> FindOnNodeAsync(string cluster, string node, CancellationToken cancellationToken)
+    {
+        var state = await FindNodeAsync(cluster, node, cancellationToken);
+        return state?.Holds.Prepend(state).Select(Describe).FirstOrDefault(reason => reason is not null);
+    }
+
+    private async Task<TargetState?> FindNodeAsync(string cluster, string node, CancellationToken cancellationToken) =>
+        (await targets.FindAsync(new(Kind.Node, node, cluster), cancellationToken)).SingleOrDefault();
+
+    private string? Describe(TargetState? state)
+    {
+        if (state is null || getKernel().FindProtection(state) is not { } reason)
+        {
+            return null;
+        }
+
+        var name = state.Target.Kind is Kind.Guest ? ResourceRef.FormatGuest(state.Name, state.Target.Id) : state.Name;
+        return $"{name} is protected: {reason}.";
+    }
+}

@@ -1,0 +1,112 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Gate;
+
+/// <summary>Determines the outcome of an unfinished run that keeps no record, from its task and the state of the cluster.</summary>
+internal sealed class TaskRunReconciler(LiveClusters clusters, LiveStateReader facts)
+{
+    public async ValueTask<Reconciled> ReconcileAsync(UnfinishedRun run, CancellationToken cancellationToken)
+    {
+        if (run is { Tool: "maintain_node", Unseen: true })
+        {
+            return await ReconcileMaintenanceAsync(run, cancellationToken);
+        }
+
+        if (run.Upid is not { } upid)
+        {
+            return new(RunState.Unknown, "It is unknown whether Proxmox accepted the request.");
+        }
+
+        // The task covers only part of the run. For node maintenance it is just a migration, however few guests were
+        // migrated.
+        if (run.Tool == "maintain_node" || run.Targets.Count(t => t.Kind is Kind.Guest) > 1)
+        {
+            return new(RunState.Unknown, "The action had several tasks. Check the task list.");
+        }
+
+        if (run.Targets.Select(t => clusters.Find(t.Cluster)).FirstOrDefault(c => c is not null) is not { } cluster)
+        {
+            return new(RunState.Unknown, "The cluster is not being monitored.");
+        }
+
+        try
+        {
+            return await facts.GetTaskResultAsync(cluster, upid, cancellationToken) is var (ok, text)
+                ? new(ok ? RunState.Completed : RunState.Failed, text)
+                : new(RunState.Unknown, "Its task is still running.");
+        }
+        // This includes cancellation caused by the cluster being edited meanwhile.
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
+        {
+            return new(RunState.Unknown, e.Message);
+        }
+    }
+
+    /// <summary>
+    /// Node maintenance does not continue after a server restart, so report where the node's guests are now.
+    /// </summary>
+    private async Task<Reconciled> ReconcileMaintenanceAsync(UnfinishedRun run, CancellationToken cancellationToken)
+    {
+        var node = run.Targets.First(t => t.Kind is Kind.Node);
+        if (
+            clusters.Find(node.Cluster)
+                is not { Current: { View.Header: { ObservedAt: not null, UnreachableSince: null } } snapshot } cluster
+            || snapshot.Node(node.Id) is not { } row
+        )
+        {
+            return new(RunState.Unknown, "The cluster is unreachable.");
+        }
+
+        var guests = run
+            .Targets.Where(t => t.Kind is Kind.Guest)
+            .Select(t => snapshot.Guest(int.Parse(t.Id, System.Globalization.CultureInfo.InvariantCulture)))
+            .OfType<GuestView>()
+            .Where(g => !g.Missing)
+            .ToList();
+        if (
+            guests.Exists(g => g.HaState is "migrate" or "relocate")
+            || await IsTaskRunningAsync(cluster, run.Upid, cancellationToken)
+        )
+        {
+            return new(RunState.Unknown, "A guest is still migrating.");
+        }
+
+        var migrated = guests.Where(g => g.Node != node.Id).Select(g => $"{g.DisplayName} on {g.Node}").ToList();
+        var stopped = guests.Where(g => g.Status is GuestStatus.Stopped).Select(g => g.DisplayName).ToList();
+        return new(
+            RunState.Failed,
+            string.Join(
+                ' ',
+                (string[])
+                    [
+                        $"The server stopped during maintenance. Only work that had already started on {node.Id} "
+                            + $"itself, such as an upgrade, continues. {node.Id} is {row.Status.ToString().ToLowerInvariant()}.",
+                        migrated.Count == 0
+                            ? "None of its guests is on another node."
+                            : $"Migrated: {string.Join(", ", migrated)}. They stay there until you migrate them back.",
+                        .. stopped.Count == 0 ? Array.Empty<string>() : [$"Stopped: {string.Join(", ", stopped)}."],
+                    ]
+            )
+        );
+    }
+
+    /// <summary>
+    /// A task on an offline node cannot be queried and counts as not running. HA migrations are detected from the
+    /// guest's HA state instead.
+    /// </summary>
+    private async Task<bool> IsTaskRunningAsync(LiveCluster cluster, string? upid, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return upid is not null
+                && !upid.Contains(":hamigrate:", StringComparison.Ordinal)
+                && await facts.GetTaskResultAsync(cluster, upid, cancellationToken) is null;
+        }
+        catch (Exception) when (!cancellationToken.IsCancellationRequested)
+        {
+            return false;
+        }
+    }
+}
