@@ -1,3 +1,4 @@
+using Jarvis.Server.Automation.GuestUpdates.Planning;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;

@@ -1,3 +1,4 @@
+using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.ServiceChecks;

@@ -4,6 +4,7 @@ using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Apps;
 using Jarvis.Server.Automation.Bulk;
+using Jarvis.Server.Automation.GuestUpdates.Planning;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;

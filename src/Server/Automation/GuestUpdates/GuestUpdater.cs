@@ -5,6 +5,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Automation.GuestUpdates.Comparison;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
+using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;

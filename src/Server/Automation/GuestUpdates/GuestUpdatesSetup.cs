@@ -1,5 +1,7 @@
 using Jarvis.Server.Automation.GuestUpdates.Comparison;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
+using Jarvis.Server.Automation.GuestUpdates.Planning;
+using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Platform.Persistence;
 

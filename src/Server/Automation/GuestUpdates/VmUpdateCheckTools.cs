@@ -1,6 +1,8 @@
 using System.ComponentModel;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Automation.GuestUpdates.Parts;
+using Jarvis.Server.Automation.GuestUpdates.Planning;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations.Packages;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;

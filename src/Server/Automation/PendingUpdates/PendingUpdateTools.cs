@@ -2,6 +2,8 @@ using System.ComponentModel;
 using Jarvis.Safety;
 using Jarvis.Server.Apps;
 using Jarvis.Server.Automation.GuestUpdates;
+using Jarvis.Server.Automation.GuestUpdates.Parts;
+using Jarvis.Server.Automation.GuestUpdates.Planning;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Clusters.Tools;

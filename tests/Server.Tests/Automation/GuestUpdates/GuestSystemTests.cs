@@ -1,4 +1,5 @@
 using Jarvis.Server.Automation.GuestUpdates;
+using Jarvis.Server.Automation.GuestUpdates.Planning;
 
 namespace Jarvis.Server.Tests.Automation.GuestUpdates;
 

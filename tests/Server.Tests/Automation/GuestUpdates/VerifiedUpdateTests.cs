@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Jarvis.Server.Automation.GuestUpdates;
+using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine.Guests;

@@ -1,7 +1,8 @@
 using System.Data.Common;
+using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Clusters.Actions;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 
 /// <summary>Returns a guest to its snapshot or backup, if the approval and the guest's state allow it.</summary>
 internal sealed class GuestUpdateRollback(GuestUpdateSteps steps, GuestUpdateBackups backups)

@@ -1,9 +1,10 @@
 using Jarvis.Server.Automation.GuestUpdates.Comparison;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
+using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Server.Automation.GuestUpdates.Planning;
 
 /// <summary>The sentences of a guest update's plan.</summary>
 internal static class GuestUpdatePlanText

@@ -1,7 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Operations.Snapshots;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 
 /// <summary>Deletes the snapshot or backup of a verified update if that was approved, and otherwise reports that it is kept.</summary>
 internal sealed class GuestUpdateSnapshotCleaner(

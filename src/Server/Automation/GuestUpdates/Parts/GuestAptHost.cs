@@ -7,7 +7,7 @@ using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Packages;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Server.Automation.GuestUpdates.Parts;
 
 /// <summary>A container or VM. A detached command needs systemd.</summary>
 internal sealed class GuestAptHost(GuestAppShell shell, GuestHandle handle, TimeProvider time) : AptHost

@@ -6,7 +6,7 @@ using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 
 /// <summary>The rules for restoring a backup over its guest. Proxmox deletes the guest's disks before it reads the backup.</summary>
 internal static class InPlaceRestore

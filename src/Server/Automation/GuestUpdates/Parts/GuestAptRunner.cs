@@ -5,7 +5,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Packages;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Server.Automation.GuestUpdates.Parts;
 
 /// <summary>Reads a guest's operating system and pending updates, and restarts its outdated services.</summary>
 internal sealed class GuestAptRunner(GuestAppShell shell, AptRunner apt, TimeProvider time)

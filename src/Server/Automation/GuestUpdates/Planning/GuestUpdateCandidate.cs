@@ -2,7 +2,7 @@ using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Clusters.Actions;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Server.Automation.GuestUpdates.Planning;
 
 /// <summary>What the plan has found out about a guest. The parts that could not be read in time are null.</summary>
 internal sealed class GuestUpdateCandidate(GuestHandle handle)

@@ -5,7 +5,7 @@ using Jarvis.Server.Backups.Drills;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations.Power;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 
 /// <summary>Creates, restores and deletes the backup of a guest that cannot have a snapshot.</summary>
 internal sealed class GuestUpdateBackups(

@@ -4,6 +4,7 @@ using Jarvis.Server.Apps.Commands;
 using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Automation.Bulk;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
+using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
@@ -15,7 +16,7 @@ using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Outbound;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 
-namespace Jarvis.Server.Automation.GuestUpdates;
+namespace Jarvis.Server.Automation.GuestUpdates.Planning;
 
 /// <summary>Whether a backup may take the place of a snapshot, and on which storage. Null selects the default storage.</summary>
 internal sealed record BackupFallback(bool IsAllowed, StorageId? Storage);
