@@ -38,7 +38,6 @@ internal static class NotificationsSetup
         builder
             .Services.AddSingleton<Heartbeat>()
             .AddAccountData<ReminderStore>()
-            .AddSingleton<WeeklyReportMailer>()
             .AddSingleton<NotificationConfigService>();
         builder
             .Services.AddSingleton<MessagePublisher>()

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring;
+using Jarvis.Server.Monitoring.HealthChecks.Reports;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -202,6 +203,7 @@ internal sealed class NotificationRig : IAsyncDisposable
 
     private static bool IsMonitoring(ServiceDescriptor service) =>
         service.ServiceType == typeof(IHostedService)
-        && service.ImplementationFactory?.GetType().GenericTypeArguments[^1].Namespace is { } name
+        && service.ImplementationFactory?.GetType().GenericTypeArguments[^1] is { Namespace: { } name } worker
+        && worker != typeof(ReportWorker)
         && name.StartsWith(typeof(MonitoringSetup).Namespace!, StringComparison.Ordinal);
 }

@@ -2,8 +2,8 @@ using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Assistant.Chat;
 
@@ -25,8 +25,8 @@ internal sealed class ChatMessageInterpreter(
     ActiveRequests activeRequests,
     HomeDeviceDirectory homeDevices,
     IEnumerable<IIntentSource> intentSources,
-    TimeProvider time,
-    IScheduleSource? schedules = null
+    ScheduleService schedules,
+    TimeProvider time
 )
 {
     public async Task<ParsedMessage> InterpretAsync(
@@ -80,11 +80,7 @@ internal sealed class ChatMessageInterpreter(
 
         var now = message.ToLocal(time.GetUtcNow());
         var intent = Parse(message);
-        if (
-            schedules is not null
-            && context.Withdrawn.Count == 0
-            && ScheduleCommand.Parse(message, context.Target) is { } command
-        )
+        if (context.Withdrawn.Count == 0 && ScheduleCommand.Parse(message, context.Target) is { } command)
         {
             intent = command.Resolve(await schedules.ListSummariesAsync(caller, cancellationToken));
         }

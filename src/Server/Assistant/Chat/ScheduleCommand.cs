@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Intents.Responses;
-using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Server.Automation.Schedules;
 
 namespace Jarvis.Server.Assistant.Chat;
 

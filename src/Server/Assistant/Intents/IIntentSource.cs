@@ -1,6 +1,6 @@
 namespace Jarvis.Server.Assistant.Intents;
 
-/// <summary>Lets a feature interpret messages about things that the parser does not know, such as apps.</summary>
+/// <summary>Interprets messages about things that the parser does not know, such as apps.</summary>
 internal interface IIntentSource
 {
     /// <summary>

@@ -18,7 +18,7 @@ internal sealed class ScheduleService(
     TargetResolver resolver,
     EventLog events,
     TimeProvider time
-) : IScheduleSource
+)
 {
     private const int MaxUpcoming = 5;
 

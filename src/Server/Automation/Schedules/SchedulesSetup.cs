@@ -1,7 +1,6 @@
 using Jarvis.Server.Operations.Provisioning.Templates;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Scheduling;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Automation.Schedules;
@@ -19,7 +18,6 @@ internal static class SchedulesSetup
             .AddSingleton<IGuestScheduleSource, GuestScheduleSource>()
             .AddSingleton<ISnapshotExpirySource, SnapshotExpirySource>()
             .AddSingleton<ScheduleService>()
-            .AddSingleton<IScheduleSource>(services => services.GetRequiredService<ScheduleService>())
             .AddAccountData<ScheduleOwnership>()
             .AddGuestData<GuestScheduleCleanup>()
             .AddSingleton<ScheduleAdvisor>()

@@ -2,8 +2,8 @@ using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Monitoring.HealthChecks.Reports;
 using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Notifications;
 using Jarvis.Server.Tests.Clusters;
 
 namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
@@ -239,7 +239,7 @@ public sealed class HealthEvaluatorTests
         static string Headline(HealthInputs inputs)
         {
             var state = HealthEvaluator.Evaluate(inputs).State;
-            return NotificationScheduler.GetDigestHeadline(state.ProblemCount, [state]);
+            return DailyDigest.GetHeadline(state.ProblemCount, [state]);
         }
     }
 

@@ -1,5 +1,4 @@
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Notifications;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 

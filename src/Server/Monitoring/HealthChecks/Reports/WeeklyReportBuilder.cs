@@ -18,7 +18,7 @@ internal sealed class WeeklyReportBuilder(
     AvailabilityReader availability,
     IEnumerable<IWeeklyReportSection> sections,
     TimeProvider time
-) : IWeeklyReportSource
+)
 {
     public const int MaxFindingsPerKind = 20;
     private const int MaxStorages = 10;

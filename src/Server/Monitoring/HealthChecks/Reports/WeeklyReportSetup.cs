@@ -1,8 +1,8 @@
-using Jarvis.Server.Notifications;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
 
-/// <summary>Registers the weekly report.</summary>
+/// <summary>Registers the weekly report and the daily digest.</summary>
 internal static class WeeklyReportSetup
 {
     public static IHostApplicationBuilder AddWeeklyReport(this IHostApplicationBuilder builder)
@@ -10,7 +10,9 @@ internal static class WeeklyReportSetup
         builder
             .Services.AddSingleton<WeeklyReportBuilder>()
             .AddSingleton<AvailabilityReader>()
-            .AddSingleton<IWeeklyReportSource>(services => services.GetRequiredService<WeeklyReportBuilder>());
+            .AddSingleton<WeeklyReportMailer>()
+            .AddSingleton<DailyDigest>()
+            .AddWorker<ReportWorker>();
         return builder;
     }
 }

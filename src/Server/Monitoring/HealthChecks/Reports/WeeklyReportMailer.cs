@@ -1,22 +1,17 @@
 using System.Globalization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server.Notifications;
-
-/// <summary>Provides the weekly report as plain text.</summary>
-internal interface IWeeklyReportSource
-{
-    Task<(string Headline, string Text)> CreateTextAsync(CancellationToken cancellationToken);
-}
+namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
 
 /// <summary>Queues the weekly report for every e-mail channel. The outbox delivers and retries it.</summary>
 internal sealed class WeeklyReportMailer(
-    IWeeklyReportSource source,
+    WeeklyReportBuilder builder,
     LiveClusters clusters,
     ChannelStore store,
     NotificationEventConsumer consumer,
@@ -67,7 +62,7 @@ internal sealed class WeeklyReportMailer(
             return [];
         }
 
-        var (headline, text) = await source.CreateTextAsync(cancellationToken);
+        var (headline, text) = await builder.CreateTextAsync(cancellationToken);
         var notification = new Notification
         {
             Thread = thread,

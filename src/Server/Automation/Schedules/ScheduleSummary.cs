@@ -1,6 +1,4 @@
-using Jarvis.Safety;
-
-namespace Jarvis.Server.Platform.Scheduling;
+namespace Jarvis.Server.Automation.Schedules;
 
 /// <summary>A schedule that still has runs, or that is paused.</summary>
 /// <param name="Id">The schedule's ID.</param>
@@ -17,9 +15,3 @@ internal sealed record ScheduleSummary(
     string Timing,
     bool Paused
 );
-
-/// <summary>Lets the assistant find the schedule that a message refers to.</summary>
-internal interface IScheduleSource
-{
-    Task<IReadOnlyList<ScheduleSummary>> ListSummariesAsync(Caller caller, CancellationToken cancellationToken);
-}

@@ -1,0 +1,28 @@
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Workers;
+
+namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
+
+/// <summary>Creates the daily digest and sends the weekly report when they are due.</summary>
+internal sealed class ReportWorker(
+    ChannelStore store,
+    DailyDigest digest,
+    WeeklyReportMailer weeklyReport,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "reports")
+{
+    protected override TimeSpan Period => NotificationScheduler.TickInterval;
+
+    protected override async Task TickAsync(CancellationToken cancellationToken)
+    {
+        var settings = await store.ReadSettingsAsync(cancellationToken);
+        if (settings.DigestAt is { } at)
+        {
+            await digest.CreateIfDueAsync(at, NotificationRouter.GetTimeZone(settings), cancellationToken);
+        }
+
+        await weeklyReport.SendIfDueAsync(settings, cancellationToken);
+    }
+}
