@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Data.Common;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Remediation;
@@ -21,7 +22,7 @@ internal sealed class EvaluationContextFactory(
         var checks = await GetServiceChecksAsync(cancellationToken);
         var now = time.GetUtcNow();
         var downtime = state.Cluster.PlannedDowntime;
-        IReadOnlyList<string> rebooting = downtime.RebootingNodes;
+        var rebooting = downtime.RebootingNodes;
         var shutDown = downtime.GetCoverage(state.Cluster.Current, now);
         return new(time.GetElapsedTime(_startedAt), now, (target, node) =>
             windows.FirstOrDefault(w => w.Covers(key, target, node, now))?.Description
@@ -40,14 +41,14 @@ internal sealed class EvaluationContextFactory(
     /// A reboot by Jarvis is a maintenance window for the node, and for cluster-wide checks such as Ceph's health. The
     /// node's guests are still expected to return.
     /// </summary>
-    private static string? FindReboot(IReadOnlyList<string> rebooting, string target, string? node)
+    private static string? FindReboot(ImmutableList<string> rebooting, string target, string? node)
     {
         if (rebooting.Count == 0 || ResourceRef.Parse(target).Kind is ResourceKind.Guest)
         {
             return null;
         }
 
-        return target is "cluster" || rebooting.Contains(node) ? "a reboot by Jarvis" : null;
+        return target is "cluster" || (node is not null && rebooting.Contains(node)) ? "a reboot by Jarvis" : null;
     }
 
     private async Task<IEnumerable<TrackedCheck>> GetServiceChecksAsync(CancellationToken cancellationToken)
