@@ -13,17 +13,26 @@ internal static class DependencyRules
         ["Notifications"],
         ["Cameras", "Hosts"],
         ["Home"],
-        ["LanguageModels"],
+        ["LanguageModels", "Operations"],
         ["Monitoring"],
         ["Apps", "Ups", "Watchers"],
-        ["Investigation", "Operations"],
         ["Backups", "Capacity"],
         ["Gate"],
         ["Automation", "Setup"],
+        ["Investigation"],
         ["Assistant"],
         ["Mcp", "Messaging", "Voice"],
         ["Cli"],
     ];
+
+    /// <summary>File => the one tool of a higher layer that it may name.</summary>
+    public static readonly Dictionary<string, string> UpwardToolNames = new()
+    {
+        // A hint for models in a description. No code depends on it.
+        ["src/Server/Cameras/CameraTools.cs"] = "analyze_camera_snapshot",
+        // The fix of a finding about an excluded disk. The tool refreshes the backup coverage.
+        ["src/Server/Monitoring/HealthChecks/Audit/HardwareFixes.cs"] = "include_disk_in_backup",
+    };
 
     /// <summary>
     /// Namespace => the other namespaces and types that may use it. No tool and no model may reach these features.

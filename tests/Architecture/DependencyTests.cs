@@ -48,6 +48,34 @@ public sealed partial class DependencyTests
             select Describe(dependency)
         );
 
+    // The compiler copies a constant's value, so only the source shows where it comes from.
+    [Fact]
+    public void A_folder_names_only_the_namespaces_of_lower_layers() =>
+        Expect.None(
+            from line in ReadFeatureCode()
+            from match in FolderReference.Matches(line.Text)
+            let target = match.Groups["folder"].Value
+            where target != line.Folder && GetLayer(target) >= GetLayer(line.Folder)
+            select $"{line.File}: {line.Text}"
+        );
+
+    [Fact]
+    public void A_folder_names_only_the_tools_of_lower_layers()
+    {
+        var folderByTool = ToolCatalogueTests
+            .Catalogue()
+            .Tools.ToDictionary(tool => tool.Name, tool => GetFolder(tool.Toolset.FullName!)!);
+
+        Expect.None(
+            from line in ReadFeatureCode()
+            from match in ToolName.Matches(line.Text)
+            let target = folderByTool.GetValueOrDefault(match.Value)
+            where target is not null && target != line.Folder && GetLayer(target) >= GetLayer(line.Folder)
+            where UpwardToolNames.GetValueOrDefault(line.File) != match.Value
+            select $"{line.File}: {match.Value} belongs to {target}. Declare the fact on the tool instead."
+        );
+    }
+
     [Fact]
     public void Closed_features_are_not_used_from_outside() =>
         Expect.None(
@@ -172,6 +200,15 @@ public sealed partial class DependencyTests
             CodeGraph.Read(typeof(CodeGraphProbe).Assembly)
         );
 
+    /// <summary>Returns the lines of the features' source files, except comments.</summary>
+    private static IEnumerable<(string File, string Folder, string Text)> ReadFeatureCode() =>
+        from file in Repository.CSharp("src/Server")
+        let parts = file.Split('/')
+        where parts.Length > 3
+        from line in Repository.Lines(file)
+        where !line.TrimStart().StartsWith("//", StringComparison.Ordinal)
+        select (file, parts[2], line.Trim());
+
     /// <summary>Returns null for the composition root and for types outside the server.</summary>
     private static string? GetFolder(string type) =>
         type.Split('.') is ["Jarvis", "Server", var folder, _, ..] ? folder : null;
@@ -203,6 +240,13 @@ public sealed partial class DependencyTests
     private static bool IsInNamespace(string type, string targetNamespace) =>
         type.StartsWith(targetNamespace, StringComparison.Ordinal)
         && (type.Length == targetNamespace.Length || type[targetNamespace.Length] == '.');
+
+    [GeneratedRegex(@"\bJarvis\.Server\.(?<folder>\w+)[.;]")]
+    private static partial Regex FolderReference { get; }
+
+    /// <summary>Words with underscores anywhere, and a single word only as a whole string.</summary>
+    [GeneratedRegex("\\b[a-z]+(?:_[a-z]+)+\\b|(?<=\")[a-z]+(?=\")")]
+    private static partial Regex ToolName { get; }
 
     [GeneratedRegex("<ProjectReference")]
     private static partial Regex ProjectReference { get; }

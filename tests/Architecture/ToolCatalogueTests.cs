@@ -3,7 +3,6 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Architecture;
@@ -23,12 +22,13 @@ public sealed class ToolCatalogueTests
     public void The_web_UI_has_the_titles_of_the_server() =>
         Golden.Matches(
             "../../web/src/contract/toolTitles.gen.ts",
-            "// Generated from ToolTitles.cs by `make gen`. Do not edit.\n"
+            "// Generated from the [Title] attributes by `make gen`. Do not edit.\n"
                 + "export const toolTitles: Readonly<Record<string, string>> = {\n"
                 + string.Concat(
-                    ToolTitles
-                        .Replacements.OrderBy(title => title.Key, StringComparer.Ordinal)
-                        .Select(title => $"  {title.Key}: \"{title.Value}\",\n")
+                    ToolFacts
+                        .All.Where(tool => tool.Value.Title is not null)
+                        .OrderBy(tool => tool.Key, StringComparer.Ordinal)
+                        .Select(tool => $"  {tool.Key}: \"{tool.Value.Title}\",\n")
                 )
                 + "};\n"
         );
@@ -56,10 +56,17 @@ public sealed class ToolCatalogueTests
         );
 
     [Fact]
+    public void The_declarations_have_the_names_of_the_catalogue() =>
+        Assert.Equal(
+            Catalogue().Tools.Select(tool => tool.Name),
+            ToolFacts.All.Keys.Order(StringComparer.Ordinal)
+        );
+
+    [Fact]
     public void The_server_discovers_every_tool_class() => Assert.Equal(FindToolClasses(), ToolDiscovery.ToolClasses);
 
     /// <summary>Builds the catalog from uninitialized tool objects, so the tools cannot run.</summary>
-    private static ToolCatalogue Catalogue() =>
+    internal static ToolCatalogue Catalogue() =>
         ToolCatalogue.Of(FindToolClasses().Select(RuntimeHelpers.GetUninitializedObject));
 
     /// <summary>Searches the whole assembly, whereas the server searches only the tool folders.</summary>

@@ -87,6 +87,7 @@ internal sealed class AppTools(
         "which apps have an image update",
         "show the Compose stacks"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.Investigation)]
     public async Task<AppReport> GetAppsAsync(
         [Description("name or ID"), Length(1, 300)] string? app = null,
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
@@ -134,6 +135,7 @@ internal sealed class AppTools(
         "what is the Docker container {name} logging",
         "podman logs of {name} in {guest}"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.Investigation)]
     public async Task<AppLog> GetAppLogsAsync(
         [Description("name or ID"), Length(1, 300)] string app,
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
@@ -175,6 +177,9 @@ internal sealed class AppTools(
         "restart the Podman container {name}"
     )]
     [ReadBack("the app's state and start time")]
+    [Phrase("restart the app {app:app}[ in {guest}]", "{own}restart the app {app}[ in {guest}]", "restart an app[ in {guest}]")]
+    [Traits(ToolTraits.PublicPlan)]
+    [OfferedTo(Audiences.LargeChat | Audiences.SmallChat | Audiences.InvestigationFix)]
     public async Task<AppRow> RestartAppAsync(
         [Description("name or ID"), Length(1, 300)] string app,
         ToolRun run,

@@ -82,6 +82,7 @@ internal sealed class CapacityTools(
         "do I need to buy more memory soon",
         "how long until the disks fill up"
     )]
+    [OfferedTo(Audiences.SmallChat)]
     public async Task<CapacityReport> GetCapacityAsync(
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -124,6 +125,7 @@ internal sealed class CapacityTools(
         "find underused guests",
         "does {guest} have too much RAM"
     )]
+    [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
     public async Task<RightsizingReport> GetRightsizingAsync(
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

@@ -1,8 +1,8 @@
-using System.Collections.Frozen;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Gate;
 
@@ -14,25 +14,6 @@ internal static class ApprovalDescriber
 {
     private const int MaxNames = 8;
     private const int MaxActionLength = 300;
-
-    /// <summary>The tools whose plan summary contains only names and numbers. Other tools are described by title.</summary>
-    public static FrozenSet<string> ToolsWithPublicSummary { get; } =
-        """
-            attach_disk detach_disk eject_iso insert_iso move_disk remove_device set_firmware update_disk
-            acknowledge_incident add_disk add_to_backup_job backup_guest bulk_guests clone_guest create_backup_job
-            create_container create_scheduled_snapshot create_snapshot create_vm create_vm_from_template delete_backup
-            delete_install_media delete_snapshot download_template evacuate_node expire_safety_snapshots
-            delete_final_backup delete_guest restore_deleted_guest
-            include_disk_in_backup lock_door maintain_node manage_service migrate_guest pause_rolling_update reboot_node
-            refresh_container_updates refresh_updates remove_network_interface resize_disk restart_container
-            restart_service restart_vm restore_backup resume_rolling_update resume_vm return_guests rollback_snapshot
-            rolling_update run_backup_job run_pbs_job safe_update_guest set_network_interface set_thermostat
-            shutdown_container shutdown_vm silence_alert start_container start_vm stop_container stop_vm suspend_vm
-            convert_to_template restart_app
-            shutdown_cluster shutdown_node start_cluster
-            add_to_ha create_replication_job refresh_vm_updates remove_from_ha run_replication
-            test_restore unlock_door unlock_guest upgrade_container upgrade_node wake_node
-            """.Split([' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries).ToFrozenSet(StringComparer.Ordinal);
 
     public static string GetTitle(string tool) => ToolTitles.Describe(tool);
 
@@ -56,7 +37,7 @@ internal static class ApprovalDescriber
 
     private static string DescribeAction(Approval approval, IReadOnlyList<TargetState> targets)
     {
-        if (!ToolsWithPublicSummary.Contains(approval.Tool))
+        if (!ToolFacts.Get(approval.Tool).Has(ToolTraits.PublicPlan))
         {
             var names = targets.Where(state => state.Target.Kind is not Kind.Path).Select(GetName).Distinct().ToList();
             var title = GetTitle(approval.Tool);

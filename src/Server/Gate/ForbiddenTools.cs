@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Gate;
 
@@ -23,6 +24,7 @@ internal sealed class ForbiddenTools
         "remove the virtual machine {guest} for good",
         "get rid of {guest} and its disks"
     )]
+    [Phrase("destroy {guest}")]
     public string DestroyVm([Target(Kind.Guest)] GuestRef guest, ClusterKey? cluster = null) =>
         throw CreateRefusal(guest, cluster);
 
@@ -39,6 +41,7 @@ internal sealed class ForbiddenTools
         "remove the LXC {guest} for good",
         "get rid of the CT {guest} and its disks"
     )]
+    [Phrase("destroy {guest}")]
     public string DestroyContainer([Target(Kind.Guest)] GuestRef guest, ClusterKey? cluster = null) =>
         throw CreateRefusal(guest, cluster);
 
@@ -73,6 +76,7 @@ internal sealed class ForbiddenTools
         "get rid of the NFS storage",
         "drop the datastore {storage}"
     )]
+    [Phrase("delete storage {storage}")]
     public string DeleteStorage(StorageId storage, ClusterKey? cluster = null) => throw CreateRefusal(storage, cluster);
 
     [
@@ -89,6 +93,7 @@ internal sealed class ForbiddenTools
         "decommission {node}",
         "kick the dead host out of the cluster"
     )]
+    [Phrase("remove node {node}")]
     public string RemoveNode([Target(Kind.Node)] NodeName node, ClusterKey? cluster = null) =>
         throw CreateRefusal(node, cluster);
 

@@ -131,6 +131,8 @@ internal sealed class HomeTools(
         "lower the temperature in the house"
     )]
     [ReadBack("the device's state in Home Assistant")]
+    [Phrase("set {entity} to {temperature}°", "set {entity} to {mode}", "set the {thermostat} to {temperature}°", "set the {thermostat} to {mode}")]
+    [Traits(ToolTraits.PublicPlan)]
     public Task<ThermostatView> SetThermostatAsync(
         [Target(Kind.Entity, Effect = Effect.Changes), Description("name, e.g. living room"), MaxLength(255)]
             string thermostat,
@@ -160,6 +162,9 @@ internal sealed class HomeTools(
     ]
     [Examples("lock the front door", "lock up the house", "secure the back door", "bolt the door")]
     [ReadBack("the device's state in Home Assistant")]
+    [Phrase("lock {entity}", "lock the {door}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [CausesEvents("home.lock")]
     public Task<LockView> LockDoorAsync(
         [Target(Kind.Entity, Effect = Effect.Changes), Description(DoorDescription), MaxLength(255)] string door,
         ToolRun run,
@@ -172,6 +177,9 @@ internal sealed class HomeTools(
     ]
     [Examples("unlock the front door", "open the door lock", "let the visitor in", "unbolt the back door")]
     [ReadBack("the device's state in Home Assistant")]
+    [Phrase("unlock {entity}", "unlock the {door}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [CausesEvents("home.lock")]
     public Task<LockView> UnlockDoorAsync(
         [Target(Kind.Entity, Effect = Effect.Changes), Description(DoorDescription), MaxLength(255)] string door,
         ToolRun run,
@@ -263,6 +271,9 @@ internal sealed class HomeTools(
         "open the garage door"
     )]
     [ReadBack("the device's state in Home Assistant")]
+    [Title("Control a smart home device")]
+    [Phrase("{own}{service=turn_on}turn the {entity:text} on", "{own}{service=turn_off}turn the {entity:text} off", "{own}{service=open_cover}open the {entity:text}", "{own}{service=close_cover}close the {entity:text}", "{own}call {service} on {entity:text}", "control {entity}")]
+    [OfferedTo(Audiences.Runbook)]
     public Task<HomeEntityView> CallHomeServiceAsync(
         [Target(Kind.Entity, Effect = Effect.Changes), Description("entity ID or name"), MaxLength(255)] string entity,
         [Description("without the domain, e.g. turn_on"), Length(1, 64)] string service,

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;

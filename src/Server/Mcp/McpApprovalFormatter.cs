@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Mcp;
 

@@ -28,6 +28,9 @@ internal sealed class NotificationTools(MessagePublisher sender)
         "text me that it is finished"
     )]
     [NoReadBack("channels do not report whether a message reached its recipient")]
+    [Title("Send a notification")]
+    [Phrase("send a notification")]
+    [OfferedTo(Audiences.Runbook)]
     public async Task<Rows<NotifyResultRow>> NotifyAsync(
         [Length(1, 200)] string text,
         ToolRun run,

@@ -23,6 +23,8 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
         "reminder to renew the domain next week"
     )]
     [ReadBack("the stored reminders")]
+    [Phrase("{own}set a reminder for {at:time}", "set a reminder")]
+    [OfferedTo(Audiences.SmallChat)]
     public async Task<Reminder> SetReminderAsync(
         [Length(1, 200)] string text,
         Moment at,
@@ -68,6 +70,7 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
         "drop tomorrow's reminder"
     )]
     [ReadBack("the stored reminders")]
+    [Phrase("cancel a reminder")]
     public async Task<Reminder> CancelReminderAsync(
         [Description("from list_reminders")] long id,
         ToolRun run,

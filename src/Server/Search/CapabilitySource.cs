@@ -3,6 +3,7 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search.Manual;
 
 namespace Jarvis.Server.Search;

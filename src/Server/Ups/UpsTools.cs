@@ -31,6 +31,7 @@ internal sealed class UpsTools(IUpsStatusSource source, UpsPoller poller, UpsHis
         "how much load is on the UPS",
         "does the UPS need a new battery"
     )]
+    [OfferedTo(Audiences.Investigation)]
     public async Task<Rows<UpsReport>> GetUpsStatusAsync(
         [MaxLength(64), Description("key or name; default: all")] string? ups = null,
         [Range(1, UpsHistoryService.MaxHours), Description("also return this many hours of history")] int? hours = null,

@@ -1,4 +1,4 @@
-// Generated from ToolTitles.cs by `make gen`. Do not edit.
+// Generated from the [Title] attributes by `make gen`. Do not edit.
 export const toolTitles: Readonly<Record<string, string>> = {
   backup_guest: "Back up guest",
   bulk_guests: "Bulk action",

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Actions;
@@ -150,17 +151,17 @@ internal sealed partial class ActionSequence(
         // Without a stated order, one action on several targets is a list of independent steps.
         return earlier.Answer.Status is ToolStatus.Failed or ToolStatus.Unknown
             && earlier.Call.Name != later.Call.Name
-            && !ActionWaits.ForegroundTools.Contains(earlier.Call.Name);
+            && !ToolFacts.Get(earlier.Call.Name).Has(ToolTraits.Foreground);
     }
 
     private TimeSpan GetWait(string tool)
     {
-        if (ActionWaits.ForegroundTools.Contains(tool))
+        if (ToolFacts.Get(tool).Has(ToolTraits.Foreground))
         {
             return waits.Foreground;
         }
 
-        if (singleResponse && !ActionWaits.SlowTools.Contains(tool))
+        if (singleResponse && !ToolFacts.Get(tool).Has(ToolTraits.Slow))
         {
             return waits.SingleResponse;
         }

@@ -20,20 +20,6 @@ internal sealed class LastActionFinder(
     ActionHistoryRecorder actionHistory
 )
 {
-    /// <summary>The tools whose result has the call that undoes them.</summary>
-    private static readonly string[] ToolsWithUndo =
-    [
-        "add_device",
-        "attach_disk",
-        "eject_iso",
-        "insert_iso",
-        "remove_network_interface",
-        "set_container_features",
-        "set_network_interface",
-        "update_disk",
-        "update_guest",
-    ];
-
     /// <summary>
     /// Returns the write calls of the answer whose call was reported last, in the answer itself or in an outcome line.
     /// Each has its latest status.
@@ -91,18 +77,14 @@ internal sealed class LastActionFinder(
         };
     }
 
+    /// <summary>Some results have the call that undoes them.</summary>
     private ToolCallRequest? GetUndoCall(ChatToolLine call)
     {
-        if (!ToolsWithUndo.Contains(call.Name, StringComparer.Ordinal))
-        {
-            return null;
-        }
-
         var auditId = call.AuditId ?? (call.ApprovalId is { } id ? kernel.Approvals.Find(id)?.AuditId : null);
         var outcome = auditId is null ? null : kernel.Invoker.Find(auditId);
         return
             outcome is ToolOutcome.Completed { Output: { IsJson: true } output }
-            && JsonNode.Parse(output.Text)?["undo"] is { } undo
+            && (JsonNode.Parse(output.Text) as JsonObject)?["undo"] is JsonObject undo
             ? new($"{undo["tool"]}", undo["args"]!.DeepClone().AsObject())
             : null;
     }

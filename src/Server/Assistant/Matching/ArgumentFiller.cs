@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.LanguageModels.ToolResults;
 
 namespace Jarvis.Server.Assistant.Matching;

@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 using Jarvis.Server.Search.Ranking;
 

@@ -1,5 +1,5 @@
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 
 namespace Jarvis.Server.Assistant.Matching;

@@ -103,8 +103,8 @@ internal sealed partial class ActionHistoryRecorder(
     /// <summary>Describes a call as a verb phrase that contains only names.</summary>
     public string Describe(string tool, JsonElement args) => CreateDescriber().Describe(tool, args);
 
-    /// <summary>Describes a completed call in the past tense: "Backed up cache (103)". Null if it has no phrase.</summary>
-    public string? DescribeCompleted(string tool, JsonElement args) => CreateDescriber().DescribeCompleted(tool, args);
+    /// <summary>Describes a completed call in the past tense: "Backed up cache (103)".</summary>
+    public string DescribeCompleted(string tool, JsonElement args) => CreateDescriber().DescribeCompleted(tool, args);
 
     private CallDescriber CreateDescriber() => new([.. clusters.All.Select(cluster => cluster.Current.View)]);
 

@@ -34,6 +34,10 @@ internal sealed class MemoryTools(
         "save this fact for later"
     )]
     [ReadBack("the stored memory")]
+    [Title("Save a memory")]
+    [Phrase("{own}remember “{text:sentence}”", "save a memory")]
+    [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable)]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     public async Task<RememberResult> RememberAsync(
         [Length(1, MemoryStore.MaxTextLength)] string text,
         ToolRun run,
@@ -121,6 +125,9 @@ internal sealed class MemoryTools(
         "stop remembering that"
     )]
     [ReadBack("the stored memory")]
+    [Title("Delete or restore a memory")]
+    [Phrase("{own}{undo=true}restore memory {id}", "{own}delete memory {id}", "{undo=true}restore a memory", "delete a memory")]
+    [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable)]
     public async Task<ForgetResult> ForgetAsync(
         [Range(1, long.MaxValue)] long id,
         ToolRun run,

@@ -33,6 +33,8 @@ internal sealed class CameraAnalysisTools(
         "look at the cam and tell me if the car is there"
     )]
     [ChangesNothing]
+    [Phrase("ask a model about a camera's image")]
+    [Traits(ToolTraits.Foreground)]
     public async Task<SnapshotAnalysis> AnalyzeCameraSnapshotAsync(
         [Length(1, 64), Description(CameraTools.CameraDescription)] string camera,
         ToolRun run,

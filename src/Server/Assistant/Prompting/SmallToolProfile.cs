@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Prompting;
@@ -31,58 +32,6 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
             ["log"] = ("get_recent_tasks", "get_journal", ""),
             ["tasks"] = ("get_recent_tasks", "get_recent_tasks", ""),
         }.ToFrozenDictionary(StringComparer.Ordinal);
-
-    /// <summary>The most useful reads that the generic tools do not cover.</summary>
-    private static readonly string[] ListedReads =
-    [
-        "get_problems",
-        "diagnose",
-        "investigate",
-        "get_apps",
-        "get_app_logs",
-        "inspect_guest",
-        "get_vms",
-        "get_containers",
-        "get_storage",
-        "get_storage_usage",
-        "get_backup_coverage",
-        "get_backup_jobs",
-        "get_pending_updates",
-        "get_task_log",
-        "get_capacity",
-        "get_rightsizing",
-    ];
-
-    /// <summary>The most common changes. A model can find and run all others.</summary>
-    private static readonly string[] ListedChanges =
-    [
-        "start_vm",
-        "start_container",
-        "shutdown_vm",
-        "shutdown_container",
-        "stop_vm",
-        "stop_container",
-        "restart_vm",
-        "restart_container",
-        "restart_app",
-        "restart_service",
-        "update_guest",
-        "resize_disk",
-        "unlock_guest",
-        "create_snapshot",
-        "rollback_snapshot",
-        "delete_snapshot",
-        "backup_guest",
-        "add_to_backup_job",
-        "migrate_guest",
-        "evacuate_node",
-        "safe_update_guest",
-        "upgrade_node",
-        "install_package",
-        "reboot_node",
-        "remember",
-        "set_reminder",
-    ];
 
     private readonly Lazy<IReadOnlyList<AITool>> _all = new(() =>
         [
@@ -202,15 +151,14 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
             );
     }
 
-    internal static string DescribeTools(ToolCatalogue catalog) =>
-        $"Runs a tool (* is required). Reads: {DescribeTools(catalog, ListedReads)}. "
-        + $"Changes: {DescribeTools(catalog, ListedChanges)}. {ToolFinder.Name} finds many more.";
-
-    private static string DescribeTools(ToolCatalogue catalog, string[] names) =>
-        string.Join(
-            "; ",
-            names.Select(catalog.Find).OfType<Tool>().Select(tool => $"{tool.Name}({DescribeParameters(tool.Schema)})")
-        );
+    internal static string DescribeTools(ToolCatalogue catalog)
+    {
+        var byIsRead = catalog
+            .Tools.Where(tool => ToolFacts.Get(tool.Name).IsOfferedTo(Audiences.SmallChat))
+            .ToLookup(tool => tool.OnlyReads, tool => $"{tool.Name}({DescribeParameters(tool.Schema)})");
+        return $"Runs a tool (* is required). Reads: {string.Join("; ", byIsRead[true])}. "
+            + $"Changes: {string.Join("; ", byIsRead[false])}. {ToolFinder.Name} finds many more.";
+    }
 
     /// <summary>Lists every required argument, and the first optional ones. A call can still use the others.</summary>
     private static string DescribeParameters(JsonElement schema)

@@ -1,10 +1,10 @@
-using System.Collections.Frozen;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Prompting;
@@ -31,57 +31,6 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
 
         public bool Fits(ModelCard card) => _tokens <= card.ContextTokens * MaxContextShare;
     }
-
-    /// <summary>Each adds about 140 tokens to every request. Tests keep the first request below 8,000.</summary>
-    internal static FrozenSet<string> CommonTools { get; } =
-        FrozenSet.Create(
-            StringComparer.Ordinal,
-            "backup_guest",
-            "create_snapshot",
-            "diagnose",
-            "find_resource",
-            "get_app_logs",
-            "get_apps",
-            "get_backups",
-            "get_cluster_status",
-            "get_containers",
-            "get_guest_config",
-            "get_guest_status",
-            "get_journal",
-            "get_metrics_history",
-            "get_node_status",
-            "get_problems",
-            "get_recent_tasks",
-            "get_snapshots",
-            "get_storage",
-            "get_vms",
-            "investigate",
-            "remember",
-            "restart_container",
-            "restart_vm",
-            "shutdown_container",
-            "shutdown_vm",
-            "start_container",
-            "start_vm",
-            "stop_container",
-            "stop_vm"
-        );
-
-    /// <summary>The tools that jobs of several steps need most. Declaring one saves a request for looking it up.</summary>
-    internal static FrozenSet<string> JobTools { get; } =
-        FrozenSet.Create(
-            StringComparer.Ordinal,
-            "add_to_backup_job",
-            "get_backup_coverage",
-            "get_backup_jobs",
-            "get_guest_backups",
-            "get_pending_updates",
-            "get_rightsizing",
-            "get_storage_usage",
-            "inspect_guest",
-            "restart_app",
-            "update_guest"
-        );
 
     internal static AITool ReadMoreDeclaration { get; } =
         AIFunctionFactory.CreateDeclaration(
@@ -114,9 +63,10 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
 
     internal static IReadOnlyList<AITool> Create(ToolCatalogue catalog, bool withJobTools = false)
     {
+        var audiences = withJobTools ? Audiences.Chat | Audiences.LargeChat : Audiences.Chat;
         var isDeclared = catalog
             .Tools.Where(IsOffered)
-            .ToLookup(tool => CommonTools.Contains(tool.Name) || withJobTools && JobTools.Contains(tool.Name));
+            .ToLookup(tool => ToolFacts.Get(tool.Name).IsOfferedTo(audiences));
         var otherNames = isDeclared[false].Select(tool => tool.Name).Order(StringComparer.Ordinal);
         List<AITool> declarations =
         [

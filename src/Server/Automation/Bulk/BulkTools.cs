@@ -73,6 +73,9 @@ internal sealed class BulkTools(
     )]
     [ReadBack("each guest's status, uptime, snapshots or backups", MayChangeNothing = true)]
     [Destructive(Argument = "action", Values = ["stop"])]
+    [Title("Bulk action")]
+    [Phrase("{action=start}start {guests}", "{action=shutdown}shut down {guests}", "{action=stop}stop {guests}", "{action=restart}reboot {guests}", "{action=snapshot}create snapshots of {guests}", "{action=backup}back up {guests}")]
+    [Traits(ToolTraits.PublicPlan)]
     public async Task<BulkReport> BulkGuestsAsync(
         BulkAction action,
         GuestSelector selector,

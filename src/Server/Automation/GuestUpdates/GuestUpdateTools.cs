@@ -9,6 +9,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
@@ -52,6 +53,10 @@ internal sealed class GuestUpdateTools(
         "update the app {name} in {guest}"
     )]
     [ReadBack("each guest's services, containers, ports and service checks", MayChangeNothing = true)]
+    [Title("Install guest updates")]
+    [Phrase("install updates in {guests}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.TestsRestore | ToolTraits.OneTargetAtATime | ToolTraits.EndsWithTask)]
+    [OfferedTo(Audiences.SmallChat)]
     public async Task<GuestUpdateList> SafeUpdateGuestAsync(
         ToolRun run,
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef? guest = null,

@@ -5,6 +5,7 @@ using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Automation.GuestUpdates.Planning;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Platform.Tools;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
@@ -32,6 +33,8 @@ internal sealed class VmUpdateCheckTools(TargetResolver resolver, GuestAptRunner
         "look for security updates through the guest agent of {guest}"
     )]
     [NoReadBack("package lists that were already current look the same after a refresh")]
+    [Phrase("check {guest} for updates")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]
     public async Task<PendingGuestUpdates> RefreshVmUpdatesAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ToolRun run,

@@ -36,6 +36,7 @@ internal sealed class PendingUpdateTools(
         "what is out of date in my homelab",
         "list everything that has an update waiting"
     )]
+    [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
     public async Task<PendingUpdateReport> GetPendingUpdatesAsync(
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -76,6 +77,9 @@ internal sealed class PendingUpdateTools(
         "name the security updates waiting inside {guest}"
     )]
     [ChangesNothing]
+    [Phrase("list the updates of {guest}")]
+    [Traits(ToolTraits.Foreground)]
+    [OfferedTo(Audiences.LargeInvestigation)]
     public async Task<GuestPackageUpdates> GetGuestUpdatesAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ClusterKey? cluster = null,

@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
 
@@ -46,6 +47,9 @@ internal sealed class RollingUpdateTools(
         "bring all nodes up to date"
     )]
     [ReadBack("each guest's node, and each node's remaining updates and boot time", MayChangeNothing = true)]
+    [Title("Run rolling update")]
+    [Phrase("run a rolling update[ of {nodes}]")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes | ToolTraits.OneTargetAtATime)]
     public Task<RollingUpdate> RollingUpdateAsync(
         ToolRun run,
         [Description("in this order; default: all"), Length(1, 50)] IReadOnlyList<NodeName>? nodes = null,
@@ -79,6 +83,8 @@ internal sealed class RollingUpdateTools(
         "retry the failed rolling update"
     )]
     [ReadBack("each guest's node, and each node's remaining updates and boot time", MayChangeNothing = true)]
+    [Phrase("resume the rolling update")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes | ToolTraits.OneTargetAtATime)]
     public Task<RollingUpdate> ResumeRollingUpdateAsync(
         ToolRun run,
         [Description(SnapshotDeletionPolicy.ArgumentDescription + "; default: as before")] bool? deleteSnapshots = null,
@@ -95,6 +101,8 @@ internal sealed class RollingUpdateTools(
         "don't update the next node yet"
     )]
     [ReadBack("the state of the rolling update")]
+    [Phrase("pause the rolling update")]
+    [Traits(ToolTraits.PublicPlan)]
     public async Task<string> PauseRollingUpdateAsync(ToolRun run, ClusterKey? cluster = null)
     {
         var liveCluster = GetCluster(cluster);

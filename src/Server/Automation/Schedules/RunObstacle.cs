@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.Schedules;
 
@@ -34,7 +35,7 @@ internal sealed partial record RunObstacle(string Text, bool IsWork = false)
         outcome switch
         {
             ToolOutcome.Refused refused when IsTransient(refused.Verdict) => refused.Why,
-            ToolOutcome.Failed failed when action.IsSingleRequest && IsLockError(failed.Why) =>
+            ToolOutcome.Failed failed when action.Facts.Has(ToolTraits.SingleRequest) && IsLockError(failed.Why) =>
                 "The guest is locked by another operation.",
             _ => null,
         };

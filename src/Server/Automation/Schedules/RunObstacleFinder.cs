@@ -2,7 +2,9 @@ using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.Schedules;
 
@@ -59,12 +61,12 @@ internal sealed class RunObstacleFinder(
     {
         var work = workReader.Read(found.Cluster);
         // A node runs one backup at a time, and Proxmox gives up on a backup that has waited for three hours.
-        var needsIdleNode = action.IsBackup || ScheduledAction.NodeTools.Contains(action.Tool);
+        var needsIdleNode = action.IsBackup || action.Facts.Has(ToolTraits.AffectsAllGuests);
         foreach (var guest in found.Guests)
         {
             var onGuest = work.OnGuest(guest);
             var onNode = work.OnNode(guest.Node);
-            var nodeWide = onNode.Actions.Where(call => ScheduledAction.NodeTools.Contains(call.Tool));
+            var nodeWide = onNode.Actions.Where(call => ToolFacts.Get(call.Tool).Has(ToolTraits.AffectsAllGuests));
             if (onGuest.Actions.Concat(nodeWide).FirstOrDefault() is { } running)
             {
                 return new($"“{ToolTitles.Describe(running.Tool)}” is in progress for {guest.DisplayName}.", true);

@@ -122,20 +122,8 @@ internal sealed class ScheduleAdvisor(
     private static bool CanManageBackupJobs => AmbientScope.Current?.HasWholeClusters() is not false;
 
     private static string? FindReasonForSingleSuccess(ScheduledAction action) =>
-        action.Tool switch
-        {
-            "delete_backup"
-            or "delete_file"
-            or "delete_install_media"
-            or "delete_snapshot"
-            or "remove_device"
-            or "remove_network_interface" => "it deletes its target",
-            "migrate_guest" => "the guest stays on the target node",
-            "move_disk" => "the disk stays on the target storage",
-            "attach_disk" or "detach_disk" => "the disk leaves its slot",
-            _ when action.GetArgument("new_vmid") is not null => "the VMID is in use afterwards",
-            _ => null,
-        };
+        action.Facts.SingleSuccessReason
+        ?? (action.GetArgument("new_vmid") is null ? null : "the VMID is in use afterwards");
 
     private async Task<List<string>> CheckPrivilegeAsync(
         ScheduledAction action,

@@ -3,7 +3,7 @@ using System.Data.Common;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.Schedules;
 
@@ -95,7 +95,7 @@ internal sealed partial class ScheduleRunRecorder(
             // The gate reads nothing back after a restart, but it has seen the Proxmox task succeed.
             ToolOutcome.Completed { Verification: { } verification }
                 when verification.Detail.StartsWith(InterruptedDetail, StringComparison.Ordinal)
-                    && ScheduledAction.IsDoneWhenReconciled(tool) => (
+                    && ToolFacts.Get(tool).Has(ToolTraits.EndsWithTask) => (
                 ScheduleRunStatus.Succeeded,
                 $"The action completed. {verification.Describe()}"
             ),

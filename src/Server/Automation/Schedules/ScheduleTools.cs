@@ -1,10 +1,8 @@
-using System.Collections.Frozen;
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Scheduling;
 using Jarvis.Server.Platform.Tools;
 
@@ -23,20 +21,6 @@ internal sealed class ScheduleTools(
 
     private static readonly string[] RunLabels = ["first run", "second run", "third run"];
 
-    /// <summary>Tools that need a user's browser or conversation, or that would manage schedules.</summary>
-    private static readonly FrozenSet<string> InteractiveTools = FrozenSet.Create(
-        StringComparer.Ordinal,
-        "delete_schedule",
-        "forget",
-        "pause_schedule",
-        "remember",
-        "resume_schedule",
-        "run_power_plan",
-        "transfer_file",
-        "upload_file",
-        "upload_iso"
-    );
-
     [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanCreateAsync)), ClusterWide]
     [Description(
         "Schedules another tool to run once or repeatedly, such as a nightly snapshot or a reboot at 03:00. "
@@ -51,6 +35,8 @@ internal sealed class ScheduleTools(
         "run that weekly as a cron job"
     )]
     [ReadBack("the stored schedule")]
+    [Phrase("create a schedule to {call}", "schedule {tool:title}[ for {guests}]", "create a schedule")]
+    [CausesEvents("schedule.created")]
     public async Task<ScheduleView> CreateScheduleAsync(
         [Length(1, 64)] string tool,
         [Description("the tool's arguments")] ToolArguments args,
@@ -98,6 +84,9 @@ internal sealed class ScheduleTools(
         "unschedule the reboot"
     )]
     [ReadBack("the stored schedule")]
+    [Phrase("{own}delete the schedule", "delete a schedule")]
+    [Traits(ToolTraits.NotSchedulable)]
+    [CausesEvents("schedule.deleted")]
     public async Task<string> DeleteScheduleAsync(
         [Length(1, 64), Description("from get_schedules")] string id,
         ToolRun run,
@@ -116,6 +105,9 @@ internal sealed class ScheduleTools(
         "suspend the nightly schedule"
     )]
     [ReadBack("the stored schedule")]
+    [Phrase("{own}pause the schedule", "pause a schedule")]
+    [Traits(ToolTraits.NotSchedulable)]
+    [CausesEvents("schedule.paused")]
     public async Task<string> PauseScheduleAsync(
         [Length(1, 64), Description("from get_schedules")] string id,
         ToolRun run,
@@ -131,6 +123,9 @@ internal sealed class ScheduleTools(
         "turn the paused schedule back on"
     )]
     [ReadBack("the stored schedule")]
+    [Phrase("{own}resume the schedule", "resume a schedule")]
+    [Traits(ToolTraits.NotSchedulable)]
+    [CausesEvents("schedule.resumed")]
     public async Task<string> ResumeScheduleAsync(
         [Length(1, 64), Description("from get_schedules")] string id,
         ToolRun run,
@@ -217,7 +212,7 @@ internal sealed class ScheduleTools(
             );
         }
 
-        return InteractiveTools.Contains(tool)
+        return action.Facts.Has(ToolTraits.NotSchedulable)
             ? throw new WrongStateException(
                 $"“{ToolTitles.Describe(tool)}” cannot be scheduled, because it needs a user.",
                 "tool"

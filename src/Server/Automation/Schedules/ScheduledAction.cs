@@ -1,10 +1,10 @@
-using System.Collections.Frozen;
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Bulk;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.Schedules;
 
@@ -16,36 +16,11 @@ internal sealed class ScheduledAction(string tool, string arguments)
 {
     public const string SnapshotTool = "create_scheduled_snapshot";
 
-    /// <summary>Tools that affect every guest of their node, or of the cluster if they name no node.</summary>
-    public static readonly FrozenSet<string> NodeTools = FrozenSet.Create(
-        StringComparer.Ordinal,
-        "evacuate_node",
-        "maintain_node",
-        "reboot_node",
-        "resume_rolling_update",
-        "rolling_update",
-        "shutdown_cluster",
-        "shutdown_node",
-        "upgrade_node"
-    );
-
-    private static readonly FrozenSet<string> PowerTools = FrozenSet.Create(
-        StringComparer.Ordinal,
-        "restart_container",
-        "restart_vm",
-        "resume_vm",
-        "shutdown_container",
-        "shutdown_vm",
-        "start_container",
-        "start_vm",
-        "stop_container",
-        "stop_vm",
-        "suspend_vm"
-    );
-
     private readonly JsonElement _arguments = JsonElement.Parse(arguments);
 
     public string Tool => tool;
+
+    public ToolFacts Facts => ToolFacts.Get(tool);
 
     public bool HasSelector => GetArgument("selector") is not null;
 
@@ -57,13 +32,7 @@ internal sealed class ScheduledAction(string tool, string arguments)
 
     public bool IsUpdate => tool is "safe_update_guest" or "upgrade_container";
 
-    public bool IsPowerAction => PowerTools.Contains(tool) || (tool is "bulk_guests" && !IsBackup);
-
-    /// <summary>
-    /// Whether the action is one Proxmox request, so that nothing has changed if a lock made it fail.
-    /// </summary>
-    public bool IsSingleRequest =>
-        PowerTools.Contains(tool) || tool is "backup_guest" or "delete_snapshot" or "migrate_guest";
+    public bool IsPowerAction => Facts.Has(ToolTraits.ChangesGuestPower) || (tool is "bulk_guests" && !IsBackup);
 
     /// <summary>
     /// How long a run waits for other work. A late backup is still useful, but a reboot at noon is not.
@@ -76,14 +45,6 @@ internal sealed class ScheduledAction(string tool, string arguments)
             return TimeSpan.FromHours(keepsGuestsRunning ? 24 : 4);
         }
     }
-
-    /// <summary>
-    /// Whether an interrupted call has had its effect if the gate later finds it completed. For other tools, the gate
-    /// may have seen only one step: a VM's reboot task ends with the VM off, and a migration can first delete snapshots.
-    /// </summary>
-    public static bool IsDoneWhenReconciled(string tool) =>
-        tool is SnapshotTool or "backup_guest" or "delete_snapshot" or "safe_update_guest" or "test_restore"
-        || (PowerTools.Contains(tool) && tool is not "restart_vm");
 
     /// <summary>Returns an argument as text, or null if it is not set.</summary>
     public string? GetArgument(string name) => GetText(_arguments, name);
@@ -111,7 +72,7 @@ internal sealed class ScheduledAction(string tool, string arguments)
         if (ReadSelector() is not { } selector)
         {
             var node = GetArgument("node");
-            return NodeTools.Contains(tool)
+            return Facts.Has(ToolTraits.AffectsAllGuests)
                 ? [.. cluster.Current.View.Guests.Where(g => !g.Missing && (node is null || g.Node == node))]
                 : [];
         }

@@ -53,6 +53,8 @@ internal sealed class SnapshotRetentionTools(
         "set up rotating snapshots for {guest}"
     )]
     [ReadBack("each guest's snapshots")]
+    [Phrase("create snapshots of {guests}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.EndsWithTask | ToolTraits.NotInRunbooks)]
     public async Task<BulkReport> CreateScheduledSnapshotAsync(
         ToolRun run,
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef? guest = null,
@@ -136,6 +138,9 @@ internal sealed class SnapshotRetentionTools(
     )]
     [ReadBack("each guest's snapshots", MayChangeNothing = true)]
     [Destructive]
+    [Title("Delete old safety snapshots")]
+    [Phrase("delete old safety snapshots")]
+    [Traits(ToolTraits.PublicPlan)]
     public Task<BulkReport> ExpireSafetySnapshotsAsync(
         [Range(1, 3650)] int olderThanDays,
         ClusterKey cluster,

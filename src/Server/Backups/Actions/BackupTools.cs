@@ -9,6 +9,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Backups.Actions;
@@ -58,6 +59,12 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         "run a manual backup for {guest}"
     )]
     [ReadBack("the backups on the storage")]
+    [Title("Back up guest")]
+    [Phrase("back up {guest}[ to {storage}]")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Backup")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
     public async Task<TaskReport> BackupGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ToolRun run,
@@ -108,6 +115,11 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         "{guest} is ruined, get it back from an older backup"
     )]
     [ReadBack("the new guest's node and configuration")]
+    [Phrase("restore a backup[ of {planned_guest}][ as guest {new_id}] on {node}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Backup")]
+    [NeedsPrivileges(AclPaths.AnyGuest, "VM.Allocate")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
     public async Task<RestoreReport> RestoreBackupAsync(
         [Target(Kind.Volume, Effect = Effect.Reads)] VolumeId volume,
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
@@ -165,6 +177,9 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         "throw away last month's backup of {guest}"
     )]
     [ReadBack("the backups on the storage")]
+    [Phrase("delete a backup[ of {planned_guest}][ from {volume:storage}]")]
+    [Traits(ToolTraits.PublicPlan)]
+    [SucceedsOnce("it deletes its target")]
     public async Task<TaskReport> DeleteBackupAsync(
         [Target(Kind.Volume, Effect = Effect.Removes)] VolumeId volume,
         ToolRun run,

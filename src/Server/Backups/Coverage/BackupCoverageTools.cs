@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Platform.Tools;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Backups.Coverage;
@@ -50,6 +51,7 @@ internal sealed class BackupCoverageTools(
         "can {guest} be restored",
         "is VM {guest} restorable"
     )]
+    [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
     public async Task<BackupCoverageReport> GetBackupCoverageAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
         ClusterKey? cluster = null,
@@ -77,6 +79,8 @@ internal sealed class BackupCoverageTools(
         "back up the second disk of {guest} too"
     )]
     [ReadBack("the guest's configuration and pending changes")]
+    [Phrase("include {disk} of {guest} in backups")]
+    [Traits(ToolTraits.PublicPlan)]
     public async Task<TaskReport> IncludeDiskInBackupAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("such as scsi1 or mp0"), MaxLength(16)] string disk,

@@ -38,6 +38,7 @@ internal sealed class BackupListTools(
         "any overdue or failed backups",
         "show the backups on {storage}"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
     public async Task<BackupReport> GetBackupsAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
         StorageId? storage = null,
@@ -171,6 +172,7 @@ internal sealed class BackupListTools(
         "volume IDs of the backups of {guest}",
         "how far back do the backups of {guest} go"
     )]
+    [OfferedTo(Audiences.LargeChat | Audiences.LargeInvestigation)]
     public async Task<GuestBackupReport> GetGuestBackupsAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         [Range(1, FanOutQuery.MaxRows)] int limit = 20,

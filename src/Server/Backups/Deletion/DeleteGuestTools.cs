@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Backups.Deletion;
 
@@ -29,6 +30,9 @@ internal sealed class DeleteGuestTools(TargetResolver resolver, DeletionPlanner 
         "I no longer need {guest}, delete it"
     )]
     [ReadBack("the final backup on the storage, and that the guest no longer exists")]
+    [Phrase("{final_backup=false}delete {guest} without a final backup", "delete {guest}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Allocate")]
     public Task<DeletedGuest> DeleteGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Removes)] GuestRef guest,
         [Description("the guest's name, typed by the user; its ID if it has no name"), MaxLength(255)]

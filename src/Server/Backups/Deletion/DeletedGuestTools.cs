@@ -9,6 +9,7 @@ using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Backups.Deletion;
@@ -55,6 +56,8 @@ internal sealed class DeletedGuestTools(
         "I deleted a guest by mistake, recover it"
     )]
     [ReadBack("the restored guest's node and configuration")]
+    [Phrase("restore the deleted guest {planned_guest}[ on {node}]", "restore a deleted guest")]
+    [Traits(ToolTraits.PublicPlan)]
     public async Task<RestoreReport> RestoreDeletedGuestAsync(
         [Description(IdDescription), MaxLength(64)] string id,
         ToolRun run,
@@ -105,6 +108,8 @@ internal sealed class DeletedGuestTools(
         "purge the final backup of the deleted guest"
     )]
     [ReadBack("the backups on the storage")]
+    [Phrase("delete the final backup of {planned_guest}", "delete the final backup of a deleted guest")]
+    [Traits(ToolTraits.PublicPlan)]
     public async Task<DeletedGuest> DeleteFinalBackupAsync(
         [Description(IdDescription), MaxLength(64)] string id,
         ToolRun run,

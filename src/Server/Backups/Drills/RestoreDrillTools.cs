@@ -6,6 +6,7 @@ using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Backups.Drills;
 
@@ -41,6 +42,12 @@ internal sealed class RestoreDrillTools(
         "disaster recovery test"
     )]
     [ReadBack("the temporary guest's boot, and its VMID after the cleanup")]
+    [Title("Run restore test")]
+    [Phrase("run a restore test of {guest}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.TestsRestore | ToolTraits.EndsWithTask)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Backup")]
+    [NeedsPrivileges(AclPaths.AnyGuest, "VM.Allocate")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
     public async Task<RestoreDrill> TestRestoreAsync(
         [Target(Kind.Guest, Effect = Effect.Reads, OnAnyNode = true)] GuestRef guest,
         ToolRun run,

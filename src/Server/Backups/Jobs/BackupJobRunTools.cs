@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Backups.Jobs;
 
@@ -37,6 +38,8 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
         "rerun last night's vzdump job"
     )]
     [ReadBack("the backups on the storage")]
+    [Phrase("run the backup job {job_name}", "run a backup job")]
+    [Traits(ToolTraits.PublicPlan)]
     public async Task<BackupJobRunReport> RunBackupJobAsync(
         [Description("ID from get_backup_jobs"), MaxLength(BackupJobTools.MaxIdLength)] string job,
         ToolRun run,

@@ -30,6 +30,7 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         "what time is the nightly vzdump",
         "how many backups do the jobs keep"
     )]
+    [OfferedTo(Audiences.LargeChat | Audiences.SmallChat | Audiences.LargeInvestigation)]
     public async Task<BackupJobList> GetBackupJobsAsync(
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -56,6 +57,8 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         "I want automatic daily backups"
     )]
     [ReadBack("the job's settings")]
+    [Phrase("create a backup job[ that writes to {storage}]")]
+    [Traits(ToolTraits.PublicPlan)]
     public async Task<BackupJobChangeReport> CreateBackupJobAsync(
         StorageId storage,
         [Description("such as 21:00 or sun 01:00"), MaxLength(128)] string schedule,
@@ -118,6 +121,8 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         "enable the backup job again"
     )]
     [ReadBack("the job's settings")]
+    [Title("Change backup job")]
+    [Phrase("change the backup job {job_name}", "change a backup job")]
     public Task<BackupJobChangeReport> UpdateBackupJobAsync(
         [Description("ID from get_backup_jobs"), MaxLength(MaxIdLength)] string job,
         ToolRun run,
@@ -160,6 +165,9 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         "{guest} should be part of the weekly vzdump job"
     )]
     [ReadBack("the job's settings")]
+    [Phrase("add {guests} to the backup job[ {job_name}]", "add guests to a backup job")]
+    [Traits(ToolTraits.PublicPlan)]
+    [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
     public Task<BackupJobChangeReport> AddToBackupJobAsync(
         [Description("ID from get_backup_jobs"), MaxLength(MaxIdLength)] string job,
         [Target(Kind.Guest, Effect = Effect.Adds), MinLength(1)] IReadOnlyList<GuestRef> guests,

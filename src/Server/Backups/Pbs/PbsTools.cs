@@ -30,6 +30,8 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         "is the offsite sync job working",
         "Proxmox Backup Server prune jobs and namespaces"
     )]
+    [Title("Get backup server status")]
+    [OfferedTo(Audiences.LargeInvestigation)]
     public async Task<Rows<PbsServerView>> GetPbsStatusAsync(
         [MaxLength(60), Description("key or name; default: all")] string? server = null,
         CancellationToken cancellationToken = default
@@ -68,6 +70,9 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
     )]
     [ReadBack("the job's last run on the backup server")]
     [Destructive(Argument = "type", Values = ["prune", "sync"])]
+    [Title("Run backup server job")]
+    [Phrase("start the {type} job {job} on the backup server[ {server}]")]
+    [Traits(ToolTraits.PublicPlan)]
     public async Task<PbsJobRun> RunPbsJobAsync(
         PbsJobType type,
         [Length(1, 64), Description("job ID from get_pbs_status; for gc, the datastore")] string job,

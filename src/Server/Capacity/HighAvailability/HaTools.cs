@@ -36,6 +36,10 @@ internal sealed class HaTools(TargetResolver resolver, TargetRefresher refresher
         "turn on failover for {guest}"
     )]
     [ReadBack("the HA resources")]
+    [Phrase("add {guest} to HA")]
+    [Traits(ToolTraits.PublicPlan)]
+    [CausesEvents("guest.ha")]
+    [NeedsPrivileges(AclPaths.Root, "Sys.Console")]
     public async Task<HaResourceReport> AddToHaAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,
@@ -77,6 +81,10 @@ internal sealed class HaTools(TargetResolver resolver, TargetRefresher refresher
         "{guest} should no longer be managed by HA"
     )]
     [ReadBack("the HA resources")]
+    [Phrase("remove {guest} from HA")]
+    [Traits(ToolTraits.PublicPlan)]
+    [CausesEvents("guest.ha")]
+    [NeedsPrivileges(AclPaths.Root, "Sys.Console")]
     public async Task<HaResourceReport> RemoveFromHaAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,

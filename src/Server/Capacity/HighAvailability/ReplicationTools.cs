@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
@@ -35,6 +36,10 @@ internal sealed class ReplicationTools(TargetResolver resolver, TargetRefresher 
         "keep a replica of {guest} on {node}"
     )]
     [ReadBack("the replication jobs")]
+    [Phrase("create a replication job for {guest} to {target_node}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Replicate", MinVersion = 9)]
+    [NeedsPrivileges(AclPaths.Storages, "Datastore.Allocate", MaxVersion = 8)]
     public async Task<ReplicationReport> CreateReplicationJobAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         NodeName targetNode,
@@ -89,6 +94,10 @@ internal sealed class ReplicationTools(TargetResolver resolver, TargetRefresher 
         "trigger replication for {guest} immediately"
     )]
     [ReadBack("each job's last run")]
+    [Phrase("run the replication of {guest}[ to {target_node}]")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Replicate", MinVersion = 9)]
+    [NeedsPrivileges(AclPaths.Storages, "Datastore.Allocate", MaxVersion = 8)]
     public async Task<ReplicationReport> RunReplicationAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ToolRun run,

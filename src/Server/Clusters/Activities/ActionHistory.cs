@@ -5,6 +5,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Activities;
 
@@ -36,25 +37,11 @@ internal sealed class ActionHistory(
 
     private static readonly string[] RestoreTestVerbs = ["restore", "config", "start", "stop", "destroy"];
 
-    private static readonly string[] ToolsThatRestartNodes =
-    [
-        "maintain_node",
-        "reboot_node",
-        "resume_rolling_update",
-        "rolling_update",
-        "run_power_plan",
-        "shutdown_cluster",
-        "shutdown_node",
-        "start_cluster",
-        "upgrade_node",
-        "wake_node",
-    ];
-
     /// <summary>The records of runs whose event has none, because an earlier release stored it.</summary>
     private readonly ConcurrentDictionary<string, ActionRecord?> _olderRecords = new(StringComparer.Ordinal);
 
     public static bool RestartsNode(ActionRecord action, string? node) =>
-        ToolsThatRestartNodes.Contains(action.Tool) && (action.Nodes.Contains(node) || IsClusterStart(action));
+        ToolFacts.Get(action.Tool).Has(ToolTraits.RestartsNodes) && (action.Nodes.Contains(node) || IsClusterStart(action));
 
     /// <summary>Returns the running actions and those that ended in the period, newest first.</summary>
     /// <exception cref="EventLogUnavailableException">The event log cannot be read.</exception>
@@ -101,8 +88,7 @@ internal sealed class ActionHistory(
         clusters.Find(cluster) is { } liveCluster && lookups.GetTokenId(liveCluster) == user;
 
     /// <summary>A start has no targets of its own: it undoes whatever the shutdown did.</summary>
-    private static bool IsClusterStart(ActionRecord action) =>
-        action is { Tool: "start_cluster" or "run_power_plan", Nodes.Count: 0, Guests.Count: 0 };
+    private static bool IsClusterStart(ActionRecord action) => action is { Nodes.Count: 0, Guests.Count: 0 };
 
     /// <summary>
     /// Decides for a task that no run reported, such as a safety snapshot or the start after a reboot. An action on the
@@ -139,7 +125,7 @@ internal sealed class ActionHistory(
     }
 
     private static bool OnlyStarts(ActionRecord action) =>
-        action.Tool is "start_cluster" or "wake_node" || IsClusterStart(action);
+        ToolFacts.Get(action.Tool).Has(ToolTraits.OnlyStarts) || IsClusterStart(action);
 
     private static bool HasFollowUp(ActionRecord action) =>
         action.Tasks.Any(text =>
@@ -150,9 +136,9 @@ internal sealed class ActionHistory(
             )
         );
 
-    /// <summary>A guest update also tests its backup before a rollback. No record names the temporary guest.</summary>
+    /// <summary>No record names the temporary guest.</summary>
     private static bool IsRestoreTest(ActionRecord action, string verb) =>
-        action.Tool is "test_restore" || (action.Tool is "safe_update_guest" && RestoreTestVerbs.Contains(verb));
+        ToolFacts.Get(action.Tool).Has(ToolTraits.TestsRestore) && RestoreTestVerbs.Contains(verb);
 
     /// <summary>The temporary guest of a restore test is never listed.</summary>
     private bool IsListedGuest(string cluster, int? vmid) =>

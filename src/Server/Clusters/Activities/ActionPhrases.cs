@@ -1,10 +1,10 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Activities;
 
-/// <summary>Fills in the templates of <see cref="ActionTemplates"/>, and puts the result in the tense of its status.</summary>
+/// <summary>Fills in the templates of a <see cref="PhraseAttribute"/>, and puts the result in the tense of its status.</summary>
 internal static partial class ActionPhrases
 {
     private static readonly FrozenDictionary<string, (string Past, string Participle)> IrregularVerbs = new Dictionary<
@@ -24,6 +24,7 @@ internal static partial class ActionPhrases
         ["shut"] = ("shut", "shutting"),
         ["stop"] = ("stopped", "stopping"),
         ["take"] = ("took", "taking"),
+        ["wake"] = ("woke", "waking"),
         ["write"] = ("wrote", "writing"),
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
@@ -35,30 +36,35 @@ internal static partial class ActionPhrases
 
     /// <summary>Returns the action in the imperative, such as "start immich (111)".</summary>
     public static string Create(string tool, ActionValues values) =>
-        ActionTemplates
-            .ByTool.GetValueOrDefault(tool, "")
-            .Split('|', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Select(template => Fill(template, values))
-            .FirstOrDefault(phrase => phrase is not null)
-        ?? $"run “{ToolTitles.Describe(tool)}”{Fill("[ for {targets}]", values)}";
+        TryCreate(tool, values) ?? $"run “{ToolTitles.Describe(tool)}”{Fill("[ for {targets}]", values)}";
 
-    public static string CreateSentence(string subject, string phrase, ActivityStatus status)
+    /// <summary>Returns null if the tool has no phrase for these values.</summary>
+    public static string? TryCreate(string tool, ActionValues values) =>
+        ToolFacts
+            .Get(tool)
+            .Phrases.Select(template => Fill(template, values))
+            .FirstOrDefault(phrase => phrase is not null);
+
+    public static string CreateSentence(string subject, string phrase, ActivityStatus status) =>
+        status switch
+        {
+            ActivityStatus.Done => $"{subject} {ToPast(phrase)}.",
+            ActivityStatus.Running => $"{subject} is {Conjugate(phrase).Participle}.",
+            ActivityStatus.Failed => $"{subject} could not {phrase}.",
+            _ => $"{subject} tried to {phrase}.",
+        };
+
+    /// <summary>Returns "backed up db (102)" for "back up db (102)".</summary>
+    public static string ToPast(string phrase) => Conjugate(phrase).Past;
+
+    private static (string Past, string Participle) Conjugate(string phrase)
     {
         var verb = phrase.Split(' ')[0];
         var rest = phrase[verb.Length..];
         var stem = verb.EndsWith('e') ? verb[..^1] : verb;
         var (past, participle) = IrregularVerbs.GetValueOrDefault(verb, ($"{stem}ed", $"{stem}ing"));
-        return status switch
-        {
-            ActivityStatus.Done => $"{subject} {past}{rest}.",
-            ActivityStatus.Running => $"{subject} is {participle}{rest}.",
-            ActivityStatus.Failed => $"{subject} could not {phrase}.",
-            _ => $"{subject} tried to {phrase}.",
-        };
+        return (past + rest, participle + rest);
     }
-
-    public static string Capitalize(string text) =>
-        text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
 
     /// <summary>Returns null if a value is missing outside square brackets.</summary>
     private static string? Fill(string template, ActionValues values)

@@ -1,9 +1,11 @@
+using System.Collections.Frozen;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Activities;
 
@@ -21,6 +23,9 @@ internal sealed partial record ActionTarget(string Kind, string Id, string? Name
             _ => Name ?? Id,
         };
 
+    public static ActionTarget FromGuest(GuestView guest) =>
+        new("guest", guest.Vmid.ToString(CultureInfo.InvariantCulture), guest.Name, null);
+
     /// <summary>Parses "guest 111 (immich) in lab" or "node pve1 of lab".</summary>
     public static ActionTarget? Parse(string label)
     {
@@ -31,7 +36,7 @@ internal sealed partial record ActionTarget(string Kind, string Id, string? Name
     }
 }
 
-/// <summary>The values for the placeholders of <see cref="ActionTemplates"/>.</summary>
+/// <summary>The values for the placeholders of a <see cref="PhraseAttribute"/>.</summary>
 internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<ActionTarget> Targets)
 {
     /// <summary>The row of a plan's changes that names a backup job.</summary>
@@ -40,6 +45,30 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
     private const int MaxNames = 3;
     private const int MaxValueLength = 100;
     private const int MibPerGib = 1024;
+
+    /// <summary>The arguments whose name in <c>{settings}</c> is not their own name in words.</summary>
+    private static readonly FrozenDictionary<string, string> SettingNames =
+        new Dictionary<string, string>
+        {
+            ["balloon_mib"] = "minimum memory",
+            ["agent"] = "guest agent option",
+            ["cpu_type"] = "CPU type",
+            ["description"] = "notes",
+            ["kvm"] = "KVM option",
+            ["memory_mib"] = "memory",
+            ["onboot"] = "start at boot option",
+            ["os_type"] = "OS type",
+            ["scsi_controller"] = "SCSI controller",
+            ["shutdown_timeout_s"] = "shutdown timeout",
+            ["startup_delay_s"] = "startup delay",
+            ["swap_mib"] = "swap space",
+        }.ToFrozenDictionary(StringComparer.Ordinal);
+
+    /// <summary>Whether only the user who made the request reads the phrase, so that it can quote free text.</summary>
+    public bool IsOwn { get; init; }
+
+    /// <summary>Describes the new settings of a guest with their values, which can be free text.</summary>
+    public Func<string?> GetChanges { get; init; } = static () => null;
 
     /// <summary>Reads the summary of the call's plan, if it was stored.</summary>
     public Func<string?> GetPlanSummary { get; init; } = static () => null;
@@ -67,10 +96,16 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
     public string? Get(string placeholder) =>
         placeholder switch
         {
-            "guest" => FindGuest()?.DisplayName,
+            "own" => IsOwn ? "" : null,
+            "changes" => GetChanges(),
+            // The call that a schedule runs.
+            "call" => GetArgument("tool") is { } tool && Arguments["args"] is JsonObject arguments
+                ? ActionPhrases.TryCreate(tool, this with { Arguments = arguments })
+                : null,
+            "guest" => FindGuest()?.DisplayName ?? GetArgument("guest"),
             // The first guest that the plan names, for a guest that need not exist anymore.
             "planned_guest" => GuestName.Match(GetPlanSummary() ?? "") is { Success: true } name ? name.Value : null,
-            "guests" => ListTargets("guest"),
+            "guests" => ListTargets("guest") ?? GetArgument("guest") ?? DescribeSelector(),
             "nodes" => ListTargets("node"),
             "entity" => ListTargets("entity"),
             "targets" => ListTargets("guest") ?? ListTargets("node") ?? ListTargets("storage"),
@@ -84,6 +119,7 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
             _ when placeholder.Split('=') is [var argument, var expected] => GetArgument(argument) == expected
                 ? ""
                 : null,
+            _ when placeholder.Split(':') is [var argument, "sentence"] => Arguments[argument]?.ToString().TrimEnd('.'),
             _ when placeholder.Split(':') is [var argument, var format] => GetArgument(argument) is { } value
                 ? Format(value, format)
                 : null,
@@ -97,6 +133,11 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
                 ? string.Create(CultureInfo.InvariantCulture, $"{mib / MibPerGib:0.##} GiB")
                 : $"{value} MiB",
             "title" => $"“{ToolTitles.Describe(value)}”",
+            "text" => value,
+            "time" when Moment.TryParse(value, out var moment) => string.Create(
+                CultureInfo.InvariantCulture,
+                $"{moment.At.UtcDateTime:yyyy-MM-dd 'at' HH:mm} UTC"
+            ),
             "storage" => value.Split(':')[0],
             "app" => AppName.Match(value) is { Success: true } app ? app.Groups["name"].Value : null,
             "file" => value.Split('/')[^1],
@@ -124,6 +165,24 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
         return string.IsNullOrEmpty(text) ? null : PlainText.Shown(text, MaxValueLength);
     }
 
+    private string? DescribeSelector()
+    {
+        if (Arguments["selector"] is not JsonObject selector)
+        {
+            return null;
+        }
+
+        var values = this with { Arguments = selector };
+        return selector.FirstOrDefault(field => field.Value is not null).Key switch
+        {
+            "node" => $"all guests on {values.GetArgument("node")}",
+            "tag" => $"all guests tagged {values.GetArgument("tag")}",
+            "pool" => $"all guests in the pool {values.GetArgument("pool")}",
+            "names" when selector["names"] is JsonArray names => DisplayFormat.List(names.Select(name => PlainText.Shown($"{name}", MaxValueLength))),
+            _ => "guests",
+        };
+    }
+
     /// <summary>The argument is an ID. The summary quotes the name only if it is not the job's comment.</summary>
     private string? FindJobName() =>
         GetPlanChanges()?.FirstOrDefault(change => change.What == JobLabel)?.After
@@ -147,7 +206,7 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
                         ? names.Select(name => $"{name}")
                         : [argument.Key]
                 )
-                .Select(name => ActionTemplates.SettingNames.GetValueOrDefault(name) ?? name.Replace('_', ' '))
+                .Select(name => SettingNames.GetValueOrDefault(name) ?? name.Replace('_', ' '))
                 .Distinct(StringComparer.Ordinal),
         ];
 }

@@ -1,5 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Activities;
 
@@ -100,6 +101,9 @@ internal sealed class ActivityGrouper(
 
     private static DateTimeOffset GetTime(EventRow row) => BootEventData.ReadTime(row.Event.Data) ?? row.At;
 
+    private static bool Declares(ActionRecord action, EventRow row) =>
+        ToolFacts.Get(action.Tool).CausedEvents.Contains(row.Event.Type);
+
     private static bool IsEdit(ActionRecord action, EventRow row) =>
         action.Tasks.Count == 0
         && action.Status is not ActivityStatus.Failed
@@ -107,7 +111,7 @@ internal sealed class ActivityGrouper(
         && row.Event.Severity is Severity.Info
         && (
             EditEvents.Contains(row.Event.Type)
-            || (row.Event.Type is "guest.ha" && action.Tool is "add_to_ha" or "remove_from_ha")
+            || (row.Event.Type is "guest.ha" && Declares(action, row))
         )
         && action.Affects(row.Event.Target)
         && action.WasRunningAt(row.At, TimeSpan.Zero, ObservedTask.MaxObservationDelay);
@@ -138,16 +142,10 @@ internal sealed class ActivityGrouper(
         {
             "schedule.succeeded" or "schedule.failed" or "schedule.unknown" => action.Actor
                 == $"schedule:{change.Correlation}",
-            "schedule.created" => isByUser && action.Tool is "create_schedule",
-            "schedule.deleted" => isByUser && action.Tool is "delete_schedule",
-            "schedule.paused" => isByUser && action.Tool is "pause_schedule",
-            "schedule.resumed" => isByUser && action.Tool is "resume_schedule",
             "incident.acting" or "incident.verifying" => action.Actor.StartsWith("runbook:", StringComparison.Ordinal)
                 && action.Actor.EndsWith($":{change.Correlation}", StringComparison.Ordinal),
-            "incident.changed" or "alert.changed" => isByUser
-                && action.Tool is "acknowledge_incident" or "silence_alert",
-            "home.lock" => row.At >= action.StartedAt && action.Tool is "lock_door" or "unlock_door",
-            _ => false,
+            "home.lock" => row.At >= action.StartedAt && Declares(action, row),
+            _ => isByUser && Declares(action, row),
         };
     }
 }

@@ -4,6 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Activities;
 
@@ -210,7 +211,7 @@ internal sealed partial class ActivityRowFactory(
         text = TaskId.Replace(GuestWithType.Replace(text, "(${vmid})"), "the Proxmox task");
         text = ActorPrefix.Replace(text, match => match.Groups["kind"].Value is "model" ? "the assistant of " : "");
         return ToolName.Replace(text, match =>
-            ActionTemplates.ByTool.ContainsKey(match.Value) ? $"“{ToolTitles.Describe(match.Value)}”" : match.Value
+            ToolFacts.Get(match.Value).Phrases.Count > 0 ? $"“{ToolTitles.Describe(match.Value)}”" : match.Value
         );
     }
 }

@@ -4,7 +4,7 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.KnownErrors;
 

@@ -29,6 +29,7 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
         "are the Ceph monitors in quorum",
         "is ceph still rebalancing"
     )]
+    [OfferedTo(Audiences.Investigation)]
     public Task<Rows<CephReport>> GetCephStatusAsync(
         NodeName? node = null,
         ClusterKey? cluster = null,
@@ -65,6 +66,7 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
         "any HA resources in error state",
         "is failover set up"
     )]
+    [OfferedTo(Audiences.Investigation)]
     public Task<Rows<HaReport>> GetHaStatusAsync(
         NodeName? node = null,
         ClusterKey? cluster = null,
@@ -128,6 +130,7 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
         "pvesr status",
         "are the replicas up to date"
     )]
+    [OfferedTo(Audiences.LargeInvestigation)]
     public Task<Rows<ReplicationRow>> GetReplicationAsync(
         NodeName? node = null,
         ClusterKey? cluster = null,

@@ -26,6 +26,7 @@ internal sealed class ClusterTools(TargetResolver resolver, IHealthSource health
         "how many guests are running",
         "is corosync quorate"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
     public IReadOnlyList<ClusterSummary> GetClusterStatus(ClusterKey? cluster = null) =>
         [.. resolver.GetClusters(cluster).Select(c => ClusterSummary.Create(c.Current.View, health.GetHealth(c)))];
 
@@ -43,6 +44,7 @@ internal sealed class ClusterTools(TargetResolver resolver, IHealthSource health
         "how much RAM is free on {node}",
         "how full is the root disk of {node}"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
     public NodeView GetNodeStatus([Description("node name")] NodeName node, ClusterKey? cluster = null) =>
         resolver.GetNode(node, cluster).Node;
 
@@ -59,6 +61,7 @@ internal sealed class ClusterTools(TargetResolver resolver, IHealthSource health
         "what is running on {node}",
         "QEMU guests tagged {name}"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     public CountedRows<GuestRow> GetVms(
         NodeName? node = null,
         GuestStatus? status = null,
@@ -79,6 +82,7 @@ internal sealed class ClusterTools(TargetResolver resolver, IHealthSource health
         "how many containers do I have",
         "containers tagged {name}"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     public CountedRows<GuestRow> GetContainers(
         NodeName? node = null,
         GuestStatus? status = null,
@@ -101,6 +105,7 @@ internal sealed class ClusterTools(TargetResolver resolver, IHealthSource health
         "storage usage overview",
         "how much room is there on {storage}"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.Investigation)]
     public Rows<StorageRow> GetStorage(NodeName? node = null, ClusterKey? cluster = null) =>
         GetKnownRows(node, cluster, c =>
             from s in c.Current.View.Storages

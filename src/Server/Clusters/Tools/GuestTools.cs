@@ -4,6 +4,7 @@ using System.Net;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Tools;
 
@@ -29,6 +30,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         "what is the MAC address of {guest}",
         "hardware specs, settings and notes of {guest}"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
     public async Task<GuestSettings> GetGuestConfigAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ClusterKey? cluster = null,
@@ -71,6 +73,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         "how full is the file system of {guest}",
         "is {guest} locked or busy"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
     public async Task<GuestStatusReport> GetGuestStatusAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ClusterKey? cluster = null,
@@ -209,6 +212,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         "how many snaps does {guest} have",
         "restore points of {guest}"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.LargeInvestigation)]
     public async Task<IReadOnlyList<SnapshotRow>> GetSnapshotsAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ClusterKey? cluster = null,

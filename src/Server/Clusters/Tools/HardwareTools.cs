@@ -34,6 +34,7 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         "any SMART errors on {node}",
         "what is the wear level of the NVMe drives"
     )]
+    [OfferedTo(Audiences.LargeInvestigation)]
     public Task<Rows<DiskInfo>> GetDisksAsync(
         NodeName node,
         ClusterKey? cluster = null,
@@ -76,6 +77,7 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         "when was {storage} last scrubbed",
         "is the RAID on {node} ok"
     )]
+    [OfferedTo(Audiences.Investigation)]
     public Task<Rows<ZfsPoolInfo>> GetZfsPoolsAsync(
         NodeName? node = null,
         ClusterKey? cluster = null,
@@ -153,6 +155,7 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         "what is the IP address of {node}",
         "which IPs does {node} have"
     )]
+    [OfferedTo(Audiences.Investigation)]
     public Task<Rows<NetworkInfo>> GetNetworkAsync(
         NodeName? node = null,
         ClusterKey? cluster = null,

@@ -28,6 +28,7 @@ internal sealed class MetricsTools(TargetResolver resolver, MetricsReader metric
         "average RAM use of {guest} in the past hour",
         "did {guest} spike last night"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
     public async Task<MetricSummary> GetMetricsHistoryAsync(
         [Length(1, 300), Description("node/NAME, guest/VMID, storage/NAME, or storage/NODE/NAME if not shared")]
             string target,

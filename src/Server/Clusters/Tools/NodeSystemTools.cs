@@ -53,6 +53,7 @@ internal sealed class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader jour
         "is corosync running on {node}",
         "is ssh up on {node}"
     )]
+    [OfferedTo(Audiences.Investigation)]
     public Task<Rows<ServiceInfo>> GetServicesAsync(
         NodeName node,
         ServiceUnit? unit = null,
@@ -114,6 +115,7 @@ internal sealed class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader jour
         "what is corosync logging on {node}",
         "kernel messages of {node}"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
     public Task<JournalExcerpt> GetJournalAsync(
         NodeName node,
         ServiceUnit? unit = null,

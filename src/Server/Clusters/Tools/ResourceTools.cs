@@ -32,6 +32,7 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
         "list all guests sorted by usage",
         "which guests use the most memory or CPU"
     )]
+    [OfferedTo(Audiences.Investigation)]
     public async Task<CountedRows<ResourceRow>> GetClusterResourcesAsync(
         ResourceType? type = null,
         ClusterKey? cluster = null,
@@ -178,6 +179,7 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
         "which machine is ID {number}",
         "what host does {guest} live on"
     )]
+    [OfferedTo(Audiences.Chat)]
     public async Task<Rows<ResourceMatch>> FindResourceAsync(
         [Length(1, 100)] string query,
         ClusterKey? cluster = null,

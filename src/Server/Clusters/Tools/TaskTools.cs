@@ -31,6 +31,7 @@ internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters, Error
         "what is Proxmox busy with",
         "any failed jobs today"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
     public async Task<TaskPage> GetRecentTasksAsync(
         NodeName? node = null,
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
@@ -79,6 +80,7 @@ internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters, Error
         "open the task log for this UPID",
         "error message of the last job"
     )]
+    [OfferedTo(Audiences.SmallChat | Audiences.Investigation)]
     public Task<TaskLogExcerpt> GetTaskLogAsync(
         TaskId upid,
         [Range(1, 500)] int limit = 100,

@@ -187,7 +187,7 @@ internal static class ToolsApi
                 GetVisibleProgress(r.Progress, r.AuditId, caller, kernel)
             )
             {
-                Title = ActionPhrases.Capitalize(FindPhrase(r.AuditId) ?? ToolTitles.Describe(r.Tool)),
+                Title = DisplayFormat.Capitalize(FindPhrase(r.AuditId) ?? ToolTitles.Describe(r.Tool)),
             }),
         ];
 

@@ -4,6 +4,7 @@ using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Gate.Targets;
 
@@ -19,18 +20,17 @@ internal sealed class ImpactAnalyzer(
 {
     public async ValueTask<IReadOnlyList<Consequence>> AnalyzeAsync(Intended call, CancellationToken cancellationToken)
     {
-        // The end of quorum and of every replica is the purpose of these calls, not a side effect.
-        if (call.Tool is "shutdown_cluster" or "run_power_plan")
+        var tool = ToolFacts.Get(call.Tool);
+        if (tool.Has(ToolTraits.StopsCluster))
         {
             return [];
         }
 
-        if (call.Tool is not ("rolling_update" or "resume_rolling_update" or "safe_update_guest"))
+        if (!tool.Has(ToolTraits.OneTargetAtATime))
         {
             return await AnalyzeTogetherAsync(call, cancellationToken);
         }
 
-        // These updates have only one node or guest down at a time.
         List<Consequence> consequences = [];
         foreach (var target in call.Touched)
         {

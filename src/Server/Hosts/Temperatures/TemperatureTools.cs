@@ -30,6 +30,7 @@ internal sealed class TemperatureTools(
         "fan speeds on {node}",
         "how many watts does {node} draw"
     )]
+    [OfferedTo(Audiences.Investigation)]
     public async Task<NodeTemperature> GetNodeTemperatureAsync(
         NodeName node,
         ClusterKey? cluster = null,

@@ -214,6 +214,8 @@ internal sealed class FileTools(
         "cp a file to another folder on {node}"
     )]
     [ReadBack("the file's size and hash on the node")]
+    [Phrase("copy a file on {node}")]
+    [Traits(ToolTraits.Slow)]
     public Task<FileWritten> CopyFileAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         RemotePath path,
@@ -240,6 +242,8 @@ internal sealed class FileTools(
         "send the ISO file from {node} over to {node}"
     )]
     [ReadBack("the file's size and hash on the node")]
+    [Phrase("copy a file from {node} to {target_node}")]
+    [Traits(ToolTraits.Slow | ToolTraits.NotSchedulable)]
     public Task<FileWritten> TransferFileAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         RemotePath path,
@@ -270,6 +274,8 @@ internal sealed class FileTools(
         "curl a tarball to a folder on {node}"
     )]
     [ReadBack("the file's size and hash on the node")]
+    [Phrase("download a file to {node}")]
+    [Traits(ToolTraits.Slow)]
     public async Task<FileWritten> DownloadFileAsync(
         PublicUrl url,
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
@@ -305,6 +311,7 @@ internal sealed class FileTools(
         "overwrite the file with new content"
     )]
     [ReadBack("the file's size and hash on the node")]
+    [Phrase("write a file on {node}")]
     public async Task<FileWritten> WriteFileAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         RemotePath path,
@@ -334,6 +341,8 @@ internal sealed class FileTools(
         "upload from my browser"
     )]
     [ReadBack("the file's size and hash on the node")]
+    [Phrase("upload a file to {node}")]
+    [Traits(ToolTraits.NotSchedulable)]
     public async Task<FileWritten> UploadFileAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         RemotePath path,
@@ -374,6 +383,8 @@ internal sealed class FileTools(
     )]
     [ReadBack("the path on the node")]
     [Destructive]
+    [Phrase("delete a file on {node}")]
+    [SucceedsOnce("it deletes its target")]
     public async Task<FileDeleted> DeleteFileAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         RemotePath path,

@@ -4,6 +4,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Files;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Hosts.Tools;
 
@@ -42,6 +43,10 @@ internal sealed class GuestCommandTools(
         "what is using the CPU within {guest}"
     )]
     [ChangesNothing]
+    [Title("Run read-only command in guest")]
+    [Phrase("run a read-only command in {guest}")]
+    [Traits(ToolTraits.Foreground)]
+    [OfferedTo(Audiences.LargeChat | Audiences.SmallChat | Audiences.Investigation)]
     public async Task<CommandOutput> InspectGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ReadCommand command,
@@ -76,6 +81,8 @@ internal sealed class GuestCommandTools(
         "run a PowerShell command in {guest}"
     )]
     [NoReadBack("Jarvis does not know what the command is meant to change")]
+    [Title("Run shell command in guest")]
+    [Phrase("run a shell command in {guest}")]
     public Task<CommandOutput> ExecuteInGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Length(1, 10_000)] string command,

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Hosts.Tools;
 
@@ -62,6 +63,9 @@ internal sealed class ServiceTools(NodeShellService shellService)
         "reload the Proxmox web interface daemon"
     )]
     [ReadBack("the service's state and invocation")]
+    [Phrase("restart {service} on {node}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     public Task<ServiceReport> RestartServiceAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         [Target(Kind.Service, Effect = Effect.Interrupts)] ServiceUnit service,
@@ -87,6 +91,8 @@ internal sealed class ServiceTools(NodeShellService shellService)
         "systemctl stop postfix on {node}"
     )]
     [ReadBack("the service's state and invocation")]
+    [Phrase("{action=start}start {service} on {node}", "{action=stop}stop {service} on {node}", "{action=restart}restart {service} on {node}", "{action=reload}reload {service} on {node}", "{action=enable}enable {service} on {node}", "{action=disable}disable {service} on {node}", "change {service} on {node}")]
+    [Traits(ToolTraits.PublicPlan)]
     public Task<ServiceReport> ManageServiceAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         [Target(Kind.Service, Effect = Effect.Adds)] ServiceUnit service,

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Hosts.Files;
+using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 
 namespace Jarvis.Server.Hosts.Tools;
@@ -25,6 +26,9 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
         "list the PCI devices of {node}"
     )]
     [ChangesNothing]
+    [Title("Run SSH command")]
+    [Phrase("run a read-only command on {node}")]
+    [Traits(ToolTraits.Foreground)]
     public async Task<CommandOutput> ExecuteSshAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         ReadCommand command,
@@ -60,6 +64,8 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
         "run a bash one-liner on the host"
     )]
     [NoReadBack("Jarvis does not know what the command is meant to change")]
+    [Title("Run shell command on node")]
+    [Phrase("run a shell command on {node}")]
     public async Task<CommandOutput> ExecuteCommandAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         [Length(1, 10_000)] string command,

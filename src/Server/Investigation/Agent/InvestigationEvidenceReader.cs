@@ -3,7 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Investigation.Agent;
 

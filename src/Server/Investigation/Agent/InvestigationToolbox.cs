@@ -5,6 +5,7 @@ using Jarvis.Safety;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Investigation.Agent;
@@ -17,67 +18,6 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
 
     /// <summary>The autonomy level at which the gate lets a runbook run a YELLOW tool.</summary>
     private const int YellowAutonomy = 3;
-
-    /// <summary>
-    /// Other reads are left out on purpose: they reach the web, node files, memories or the smart home, and every
-    /// viewer can read an incident's report.
-    /// </summary>
-    internal static IReadOnlyList<string> ReadTools { get; } =
-    [
-        "get_alerts",
-        "get_app_logs",
-        "get_apps",
-        "get_backups",
-        "get_ceph_status",
-        "get_change_timeline",
-        "get_cluster_resources",
-        "get_cluster_status",
-        "get_guest_config",
-        "get_guest_status",
-        "get_ha_status",
-        "get_journal",
-        "get_metrics_history",
-        "get_network",
-        "get_node_status",
-        "get_node_temperature",
-        "get_recent_tasks",
-        "get_services",
-        "get_storage",
-        "get_storage_usage",
-        "get_task_log",
-        "get_ups_status",
-        "get_zfs_pools",
-        "inspect_guest",
-    ];
-
-    /// <summary>Further reads. In a small context, their declarations would leave no room for results.</summary>
-    internal static IReadOnlyList<string> AdditionalReadTools { get; } =
-    [
-        "get_backup_jobs",
-        "get_container_updates",
-        "get_disks",
-        "get_guest_backups",
-        "get_guest_updates",
-        "get_pbs_status",
-        "get_replication",
-        "get_service_checks",
-        "get_snapshots",
-    ];
-
-    internal static IReadOnlyList<string> FixTools { get; } =
-    [
-        "backup_guest",
-        "migrate_guest",
-        "restart_app",
-        "restart_container",
-        "restart_service",
-        "restart_vm",
-        "resume_vm",
-        "start_container",
-        "start_vm",
-        "unlock_guest",
-        "wake_node",
-    ];
 
     /// <summary>The identity of an investigation that no tool call started. It has no autonomy.</summary>
     public static Caller CreateCaller(string id, string tool = "") =>
@@ -93,7 +33,7 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
     public IReadOnlyList<AITool> Declare(InvestigationRun run, int contextTokens) =>
         [
             .. GetReadTools(run.Caller)
-                .Where(tool => contextTokens >= MinContextForAllTools || ReadTools.Contains(tool.Name))
+                .Where(tool => contextTokens >= MinContextForAllTools || ToolFacts.Get(tool.Name).IsOfferedTo(Audiences.Investigation))
                 .Select(ToolCalling.Declare),
         ];
 
@@ -126,7 +66,7 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
 
     /// <summary>Lists the tools that a report may propose, each with its required arguments.</summary>
     public string DescribeFixTools() =>
-        string.Join(", ", FindTools(FixTools).Select(tool => $"{tool.Name}({string.Join(", ", GetRequired(tool))})"));
+        string.Join(", ", FindTools(Audiences.InvestigationFix).Select(tool => $"{tool.Name}({string.Join(", ", GetRequired(tool))})"));
 
     /// <summary>Runs one call, records it as a step and returns the text for the model.</summary>
     public async Task<string> ReadAsync(
@@ -175,7 +115,7 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
     )
     {
         var reason = "An investigation cannot propose this tool.";
-        if (FixTools.Contains(fix.Tool))
+        if (ToolFacts.Get(fix.Tool).IsOfferedTo(Audiences.InvestigationFix))
         {
             var arguments = WithCluster(fix.Tool, fix.Arguments, run.Subject.Cluster);
             var preview = await kernel.Invoker.PreviewAsync(
@@ -211,11 +151,11 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
     private static IEnumerable<string?> GetRequired(Tool tool) =>
         tool.Schema.TryGetProperty("required", out var names) ? names.EnumerateArray().Select(n => n.GetString()) : [];
 
-    private IEnumerable<Tool> FindTools(IEnumerable<string> names) =>
-        names.Select(name => kernel.Invoker.Catalogue.Find(name)).OfType<Tool>();
+    private IEnumerable<Tool> FindTools(Audiences audiences) =>
+        kernel.Invoker.Catalogue.Tools.Where(tool => ToolFacts.Get(tool.Name).IsOfferedTo(audiences));
 
     private IEnumerable<Tool> GetReadTools(Caller caller) =>
-        FindTools(ReadTools.Concat(AdditionalReadTools))
+        FindTools(Audiences.Investigation | Audiences.LargeInvestigation)
             .Where(tool => caller.Scope is null || caller.Scope.Contains(tool.Name))
             .Where(tool => tool.Tier is Tier.Green || (tool.OnlyReads && MayReadInGuests(caller)));
 

@@ -4,6 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Investigation.Diagnosis;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Investigation.Agent;
 
@@ -31,6 +32,7 @@ internal sealed class InvestigationTools(
         "run a thorough investigation",
         "research why this keeps happening"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     public async Task<InvestigationResult> InvestigateAsync(
         ToolRun run,
         [Length(1, 500), Description("the user's question")] string? question = null,

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Investigation.Changes;
 
@@ -27,6 +28,7 @@ internal sealed class ChangeTools(IChangeTimeline timeline, TargetResolver resol
         "what changed today",
         "what changed on {node} since yesterday"
     )]
+    [OfferedTo(Audiences.Investigation)]
     public async Task<ChangeTimelineResult> GetChangeTimelineAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
         [Description("ignored if guest is set")] NodeName? node = null,

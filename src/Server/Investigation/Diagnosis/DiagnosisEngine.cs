@@ -2,7 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Investigation.Diagnosis.Rules;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Investigation.Diagnosis;
 

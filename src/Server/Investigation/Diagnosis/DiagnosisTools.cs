@@ -29,6 +29,7 @@ internal sealed class DiagnosisTools(TargetResolver resolver, IDiagnosisService 
         "why did {node} reboot",
         "troubleshoot {storage}, it is not responding"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     public Task<DiagnosisResult> DiagnoseAsync(
         [Length(1, 300), Description("guest/VMID, node/NAME, storage/NAME, storage/NODE/NAME or cluster")]
             string target,

@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
+using Jarvis.Server.Capacity.HighAvailability;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
 
 namespace Jarvis.Server.Investigation.Diagnosis;
 

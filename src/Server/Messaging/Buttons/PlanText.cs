@@ -1,6 +1,5 @@
 using Jarvis.Safety;
 using Jarvis.Server.Gate;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Messaging.Buttons;

@@ -18,9 +18,6 @@ internal sealed record NodeCertificate(string File, DateTimeOffset ExpiresAt, in
 
 internal sealed record ClockDrift(TimeSpan Offset);
 
-/// <summary>A disk whose guest no longer exists. <c>Bytes</c> is its maximum size.</summary>
-internal sealed record OrphanedDisk(string Volume, int Vmid, long Bytes);
-
 internal sealed record ExistingSnapshot(string Name, DateTimeOffset At);
 
 /// <summary>A failing replication job and its target node.</summary>
@@ -388,7 +385,7 @@ internal sealed partial class HealthDataReader(
         }
 
         var target = storage.Ref;
-        if (!CanFindOrphanedDisks(permissions, storage.Name))
+        if (!OrphanedDisks.CanFind(permissions, storage.Name))
         {
             var missing = PermissionEvaluator.HasPrivilege(permissions, "/vms", "VM.Audit")
                 ? "VM.Config.Disk"
@@ -413,36 +410,15 @@ internal sealed partial class HealthDataReader(
         );
         return volumes is null
             ? null
-            : SelectOrphanedDisks(
+            : OrphanedDisks.Select(
                 [.. volumes.Where(v => !cluster.TemporaryGuests.Contains(v.VmId ?? 0))],
                 cluster.Current
             );
     }
 
-    internal static List<OrphanedDisk> SelectOrphanedDisks(
-        IEnumerable<StorageVolume> volumes,
-        ClusterSnapshot snapshot
-    ) =>
-        [
-            .. volumes
-                .Where(v => v is { Content: "images" or "rootdir", VmId: > 0 } && snapshot.Guest(v.VmId.Value) is null)
-                .Select(v => new OrphanedDisk(v.VolId, v.VmId!.Value, v.Size ?? 0)),
-        ];
-
     /// <summary>Reads the configuration of the cluster, its nodes and its guests for the audit.</summary>
     public Task<AuditFacts> GetAuditFactsAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
         new AuditReader(cluster, lookupService, pacing).ReadAsync(clock.GetUtcNow(), cancellationToken);
-
-    /// <summary>Without these privileges, Proxmox omits guests or disks from its lists and reports no error.</summary>
-    internal static bool CanFindOrphanedDisks(
-        IReadOnlyDictionary<string, IReadOnlyDictionary<string, bool>> permissions,
-        string storage
-    ) =>
-        PermissionEvaluator.HasPrivilege(permissions, "/vms", "VM.Audit")
-        && (
-            PermissionEvaluator.HasPrivilege(permissions, "/vms", "VM.Config.Disk")
-            || PermissionEvaluator.HasPrivilege(permissions, $"/storage/{storage}", "Datastore.Allocate")
-        );
 
     /// <summary>Returns a guest's snapshots, oldest first.</summary>
     public Task<IReadOnlyList<ExistingSnapshot>?> GetSnapshotsAsync(

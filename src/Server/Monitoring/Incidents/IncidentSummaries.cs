@@ -1,4 +1,4 @@
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Monitoring.Incidents;
 

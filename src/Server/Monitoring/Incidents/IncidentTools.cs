@@ -36,6 +36,7 @@ internal sealed class IncidentTools(
         "who acknowledged the alert",
         "list triggered thresholds"
     )]
+    [OfferedTo(Audiences.Investigation)]
     public Rows<AlertRow> GetAlerts(ClusterKey? cluster = null)
     {
         if (cluster is { } key)
@@ -153,6 +154,9 @@ internal sealed class IncidentTools(
         "I know about the problem with {guest}, ack it"
     )]
     [ReadBack("the stored alert or incident")]
+    [Phrase("acknowledge a problem")]
+    [Traits(ToolTraits.PublicPlan)]
+    [CausesEvents("incident.changed", "alert.changed")]
     public async Task<AcknowledgeResult> AcknowledgeIncidentAsync(
         [Length(1, 64), Description("from get_problems or get_incidents")] string id,
         ToolRun run,
@@ -189,6 +193,9 @@ internal sealed class IncidentTools(
         "snooze the memory alert of {guest} for a day"
     )]
     [ReadBack("the stored alert or incident")]
+    [Phrase("silence a problem for {minutes} min")]
+    [Traits(ToolTraits.PublicPlan)]
+    [CausesEvents("incident.changed", "alert.changed")]
     public async Task<SilenceResult> SilenceAlertAsync(
         [Length(1, 64), Description("from get_problems or get_alerts")] string id,
         [Range(1, 43_200)] int minutes,

@@ -26,6 +26,7 @@ internal sealed class ProblemTools(ProblemService problems, TargetResolver resol
         "list the current issues",
         "anything I should worry about"
     )]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     public async Task<Rows<ProblemRow>> GetProblemsAsync(
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Monitoring.Remediation;
 

@@ -9,8 +9,8 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Tools;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 

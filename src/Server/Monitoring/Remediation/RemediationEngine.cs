@@ -8,7 +8,7 @@ using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
 using Jarvis.Server.Monitoring.Storage;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Monitoring.Remediation;
 

@@ -10,8 +10,8 @@ using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
 using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Tools;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 

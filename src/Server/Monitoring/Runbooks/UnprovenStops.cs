@@ -33,10 +33,10 @@ internal static class UnprovenStops
     /// Returns why a step of a custom runbook needs approval, or null. Many tools can start a guest, such as a rollback
     /// or a change of its HA state, so this applies to every step that may act on such a guest.
     /// </summary>
-    public static string? GetApprovalReason(string tool, JsonObject arguments, RunbookContext context)
+    public static string? GetApprovalReason(JsonObject arguments, RunbookContext context)
     {
         var target = arguments["guest"]?.ToString();
-        if (context.UnprovenStops.Count == 0 || (target is null && tool is not "bulk_guests"))
+        if (context.UnprovenStops.Count == 0 || (target is null && !arguments.ContainsKey("selector")))
         {
             return null;
         }

@@ -33,6 +33,7 @@ internal sealed class ServiceCheckTools(ServiceCheckReader reader, TargetResolve
         "does {guest} answer on its port",
         "results of the ping and DNS probes"
     )]
+    [OfferedTo(Audiences.LargeInvestigation)]
     public async Task<Rows<ServiceCheckRow>> GetServiceChecksAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
         ClusterKey? cluster = null,

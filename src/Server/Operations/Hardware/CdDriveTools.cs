@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Hardware;
 
@@ -26,6 +27,10 @@ internal sealed class CdDriveTools(DeviceChangeRunner runner)
         "add a second CD-ROM drive to {guest}"
     )]
     [ReadBack("the guest's configuration and pending changes")]
+    [Title("Insert ISO")]
+    [Phrase("insert {iso:file} into {guest}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.CDROM", For = GuestKinds.Vm)]
     public async Task<DeviceReport> InsertIsoAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("e.g. local:iso/debian.iso")] VolumeId iso,
@@ -56,6 +61,10 @@ internal sealed class CdDriveTools(DeviceChangeRunner runner)
         "eject the disc in {guest}"
     )]
     [ReadBack("the guest's configuration and pending changes")]
+    [Title("Eject ISO")]
+    [Phrase("eject the ISO image from {guest}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.CDROM", For = GuestKinds.Vm)]
     public async Task<DeviceReport> EjectIsoAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,

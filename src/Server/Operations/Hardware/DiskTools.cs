@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Hardware;
 
@@ -26,6 +27,10 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
         "change the mount path of mp0 in {guest}"
     )]
     [ReadBack("the guest's configuration and pending changes")]
+    [Title("Change disk options")]
+    [Phrase("change the options of {disk} of {guest}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
     public async Task<DeviceReport> UpdateDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("config key, e.g. scsi0 or mp0"), Length(3, 12)] string disk,
@@ -59,6 +64,10 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
         "remove the mount point mp0 from {guest}"
     )]
     [ReadBack("the guest's configuration and pending changes")]
+    [Phrase("detach {disk} from {guest}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [SucceedsOnce("the disk leaves its slot")]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
     public async Task<DeviceReport> DetachDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         [Description("config key, e.g. scsi1 or mp0"), Length(3, 12)] string disk,
@@ -86,6 +95,10 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
         "put the disk that I detached back into {guest}"
     )]
     [ReadBack("the guest's configuration and pending changes")]
+    [Phrase("attach {disk} to {guest}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [SucceedsOnce("the disk leaves its slot")]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
     public async Task<DeviceReport> AttachDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("config key, e.g. unused0"), Length(7, 12)] string disk,

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using Jarvis.Safety;
 using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Hardware;
 
@@ -35,6 +36,9 @@ internal sealed class FirmwareTools(DeviceChangeRunner runner)
         "{guest} needs an EFI disk"
     )]
     [ReadBack("the guest's configuration and pending changes")]
+    [Phrase("change the firmware settings of {guest}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.Options", "VM.Config.Disk", AnyOf = true, For = GuestKinds.Vm)]
     public async Task<DeviceReport> SetFirmwareAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,

@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using MoveDiskRequest = Jarvis.Proxmox.MoveDiskRequest;
 
 namespace Jarvis.Server.Operations.Hardware;
@@ -35,6 +36,11 @@ internal sealed class MoveDiskTools(DeviceChangeRunner runner, ProxmoxTaskRunner
         "storage migration for a disk of {guest}"
     )]
     [ReadBack("the disk's storage")]
+    [Phrase("move {disk} of {guest} to {storage}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [SucceedsOnce("the disk stays on the target storage")]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
     public async Task<TaskReport> MoveDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("config key, e.g. scsi0 or rootfs"), Length(3, 12)] string disk,

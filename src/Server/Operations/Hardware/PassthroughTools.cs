@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Hardware;
 
@@ -29,6 +30,8 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
         "give {guest} access to /dev/dri"
     )]
     [ReadBack("the guest's configuration and pending changes")]
+    [Phrase("add the device {mapping} to {guest}", "add a device to {guest}")]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.HWType", For = GuestKinds.Vm)]
     public async Task<DeviceReport> AddDeviceAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         PassthroughType type,
@@ -60,6 +63,10 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
         "remove the CD-ROM drive of {guest}"
     )]
     [ReadBack("the guest's configuration and pending changes")]
+    [Phrase("remove {device} from {guest}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [SucceedsOnce("it deletes its target")]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.HWType", "VM.Config.CDROM", AnyOf = true, For = GuestKinds.Vm)]
     public async Task<DeviceReport> RemoveDeviceAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         [Description("e.g. usb0, hostpci0 or ide2"), Length(4, 10)] string device,
@@ -90,6 +97,8 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
         "which LXC feature flags let Docker run in {guest}"
     )]
     [ReadBack("the guest's configuration and pending changes")]
+    [Phrase("change the features of {guest}")]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Allocate", For = GuestKinds.Container)]
     public async Task<DeviceReport> SetContainerFeaturesAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,

@@ -6,6 +6,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Hardware;
 
@@ -32,6 +33,8 @@ internal sealed class PendingChangeTools(DeviceChangeRunner runner)
         "drop the pending CPU change on {guest}"
     )]
     [ReadBack("the guest's pending changes")]
+    [Phrase("revert pending changes of {guest}")]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.CPU", "VM.Config.Memory", "VM.Config.Options", "VM.Config.Disk", AnyOf = true)]
     public async Task<RevertReport> RevertPendingChangesAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,

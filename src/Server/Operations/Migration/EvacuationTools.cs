@@ -9,6 +9,7 @@ using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Operations.Migration;
@@ -48,6 +49,11 @@ internal sealed class EvacuationTools(
         "clear all VMs from {node} to the other hosts"
     )]
     [ReadBack("each guest's node", MayChangeNothing = true)]
+    [Title("Migrate all guests")]
+    [Phrase("migrate all guests from {node}[{delete_snapshots=true}, deleting Jarvis's snapshots that block it]")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests)]
+    [OfferedTo(Audiences.SmallChat)]
+    [NeedsPrivileges(AclPaths.AnyGuest, "VM.Migrate")]
     public async Task<EvacuationReport> EvacuateNodeAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         ToolRun run,
@@ -123,6 +129,9 @@ internal sealed class EvacuationTools(
         "migrate the drained guests home"
     )]
     [ReadBack("each guest's node", MayChangeNothing = true)]
+    [Title("Migrate guests back")]
+    [Phrase("migrate {guests} back to {node}")]
+    [Traits(ToolTraits.PublicPlan)]
     public async Task<EvacuationReport> ReturnGuestsAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Description("VMIDs or exact names"), MaxLength(100)] IReadOnlyList<GuestRef> guests,

@@ -5,6 +5,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Migration;
 
@@ -40,6 +41,11 @@ internal sealed class MigrateAndCloneTools(
         "migrate {guest} to {node} with the target storage {storage}"
     )]
     [ReadBack("the guest's node")]
+    [Phrase("migrate {guest} to {target_node}[, with its disks on {target_storage}][{delete_snapshots=true}, deleting Jarvis's snapshots that block it]")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.SingleRequest)]
+    [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
+    [SucceedsOnce("the guest stays on the target node")]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Migrate")]
     public async Task<TaskReport> MigrateGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName targetNode,
@@ -85,6 +91,12 @@ internal sealed class MigrateAndCloneTools(
         "linked clone of {guest}"
     )]
     [ReadBack("the new guest's node and configuration")]
+    [Phrase("clone {guest} as {new_guest}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Clone")]
+    [NeedsPrivileges(AclPaths.AnyGuest, "VM.Allocate")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
+    [NeedsPrivileges(AclPaths.AnyBridge, "SDN.Use", MinVersion = 8)]
     public Task<CloneReport> CloneGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         [Length(1, 63)] string name,

@@ -10,6 +10,7 @@ using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Nodes;
 
@@ -46,6 +47,9 @@ internal sealed class MaintenanceTools(
         "full maintenance cycle for {node}"
     )]
     [ReadBack("each guest's node, the remaining updates and the node's boot time", MayChangeNothing = true)]
+    [Title("Run node maintenance")]
+    [Phrase("run maintenance on {node}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes)]
     public async Task<MaintenanceReport> MaintainNodeAsync(
         [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
         ToolRun run,

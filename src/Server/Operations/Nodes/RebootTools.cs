@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Operations.Nodes;
@@ -58,6 +59,10 @@ internal sealed class RebootTools(
         "reboot the hypervisor"
     )]
     [ReadBack("the node's boot time and the status of its guests")]
+    [Phrase("reboot node {node}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes)]
+    [OfferedTo(Audiences.SmallChat)]
+    [NeedsPrivileges(AclPaths.Node, "Sys.PowerMgmt")]
     public async Task<RebootReport> RebootNodeAsync(
         [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
         ToolRun run,

@@ -3,6 +3,8 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Platform.Tools;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Operations.Nodes;
@@ -40,6 +42,9 @@ internal sealed class WakeTools(
         "boot the sleeping server {node}"
     )]
     [ReadBack("the node's status")]
+    [Phrase("wake node {node}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow | ToolTraits.RestartsNodes | ToolTraits.OnlyStarts)]
+    [OfferedTo(Audiences.InvestigationFix)]
     public async Task<WakeReport> WakeNodeAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         ToolRun run,

@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Packages;
 
@@ -35,6 +36,9 @@ internal sealed class PackageTools(
         "rescan for updates"
     )]
     [NoReadBack("Proxmox does not report when the package lists were refreshed")]
+    [Phrase("check {node} for updates")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]
+    [NeedsPrivileges(AclPaths.Node, "Sys.Modify")]
     public Task<TaskReport> RefreshUpdatesAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         ToolRun run,
@@ -67,6 +71,8 @@ internal sealed class PackageTools(
         "add a Debian package to {node}"
     )]
     [ReadBack("what apt would still install")]
+    [Phrase("install {packages} on {node}")]
+    [OfferedTo(Audiences.SmallChat)]
     public async Task<PackageReport> InstallPackageAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         [Length(1, 20)] PackageName[] packages,

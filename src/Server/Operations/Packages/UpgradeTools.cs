@@ -7,6 +7,7 @@ using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Server.Platform.Tools;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
@@ -43,6 +44,9 @@ internal sealed class UpgradeTools(
         "which containers need patching"
     )]
     [ChangesNothing]
+    [Phrase("check the containers on {node} for updates")]
+    [Traits(ToolTraits.Foreground)]
+    [OfferedTo(Audiences.LargeInvestigation)]
     public async Task<ContainerUpdates> GetContainerUpdatesAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         ClusterKey? cluster = null,
@@ -85,6 +89,8 @@ internal sealed class UpgradeTools(
         "reload the apt index in the container"
     )]
     [NoReadBack("package lists that were already current look the same after a refresh")]
+    [Phrase("check {guest} for updates")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]
     public async Task<ContainerUpdate> RefreshContainerUpdatesAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ToolRun run,
@@ -122,6 +128,9 @@ internal sealed class UpgradeTools(
         "apply the security fixes to {node}"
     )]
     [ReadBack("the remaining updates, and after a reboot the node's boot time", MayChangeNothing = true)]
+    [Phrase("install updates on {node}[{reboot_if_needed=true}, with a reboot if needed]")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes)]
+    [OfferedTo(Audiences.SmallChat)]
     public async Task<UpgradeReport> UpgradeNodeAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         ToolRun run,
@@ -175,6 +184,8 @@ internal sealed class UpgradeTools(
         "patch the LXC {guest}"
     )]
     [ReadBack("the remaining updates", MayChangeNothing = true)]
+    [Phrase("install updates in {guest}")]
+    [Traits(ToolTraits.PublicPlan)]
     public async Task<UpgradeReport> UpgradeContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,

@@ -1,9 +1,11 @@
+using Jarvis.Server.Platform.Tools;
+
 namespace Jarvis.Server.Operations.Pickers;
 
 /// <summary>Privileges of which the token needs at least one.</summary>
 /// <param name="Path">The permission path.</param>
 /// <param name="AnyOf">The privileges.</param>
-internal sealed record PrivilegeRequirement(string Path, params string[] AnyOf)
+internal sealed record PrivilegeRequirement(string Path, IReadOnlyList<string> AnyOf)
 {
     /// <summary>Whether any path below <see cref="Path"/> suffices, because the user has yet to choose one.</summary>
     public bool AnywhereBelow { get; init; }
@@ -13,134 +15,71 @@ internal sealed record PrivilegeRequirement(string Path, params string[] AnyOf)
 }
 
 /// <summary>Everything that a tool requires.</summary>
-internal sealed record ActionRequirements(string Tool, params PrivilegeRequirement[] All);
+internal sealed record ActionRequirements(string Tool, IReadOnlyList<PrivilegeRequirement> All);
 
-/// <summary>The Proxmox privileges without which a tool fails whatever its arguments are.</summary>
+/// <summary>Applies the privileges that tools declare to one guest or node.</summary>
 internal static class ActionPrivileges
 {
-    private static readonly PrivilegeRequirement AllocateGuest = Below("/vms", "VM.Allocate");
-    private static readonly PrivilegeRequirement AllocateSpace = Below("/storage", "Datastore.AllocateSpace");
-    private static readonly PrivilegeRequirement AllocateTemplate = Below("/storage", "Datastore.AllocateTemplate");
-    private static readonly PrivilegeRequirement ConfigureHa = new("/", "Sys.Console");
-
-    private static readonly string[] VmPowerTools =
-    [
-        "start_vm",
-        "shutdown_vm",
-        "stop_vm",
-        "restart_vm",
-        "suspend_vm",
-        "resume_vm",
-    ];
-
-    private static readonly string[] ContainerPowerTools =
-    [
-        "start_container",
-        "shutdown_container",
-        "stop_container",
-        "restart_container",
-    ];
+    private const string AnyPathBelow = "/*";
 
     public static IReadOnlyList<ActionRequirements> ForGuest(int vmid, bool isVm, int majorVersion)
     {
-        var path = $"/vms/{PlanText.FormatNumber(vmid)}";
-        PrivilegeRequirement On(params string[] anyOf) => new(path, anyOf);
+        var kind = isVm ? GuestKinds.Vm : GuestKinds.Container;
+        return List(
+            tool =>
+                (tool.HasGuestParameter || tool.Privileges.Any(needed => needed.Path is AclPaths.Guest))
+                && tool.Privileges.All(needed => needed.For.HasFlag(kind)),
+            path => path is AclPaths.Guest ? $"/vms/{PlanText.FormatNumber(vmid)}" : path,
+            majorVersion
+        );
+    }
 
-        var replicate = majorVersion >= 9 ? On("VM.Replicate") : new("/storage", "Datastore.Allocate");
-        var snapshot = On("VM.Snapshot");
-        var bridge = GetBridgeRequirements(majorVersion);
-        PrivilegeRequirement[] clone = [On("VM.Clone"), AllocateGuest, AllocateSpace, .. bridge];
-        return
+    public static IReadOnlyList<ActionRequirements> ForNode(string node, int majorVersion) =>
+        List(
+            tool => !tool.HasGuestParameter,
+            path =>
+                path switch
+                {
+                    AclPaths.Node => $"/nodes/{node}",
+                    AclPaths.Guest => AclPaths.AnyGuest,
+                    _ => path,
+                },
+            majorVersion
+        );
+
+    private static List<ActionRequirements> List(
+        Func<ToolFacts, bool> isInMenu,
+        Func<string, string> resolvePath,
+        int majorVersion
+    ) =>
         [
-            .. (isVm ? VmPowerTools : ContainerPowerTools).Select(t => new ActionRequirements(t, On("VM.PowerMgmt"))),
-            new("add_to_ha", ConfigureHa),
-            new("remove_from_ha", ConfigureHa),
-            new("create_replication_job", replicate),
-            new("run_replication", replicate),
-            new("migrate_guest", On("VM.Migrate")),
-            new("update_guest", On("VM.Config.CPU", "VM.Config.Memory", "VM.Config.Options")),
-            new("resize_disk", On("VM.Config.Disk"), AllocateSpace),
-            new("add_disk", On("VM.Config.Disk"), AllocateSpace),
-            new("update_disk", On("VM.Config.Disk")),
-            new("detach_disk", On("VM.Config.Disk")),
-            new("attach_disk", On("VM.Config.Disk")),
-            new("move_disk", On("VM.Config.Disk"), AllocateSpace),
-            new(
-                "revert_pending_changes",
-                On("VM.Config.CPU", "VM.Config.Memory", "VM.Config.Options", "VM.Config.Disk")
-            ),
-            .. isVm
-                ? (ActionRequirements[])
+            .. ToolFacts
+                .All.Where(tool => tool.Value.Privileges.Count > 0 && isInMenu(tool.Value))
+                .OrderBy(tool => tool.Key, StringComparer.Ordinal)
+                .Select(tool => new ActionRequirements(
+                    tool.Key,
                     [
-                        new("insert_iso", On("VM.Config.CDROM")),
-                        new("eject_iso", On("VM.Config.CDROM")),
-                        new("set_firmware", On("VM.Config.Options", "VM.Config.Disk")),
-                        new("add_device", On("VM.Config.HWType")),
-                        new("remove_device", On("VM.Config.HWType", "VM.Config.CDROM")),
+                        .. tool
+                            .Value.Privileges.Where(needed =>
+                                majorVersion >= needed.MinVersion && majorVersion <= needed.MaxVersion
+                            )
+                            .SelectMany(needed => Expand(needed, resolvePath)),
                     ]
-                : [new("set_container_features", On("VM.Allocate"))],
-            new("set_network_interface", [On("VM.Config.Network"), .. bridge]),
-            new("remove_network_interface", [On("VM.Config.Network"), .. bridge]),
-            new("clone_guest", clone),
-            .. isVm ? (ActionRequirements[])[new("create_vm_from_template", clone)] : [],
-            new("convert_to_template", On("VM.Allocate")),
-            new("create_snapshot", snapshot),
-            new("delete_snapshot", snapshot),
-            new("rollback_snapshot", snapshot with { Alternative = On("VM.Snapshot.Rollback") }),
-            new("backup_guest", On("VM.Backup"), AllocateSpace),
-            new("restore_backup", On("VM.Backup"), AllocateGuest, AllocateSpace),
-            new("test_restore", On("VM.Backup"), AllocateGuest, AllocateSpace),
-            new("delete_guest", On("VM.Allocate")),
+                )),
         ];
-    }
 
-    public static IReadOnlyList<ActionRequirements> ForNode(string node, int majorVersion)
+    private static IEnumerable<PrivilegeRequirement> Expand(
+        NeedsPrivilegesAttribute needed,
+        Func<string, string> resolvePath
+    )
     {
-        var path = $"/nodes/{node}";
-        PrivilegeRequirement[] create = [AllocateGuest, AllocateSpace, .. GetBridgeRequirements(majorVersion)];
-        PrivilegeRequirement[] configure =
-        [
-            Below("/vms", "VM.Config.CPU"),
-            Below("/vms", "VM.Config.Disk"),
-            Below("/vms", "VM.Config.Memory"),
-            Below("/vms", "VM.Config.Network"),
-            Below("/vms", "VM.Config.Options"),
-        ];
-        PrivilegeRequirement accessNetwork = new(path, "Sys.AccessNetwork");
-        PrivilegeRequirement modify = new("/", "Sys.Modify");
-        return
-        [
-            new("create_container", [.. create, .. configure]),
-            new("create_vm", [.. create, .. configure, Below("/vms", "VM.Config.HWType")]),
-            new("create_vm_from_template", [Below("/vms", "VM.Clone"), .. create]),
-            new("restore_backup", Below("/vms", "VM.Backup"), AllocateGuest, AllocateSpace),
-            new("download_template", AllocateTemplate),
-            // Not every release of version 8 knows Sys.AccessNetwork, so it is suggested from version 9.
-            new(
-                "download_image",
-                AllocateTemplate,
-                majorVersion >= 9
-                    ? accessNetwork with
-                    {
-                        Alternative = modify,
-                    }
-                    : modify with
-                    {
-                        Alternative = accessNetwork,
-                    }
-            ),
-            new("upload_iso", AllocateTemplate),
-            new("delete_install_media", Below("/storage", "Datastore.Allocate")),
-            new("evacuate_node", Below("/vms", "VM.Migrate")),
-            new("reboot_node", new PrivilegeRequirement(path, "Sys.PowerMgmt")),
-            new("shutdown_node", new PrivilegeRequirement(path, "Sys.PowerMgmt")),
-            new("refresh_updates", new PrivilegeRequirement(path, "Sys.Modify")),
-        ];
+        var alternative = needed.Or is null ? null : Create(resolvePath(needed.OrPath ?? needed.Path), [needed.Or]);
+        IEnumerable<IReadOnlyList<string>> groups = needed.AnyOf ? [needed.Privileges] : needed.Privileges.Chunk(1);
+        return groups.Select(group => Create(resolvePath(needed.Path), group) with { Alternative = alternative });
     }
 
-    private static PrivilegeRequirement[] GetBridgeRequirements(int majorVersion) =>
-        majorVersion >= 8 ? [Below("/sdn", "SDN.Use")] : [];
-
-    private static PrivilegeRequirement Below(string path, string privilege) =>
-        new(path, privilege) { AnywhereBelow = true };
+    private static PrivilegeRequirement Create(string path, IReadOnlyList<string> anyOf) =>
+        path.EndsWith(AnyPathBelow, StringComparison.Ordinal)
+            ? new(path[..^AnyPathBelow.Length], anyOf) { AnywhereBelow = true }
+            : new(path, anyOf);
 }

@@ -34,6 +34,10 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "get {guest} running"
     )]
     [ReadBack("the guest's status on its node")]
+    [Phrase("start {guest}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public Task<TaskReport> StartVmAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ToolRun run,
@@ -62,6 +66,10 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "get {guest} running"
     )]
     [ReadBack("the guest's status on its node")]
+    [Phrase("start {guest}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
     public Task<TaskReport> StartContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ToolRun run,
@@ -89,6 +97,11 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "take {guest} offline"
     )]
     [ReadBack("the guest's status on its node")]
+    [Title("Shut down VM")]
+    [Phrase("shut down {guest}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public Task<TaskReport> ShutdownVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
@@ -118,6 +131,11 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "take {guest} offline"
     )]
     [ReadBack("the guest's status on its node")]
+    [Title("Shut down container")]
+    [Phrase("shut down {guest}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
     public Task<TaskReport> ShutdownContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
@@ -147,6 +165,10 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     )]
     [ReadBack("the guest's status on its node")]
     [Destructive]
+    [Phrase("stop {guest}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public Task<TaskReport> StopVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
@@ -174,6 +196,10 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     )]
     [ReadBack("the guest's status on its node")]
     [Destructive]
+    [Phrase("stop {guest}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
     public Task<TaskReport> StopContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
@@ -200,6 +226,11 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "power cycle {guest}"
     )]
     [ReadBack("the guest's status and uptime")]
+    [Title("Reboot VM")]
+    [Phrase("reboot {guest}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest)]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public Task<TaskReport> RestartVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
@@ -226,6 +257,11 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "power cycle the CT {guest}"
     )]
     [ReadBack("the guest's status and uptime")]
+    [Title("Reboot container")]
+    [Phrase("reboot {guest}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
     public Task<TaskReport> RestartContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
@@ -251,6 +287,10 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "hibernate {guest}"
     )]
     [ReadBack("the guest's status on its node")]
+    [Title("Pause VM")]
+    [Phrase("pause {guest}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public async Task<TaskReport> SuspendVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
@@ -288,6 +328,10 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "let the paused VM continue"
     )]
     [ReadBack("the guest's status on its node")]
+    [Phrase("resume {guest}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [OfferedTo(Audiences.InvestigationFix)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public async Task<TaskReport> ResumeVmAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ToolRun run,

@@ -6,6 +6,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.Tools;
 using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Platform.Tools;
 using GuestType = Jarvis.Proxmox.GuestType;
 using TaskNames = Jarvis.Server.Clusters.State.TaskNames;
 using Upid = Jarvis.Proxmox.Upid;
@@ -38,6 +39,9 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
         "pct unlock {guest}"
     )]
     [ReadBack("the guest's lock")]
+    [Phrase("unlock {guest}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     public async Task<UnlockReport> UnlockGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,

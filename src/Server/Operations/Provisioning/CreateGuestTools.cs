@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations.Provisioning.OperatingSystems;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
@@ -28,6 +29,12 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         "deploy a fresh container with {number} cores"
     )]
     [ReadBack("the new guest's node, configuration and status")]
+    [Phrase("create the container {new_guest} on {node}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.AnyGuest, "VM.Allocate")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
+    [NeedsPrivileges(AclPaths.AnyBridge, "SDN.Use", MinVersion = 8)]
+    [NeedsPrivileges(AclPaths.AnyGuest, "VM.Config.CPU", "VM.Config.Disk", "VM.Config.Memory", "VM.Config.Network", "VM.Config.Options")]
     public Task<CreateReport> CreateContainerAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Length(1, 63)] string name,
@@ -89,6 +96,12 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         "set up a KVM guest from a cloud image"
     )]
     [ReadBack("the new guest's node, configuration and status")]
+    [Phrase("create the VM {new_guest} on {node}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.AnyGuest, "VM.Allocate")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
+    [NeedsPrivileges(AclPaths.AnyBridge, "SDN.Use", MinVersion = 8)]
+    [NeedsPrivileges(AclPaths.AnyGuest, "VM.Config.CPU", "VM.Config.Disk", "VM.Config.Memory", "VM.Config.Network", "VM.Config.Options", "VM.Config.HWType")]
     public Task<CreateReport> CreateVmAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Length(1, 63)] string name,

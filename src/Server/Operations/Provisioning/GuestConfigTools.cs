@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using GuestType = Jarvis.Proxmox.GuestType;
 
 namespace Jarvis.Server.Operations.Provisioning;
@@ -44,6 +45,10 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         "change the startup order of {guest}"
     )]
     [ReadBack("the guest's configuration and pending changes")]
+    [Title("Change guest settings")]
+    [Phrase("change {changes}", "{one_setting}change the memory of {guest} to {memory_mib:mib}", "{one_setting}change the swap space of {guest} to {swap_mib:mib}", "{one_setting}change the number of cores of {guest} to {cores}", "{one_setting}rename {guest} to {name}", "change the {settings} of {guest}")]
+    [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.CPU", "VM.Config.Memory", "VM.Config.Options", AnyOf = true)]
     public async Task<UpdateReport> UpdateGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,
@@ -157,6 +162,11 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         "add {number} GB to the existing disk of {guest}"
     )]
     [ReadBack("the disk's size")]
+    [Phrase("grow {disk} of {guest} by {add_gib} GiB")]
+    [Traits(ToolTraits.PublicPlan)]
+    [OfferedTo(Audiences.SmallChat)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
     public async Task<TaskReport> ResizeDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("config key, e.g. scsi0 or rootfs"), Length(3, 12)] string disk,

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Operations.Hardware;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
@@ -27,6 +28,10 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
         "create a new hard disk for {guest}"
     )]
     [ReadBack("the guest's configuration and pending changes")]
+    [Phrase("add a disk of {size_gib} GiB to {guest}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
     public async Task<DeviceReport> AddDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Range(1, 16_384)] int sizeGib,
@@ -67,6 +72,10 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
         "enable the firewall on the interface of {guest}"
     )]
     [ReadBack("the guest's configuration and pending changes")]
+    [Phrase("change the network interface {device} of {guest}", "add a network interface to {guest}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.Network")]
+    [NeedsPrivileges(AclPaths.AnyBridge, "SDN.Use", MinVersion = 8)]
     public async Task<DeviceReport> SetNetworkInterfaceAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,
@@ -112,6 +121,11 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
         "{guest} no longer needs that network interface"
     )]
     [ReadBack("the guest's configuration and pending changes")]
+    [Phrase("remove the network interface {device} from {guest}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [SucceedsOnce("it deletes its target")]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.Network")]
+    [NeedsPrivileges(AclPaths.AnyBridge, "SDN.Use", MinVersion = 8)]
     public async Task<DeviceReport> RemoveNetworkInterfaceAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         [Description("e.g. net1"), Length(4, 5)] string device,

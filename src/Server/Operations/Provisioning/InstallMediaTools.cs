@@ -38,6 +38,11 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
     )]
     [ReadBack("the storage's content")]
     [Destructive]
+    [Title("Delete ISO image or template")]
+    [Phrase("delete {file:file} from {storage}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [SucceedsOnce("it deletes its target")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.Allocate")]
     public async Task<TaskReport> DeleteInstallMediaAsync(
         [Target(Kind.Storage, Effect = Effect.Changes)] StorageId storage,
         [Length(1, 255), Description("file name, e.g. debian-….iso")] string file,

@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
@@ -32,6 +33,9 @@ internal sealed class MediaDownloadTools(
         "grab the latest appliance template"
     )]
     [ReadBack("the storage's content")]
+    [Phrase("download {template} to {storage}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateTemplate")]
     public async Task<MediaDownloadReport> DownloadTemplateAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Target(Kind.Storage, Effect = Effect.Adds)] StorageId storage,
@@ -73,6 +77,11 @@ internal sealed class MediaDownloadTools(
         "add a qcow2 image from a link"
     )]
     [ReadBack("the storage's content")]
+    [Phrase("download {file_name} to {storage}", "download an image to {storage}")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateTemplate")]
+    // Not every release of version 8 knows Sys.AccessNetwork, so it is suggested from version 9.
+    [NeedsPrivileges(AclPaths.Node, "Sys.AccessNetwork", Or = "Sys.Modify", OrPath = AclPaths.Root, MinVersion = 9)]
+    [NeedsPrivileges(AclPaths.Root, "Sys.Modify", Or = "Sys.AccessNetwork", OrPath = AclPaths.Node, MaxVersion = 8)]
     public async Task<MediaDownloadReport> DownloadImageAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Target(Kind.Storage, Effect = Effect.Adds)] StorageId storage,

@@ -6,6 +6,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Proxmox.GuestType;
 
@@ -35,6 +36,12 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
         "use the Debian template for a new VM"
     )]
     [ReadBack("the new guest's node, configuration and status")]
+    [Phrase("create the VM {new_guest}[ from {guest}]")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Clone", For = GuestKinds.Vm)]
+    [NeedsPrivileges(AclPaths.AnyGuest, "VM.Allocate")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
+    [NeedsPrivileges(AclPaths.AnyBridge, "SDN.Use", MinVersion = 8)]
     public async Task<CreateReport> CreateVmFromTemplateAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef template,
         [Length(1, 63)] string name,

@@ -32,6 +32,10 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         "save the current state of {guest} so I can go back"
     )]
     [ReadBack("the guest's snapshots")]
+    [Phrase("create snapshot {name} of {guest}", "create a snapshot of {guest}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Snapshot")]
     public async Task<TaskReport> CreateSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         SnapshotName name,
@@ -84,6 +88,11 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
     )]
     [ReadBack("the guest's current snapshot and uptime")]
     [Destructive]
+    [Title("Roll back to snapshot")]
+    [Phrase("roll back {guest} to snapshot {name}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [OfferedTo(Audiences.SmallChat)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Snapshot", Or = "VM.Snapshot.Rollback")]
     public Task<TaskReport> RollbackSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         SnapshotName name,
@@ -116,6 +125,11 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
     )]
     [ReadBack("the guest's snapshots")]
     [Destructive]
+    [Phrase("delete snapshot {name} of {guest}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [OfferedTo(Audiences.SmallChat)]
+    [SucceedsOnce("it deletes its target")]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Snapshot")]
     public async Task<TaskReport> DeleteSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         SnapshotName name,

@@ -7,7 +7,6 @@ using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -38,6 +37,7 @@ internal sealed class StorageUsageTools(TargetResolver resolver, ManagedSnapshot
         "what can I delete to reclaim disk space",
         "break down what fills {storage}"
     )]
+    [OfferedTo(Audiences.LargeChat | Audiences.SmallChat | Audiences.Investigation)]
     public async Task<StorageUsage> GetStorageUsageAsync(
         StorageId storage,
         NodeName? node = null,
@@ -66,9 +66,8 @@ internal sealed class StorageUsageTools(TargetResolver resolver, ManagedSnapshot
             [.. ownSnapshots.Select(s => s.Vmid)],
             cancellationToken
         );
-        var seesAllDisks = HealthDataReader.CanFindOrphanedDisks(permissions, view.Name);
-        var orphans = HealthDataReader
-            .SelectOrphanedDisks(
+        var seesAllDisks = OrphanedDisks.CanFind(permissions, view.Name);
+        var orphans = OrphanedDisks.Select(
                 volumes.Where(v => seesAllDisks && !live.TemporaryGuests.Contains(v.VmId ?? 0)),
                 live.Current
             )

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Clusters;
@@ -45,8 +44,6 @@ public sealed class BackgroundActionTests
         );
         // A reloaded page links each call of the answer to its progress and result by the audit id.
         Assert.Equal(outcomes.SelectMany(GetAuditIds), GetAuditIds(lines[1]));
-        var catalogue = rig.Tools.Cluster.Server.Services.GetRequiredService<ToolCatalogue>();
-        Assert.All(ActionWaits.SlowTools.Concat(ActionWaits.ForegroundTools), t => Assert.NotNull(catalogue.Find(t)));
     }
 
     [Fact]
@@ -63,7 +60,7 @@ public sealed class BackgroundActionTests
         var answer = await AskForLongActionAsync(rig, "please back up cache, then start spare", "Claude");
 
         Assert.Equal(
-            "In progress: back up cache (103). Queued: start spare (105). I will report the result here.",
+            "In progress: back up cache (103) to nfs. Queued: start spare (105). I will report the result here.",
             GetText(answer)
         );
         Assert.Single(rig.Llm.Requests);
@@ -90,7 +87,7 @@ public sealed class BackgroundActionTests
         var lines = await rig.SettleAsync(answer);
 
         Assert.Matches(
-            @"^Backed up cache \(103\)\. Verified: \S+ has a new backup of cache \(103\)\.$",
+            @"^Backed up cache \(103\) to nfs\. Verified: \S+ has a new backup of cache \(103\)\.$",
             GetText(lines[^2])
         );
         Assert.Equal(["awaitingApproval"], GetStatuses(lines[^1]));

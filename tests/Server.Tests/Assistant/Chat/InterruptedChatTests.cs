@@ -246,8 +246,8 @@ public sealed class InterruptedChatTests
             IsCallOutcome(l)
             && l.GetProperty("text").GetString() is { } text
             && (
-                text.StartsWith("Created a snapshot ", StringComparison.Ordinal)
-                || text.Contains(": create a snapshot ", StringComparison.Ordinal)
+                text.StartsWith("Created snapshot ", StringComparison.Ordinal)
+                || text.Contains(": create snapshot ", StringComparison.Ordinal)
             )
         );
     }

@@ -11,5 +11,5 @@ public sealed class ActionPhraseTests
     [InlineData("2027-01-02T21:50:00", "set a reminder")]
     [InlineData("tomorrow in the evening", "set a reminder")]
     public void The_time_of_a_reminder_is_converted_to_UTC_or_left_out(string at, string expected) =>
-        Assert.Equal(expected, ActionPhrase.Create(new("set_reminder", new() { ["at"] = at }))?.Imperative);
+        Assert.Equal(expected, ActionPhrase.Create(new("set_reminder", new() { ["at"] = at })));
 }

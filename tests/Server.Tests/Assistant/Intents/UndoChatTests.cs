@@ -106,7 +106,7 @@ public sealed class UndoChatTests
 
         var pending = await rig.AskAsync("shut down ci", first);
         Assert.StartsWith(
-            "“Shut down ci” is still waiting for approval",
+            "“Shut down ci (104)” is still waiting for approval",
             await GetUndoRefusalAsync(),
             StringComparison.Ordinal
         );

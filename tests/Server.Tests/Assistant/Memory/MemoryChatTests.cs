@@ -209,7 +209,7 @@ public sealed class MemoryChatTests
             (await rig.Tools.Cluster.RequestAsync("/api/memory?tier=episodic")).GetProperty("items").EnumerateArray(),
             i => i.GetProperty("source").GetString() != IncidentMemoryWorker.Source
         );
-        Assert.Equal("Start spare: done.", row.GetProperty("text").GetString());
+        Assert.Equal("Start spare (105): done.", row.GetProperty("text").GetString());
         Assert.False(row.GetProperty("tainted").GetBoolean());
     }
 

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Architecture;
 using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Prompting;
+using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;
@@ -102,7 +102,7 @@ public sealed partial class ModelRequestTests
         );
         Assert.All(bodies, a => Assert.Equal(2, a.ToJsonString().Split("# Current state").Length));
         Assert.Equal(
-            ToolDeclarations.CommonTools.Count + ToolDeclarations.JobTools.Count + 3,
+            ToolFacts.All.Values.Count(tool => tool.IsOfferedTo(Audiences.Chat | Audiences.LargeChat)) + 3,
             bodies[0]["tools"]!.AsArray().Count
         );
         Assert.All(rig.Llm.Requests, s => Assert.DoesNotContain(FakeLlm.Key, s.Text, StringComparison.Ordinal));

@@ -72,7 +72,7 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
         var text = SmallToolProfile.DescribeTools(Catalogue);
         var listed = Offered.Where(tool => text.Contains($" {tool.Name}(", StringComparison.Ordinal)).ToList();
 
-        Assert.Contains("Reads: get_problems(); ", text, StringComparison.Ordinal);
+        Assert.Matches(@"Reads: .* get_problems\(\); .*Changes: ", text);
         Assert.Contains(" get_apps(app, guest", text, StringComparison.Ordinal);
         Assert.Contains(" install_package(node*, packages*)", text, StringComparison.Ordinal);
         Assert.All(listed, tool =>
@@ -97,9 +97,6 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
         Assert.Equal(
             Offered.Select(tool => tool.Name).Concat(["call_tool", "find_tools", "read_more"]).Order(),
             known.Order()
-        );
-        Assert.All(ToolDeclarations.CommonTools.Concat(ToolDeclarations.JobTools), name =>
-            Assert.NotNull(Catalogue.Find(name))
         );
     }
 

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Activities;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Tests.Clusters.Activities;
 
@@ -9,6 +10,8 @@ public sealed class ActionPhraseTests
 {
     private static readonly string[] ComputedValues =
     [
+        "call",
+        "changes",
         "entity",
         "guest",
         "guests",
@@ -17,6 +20,7 @@ public sealed class ActionPhraseTests
         "new_id",
         "nodes",
         "one_setting",
+        "own",
         "planned_guest",
         "settings",
     ];
@@ -39,7 +43,7 @@ public sealed class ActionPhraseTests
             tool.Tier is not Tier.Black && (tool.Tier is not Tier.Green || tool.CanBeRaised)
         );
 
-        Assert.Empty(tools.Select(tool => tool.Name).Except(ActionTemplates.ByTool.Keys));
+        Assert.Empty(tools.Select(tool => tool.Name).Where(name => ToolFacts.Get(name).Phrases.Count == 0));
     }
 
     [Fact]
@@ -47,13 +51,13 @@ public sealed class ActionPhraseTests
     {
         var errors =
             from tool in ProductCatalogue.Instance.Tools
-            join template in ActionTemplates.ByTool on tool.Name equals template.Key
+            from template in ToolFacts.Get(tool.Name).Phrases
             let arguments = tool.Schema.GetProperty("properties")
-            from match in ActionPhrases.Placeholder.Matches(template.Value)
+            from match in ActionPhrases.Placeholder.Matches(template)
             let name = match.Groups["name"].Value.Split(':', '=')[0]
             let exists = ComputedValues.Contains(name) || arguments.TryGetProperty(name, out _)
-            where !exists || FreeText.Contains(name)
-            select $"{template.Key}: {name}";
+            where !exists || (FreeText.Contains(name) && !template.StartsWith("{own}", StringComparison.Ordinal))
+            select $"{tool.Name}: {name}";
 
         Assert.Empty(errors);
     }
@@ -71,6 +75,8 @@ public sealed class ActionPhraseTests
     [InlineData("run_backup_job", """{"job":"backup-8d0f"}""", "ran the backup job “nightly”")]
     [InlineData("delete_guest", """{"final_backup":false}""", "deleted db (102) without a final backup")]
     [InlineData("delete_final_backup", "{}", "deleted the final backup of old (107)")]
+    [InlineData("remember", """{"text":"The PIN is 1234"}""", "saved a memory")]
+    [InlineData("create_schedule", """{"tool":"stop_vm","args":{}}""", "created a schedule to stop db (102)")]
     [InlineData("tool_of_another_release", "{}", "ran “Tool of another release” for db (102)")]
     public void A_call_becomes_a_sentence(string tool, string arguments, string expected)
     {

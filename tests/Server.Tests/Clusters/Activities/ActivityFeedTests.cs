@@ -32,7 +32,7 @@ public sealed class ActivityFeedTests
         var rows = await ListAsync(rig, "");
         Assert.Equal(
             [
-                "admin took the snapshot one of spare (105).",
+                "admin created snapshot one of spare (105).",
                 "admin added a disk of 2 GiB to spare (105).",
                 "admin changed the memory of spare (105) to 5 GiB.",
                 "admin stopped ci (104).",

@@ -1,4 +1,4 @@
-using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Server.Clusters.Rules;
 
 namespace Jarvis.Server.Tests.Clusters.Queries;
 
@@ -16,6 +16,6 @@ public sealed class OrphanedDiskPrivilegeTests
             ["/"] = privileges.Split(' ').ToDictionary(p => p, _ => true),
         };
 
-        Assert.Equal(expected, HealthDataReader.CanFindOrphanedDisks(permissions, "tank"));
+        Assert.Equal(expected, OrphanedDisks.CanFind(permissions, "tank"));
     }
 }

@@ -11,6 +11,48 @@ public sealed class InvestigationToolboxTests
 {
     private const string Command = """{"guest":104,"command":"uptime"}""";
 
+    // Every viewer can read a report, so each addition needs a review.
+    private static readonly string[] Reads =
+    [
+        "get_alerts",
+        "get_app_logs",
+        "get_apps",
+        "get_backups",
+        "get_ceph_status",
+        "get_change_timeline",
+        "get_cluster_resources",
+        "get_cluster_status",
+        "get_guest_config",
+        "get_guest_status",
+        "get_ha_status",
+        "get_journal",
+        "get_metrics_history",
+        "get_network",
+        "get_node_status",
+        "get_node_temperature",
+        "get_recent_tasks",
+        "get_services",
+        "get_storage",
+        "get_storage_usage",
+        "get_task_log",
+        "get_ups_status",
+        "get_zfs_pools",
+        "inspect_guest",
+    ];
+
+    private static readonly string[] ReadsInLargeContext =
+    [
+        "get_backup_jobs",
+        "get_container_updates",
+        "get_disks",
+        "get_guest_backups",
+        "get_guest_updates",
+        "get_pbs_status",
+        "get_replication",
+        "get_service_checks",
+        "get_snapshots",
+    ];
+
     [Fact]
     public async Task An_investigation_reads_inside_guests_within_the_rights_of_its_requester()
     {
@@ -27,10 +69,10 @@ public sealed class InvestigationToolboxTests
         var run = Start(automatic);
 
         Assert.Equal(
-            InvestigationToolbox.ReadTools.Concat(InvestigationToolbox.AdditionalReadTools),
+            Reads.Concat(ReadsInLargeContext).Order(StringComparer.Ordinal),
             toolbox.Declare(run, 200_000).Select(tool => tool.Name)
         );
-        Assert.Equal(InvestigationToolbox.ReadTools, toolbox.Declare(run, 8_000).Select(tool => tool.Name));
+        Assert.Equal(Reads, toolbox.Declare(run, 8_000).Select(tool => tool.Name));
         await AssertStepAsync(InvestigationStepState.Completed, run, "inspect_guest", Command);
         Assert.True(run.Turn.Tainted);
         await AssertStepAsync(InvestigationStepState.Completed, run, "get_guest_updates", """{"guest":104}""");

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Jarvis.Server.Capacity.HighAvailability;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Clusters.Registry;

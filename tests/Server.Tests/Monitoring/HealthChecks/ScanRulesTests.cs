@@ -1,6 +1,6 @@
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Backups.Evaluation;
-using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Monitoring.HealthChecks;
 
 namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
@@ -56,7 +56,7 @@ public sealed class ScanRulesTests
 
         Assert.Equal(
             fires,
-            HealthDataReader.SelectOrphanedDisks([volume], new(1, AuditFixture.Create().View)).Count > 0
+            OrphanedDisks.Select([volume], new(1, AuditFixture.Create().View)).Count > 0
         );
     }
 

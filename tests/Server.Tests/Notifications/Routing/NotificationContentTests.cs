@@ -2,10 +2,8 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
-using Jarvis.Server.Gate;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
@@ -62,14 +60,6 @@ public sealed class NotificationContentTests
         Assert.Equal("Change guest settings: db (102).", $"{message["title"]}");
         Assert.DoesNotContain("hunter2", $"{message} {asked.Event}", StringComparison.Ordinal);
         Assert.DoesNotContain("laptop", $"{EventAudience.Everyone.Filter(asked)!.Event}", StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void Every_tool_that_is_described_by_name_exists()
-    {
-        var tools = ProductCatalogue.Instance.Tools.Select(tool => tool.Name);
-
-        Assert.Empty(ApprovalDescriber.ToolsWithPublicSummary.Concat(ToolTitles.Replacements.Keys).Except(tools));
     }
 
     [Fact]

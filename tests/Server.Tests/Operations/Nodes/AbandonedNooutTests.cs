@@ -1,5 +1,5 @@
+using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Tests.Monitoring;
 
 namespace Jarvis.Server.Tests.Operations.Nodes;

@@ -17,12 +17,12 @@ public sealed class DeniedActionFinderTests
         );
 
         string[] replication = version < 9 ? ["create_replication_job", "run_replication"] : [];
-        string[] ha = ["add_to_ha", "remove_from_ha", .. replication];
+        string[] ha = [.. replication.Concat(["add_to_ha", "remove_from_ha"]).Order(StringComparer.Ordinal)];
         Assert.Equal(ha, denied.Take(ha.Length).Select(d => d.Tool));
         Assert.StartsWith("pveum role add JarvisHa ", denied[0].Commands[0], StringComparison.Ordinal);
         denied = [.. denied.Skip(ha.Length)];
         Assert.Equal(
-            ["download_template", "download_image", "upload_iso", "delete_install_media"],
+            ["delete_install_media", "download_image", "download_template", "upload_iso"],
             denied.Select(d => d.Tool)
         );
         Assert.Equal([new("Datastore.AllocateTemplate", "/storage")], denied[1].Missing);

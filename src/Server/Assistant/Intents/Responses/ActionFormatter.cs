@@ -2,6 +2,7 @@ using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Operations.Migration;
@@ -15,14 +16,13 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
     /// <summary>Asks whether to run the calls: "Start jellyfin (110)?".</summary>
     public string DescribeProposal()
     {
-        var phrases = intent.Requests.Select(call => CreatePhrase(call, isProposal: true).Imperative);
+        var phrases = intent.Requests.Select(call => CreatePhrase(call, isProposal: true));
         return $"{DisplayFormat.Capitalize(DisplayFormat.List(phrases))}?";
     }
 
     public string DescribeOutcome(ToolAnswer answer, ToolCallRequest? call)
     {
-        var phrase = CreatePhrase(call ?? new(answer.Tool, []), isProposal: false);
-        var description = phrase.Imperative;
+        var description = CreatePhrase(call ?? new(answer.Tool, []), isProposal: false);
         answer = answer with { Text = answer.Text is { } text ? RequestErrorText.Simplify(text) : null };
         return answer.Status switch
         {
@@ -32,7 +32,7 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
                 call
             ) + answer.VerificationNote,
             ToolStatus.Completed =>
-                $"{DisplayFormat.Capitalize(phrase.Past)}.{DescribeDetails(answer, call)}{answer.VerificationNote}",
+                $"{DisplayFormat.Capitalize(ActionPhrases.ToPast(description))}.{DescribeDetails(answer, call)}{answer.VerificationNote}",
             ToolStatus.AwaitingApproval => DescribeApproval(answer.Approval!),
             ToolStatus.Running => $"In progress: {description}. I will report the result here.",
             ToolStatus.Queued => $"Queued: {description}.",
@@ -107,7 +107,7 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
         return DescribeUpgrade(answer) ?? (answer.Text is { Length: > 0 and < 400 } text ? $" {text}" : "");
     }
 
-    private ActionPhrase CreatePhrase(ToolCallRequest call, bool isProposal)
+    private string CreatePhrase(ToolCallRequest call, bool isProposal)
     {
         // A proposal needs current values. A result prefers the guest from the message, which may be renamed by now.
         var current = clusters.SelectMany(c => c.Guests.Where(g => !g.Missing).Select(g => (c.Key, g)));
@@ -116,7 +116,7 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
             .Where(m => m?.Guest is not null)
             .Select(m => (m!.Cluster, m.Guest!));
         var guest = (isProposal ? null : FindGuest(call, mentioned)) ?? FindGuest(call, current);
-        return ActionPhrase.Create(call, guest, showCurrentValues: isProposal) ?? new("run", call.Tool);
+        return ActionPhrase.Create(call, guest, showCurrentValues: isProposal);
     }
 
     private static GuestView? FindGuest(ToolCallRequest call, IEnumerable<(string Cluster, GuestView Guest)> candidates)

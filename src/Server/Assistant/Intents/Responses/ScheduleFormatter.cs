@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 

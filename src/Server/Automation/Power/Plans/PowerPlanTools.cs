@@ -4,6 +4,7 @@ using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Ups;
 
 namespace Jarvis.Server.Automation.Power.Plans;
@@ -43,6 +44,8 @@ internal sealed class PowerPlanTools(
         "what should happen when the UPS battery runs low"
     )]
     [ReadBack("the stored power plan")]
+    [Title("Set up power plan")]
+    [Phrase("set up the power plan")]
     public async Task<string> SetPowerPlanAsync(
         PowerPlanSettings settings,
         ToolRun run,
@@ -101,6 +104,8 @@ internal sealed class PowerPlanTools(
         "early stop on battery"
     )]
     [ReadBack("the status of the nodes and guests")]
+    [Phrase("{step=stop_early}stop guests to save the battery", "{step=shut_down}shut down the cluster", "{step=start}start the cluster", "run the power plan")]
+    [Traits(ToolTraits.RestartsNodes | ToolTraits.StopsCluster | ToolTraits.NotSchedulable)]
     public async Task<PowerSequenceReport> RunPowerPlanAsync(
         PowerPlanStep step,
         PowerPlanSettings settings,

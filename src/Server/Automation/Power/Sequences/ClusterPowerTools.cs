@@ -2,6 +2,7 @@ using System.ComponentModel;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.Power.Sequences;
 
@@ -33,6 +34,10 @@ internal sealed class ClusterPowerTools(
         "halt the hypervisor {node}"
     )]
     [ReadBack("whether the node still answers")]
+    [Title("Shut down node")]
+    [Phrase("shut down node {node}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes)]
+    [NeedsPrivileges(AclPaths.Node, "Sys.PowerMgmt")]
     public Task<PowerSequenceReport> ShutdownNodeAsync(
         [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
         ToolRun run,
@@ -71,6 +76,9 @@ internal sealed class ClusterPowerTools(
         "graceful cluster shutdown"
     )]
     [ReadBack("whether the nodes still answer")]
+    [Title("Shut down cluster")]
+    [Phrase("shut down the cluster")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes | ToolTraits.StopsCluster)]
     public Task<PowerSequenceReport> ShutdownClusterAsync(
         ToolRun run,
         [Description(ShutdownPlanner.IncludeDescription)] IReadOnlyList<string>? includeProtected = null,
@@ -97,6 +105,9 @@ internal sealed class ClusterPowerTools(
         "wake every host and restore what was running"
     )]
     [ReadBack("the status of the nodes and guests, HA's state and the service checks")]
+    [Title("Start after shutdown")]
+    [Phrase("start node {node} and its guests", "start the cluster")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow | ToolTraits.RestartsNodes | ToolTraits.OnlyStarts)]
     public async Task<PowerSequenceReport> StartClusterAsync(
         ToolRun run,
         [Description("undo the shutdown of only this node")] NodeName? node = null,

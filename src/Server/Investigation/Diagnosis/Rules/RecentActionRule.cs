@@ -1,5 +1,5 @@
 using System.Collections.Frozen;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 

@@ -2,7 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Platform.Configuration;
-using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
@@ -167,7 +167,7 @@ internal sealed class CustomRunbook(
         return new RemediationPlan.Call(
             arguments,
             $"{ToolTitles.Describe(step.Tool)} ({position})",
-            UnprovenStops.GetApprovalReason(step.Tool, arguments, context)
+            UnprovenStops.GetApprovalReason(arguments, context)
         )
         {
             Position = position,

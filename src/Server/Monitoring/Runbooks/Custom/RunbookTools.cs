@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
@@ -10,14 +11,13 @@ internal static class RunbookTools
     public static IReadOnlyList<string> ReservedArguments { get; } = ["cluster", "password"];
 
     /// <summary>
-    /// Allows the tools that change a cluster, and two that reach out to people and devices. Tools that act for a user,
+    /// Allows the tools that change a cluster, and those that reach out to people and devices. Tools that act for a user,
     /// need a browser or a schedule, or call another tool later are excluded.
     /// </summary>
     public static bool IsAllowed(Tool tool) =>
-        tool
-            is { Tier: > Tier.Green and < Tier.Black, MinRole: <= Role.Operator, Name: not "create_scheduled_snapshot" }
-        && !tool.UserOnly
-        && (HasParameter(tool, "cluster") || tool.Name is "notify" or "call_home_service")
+        tool is { Tier: > Tier.Green and < Tier.Black, MinRole: <= Role.Operator, UserOnly: false }
+        && !ToolFacts.Get(tool.Name).Has(ToolTraits.NotInRunbooks)
+        && (HasParameter(tool, "cluster") || ToolFacts.Get(tool.Name).IsOfferedTo(Audiences.Runbook))
         && !HasParameter(tool, "tool")
         && !HasParameter(tool, "upload");
 

@@ -3,6 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Provisioning.Templates;
 
@@ -32,6 +33,9 @@ internal sealed class TemplateConversionTools(
         "qm template {guest}"
     )]
     [ReadBack("the guest's configuration")]
+    [Phrase("convert {guest} to a template")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Allocate")]
     public async Task<TaskReport> ConvertToTemplateAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,

@@ -6,6 +6,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Provisioning.Uploads;
 
@@ -34,6 +35,9 @@ internal sealed class IsoUploadTools(TargetResolver resolver, IsoUploader upload
         "I have an ISO file on my PC and want it in Proxmox"
     )]
     [ReadBack("the file and its size in the storage's content")]
+    [Phrase("upload {file_name} to {storage}")]
+    [Traits(ToolTraits.NotSchedulable)]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateTemplate")]
     public Task<MediaDownloadReport> UploadIsoAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Target(Kind.Storage, Effect = Effect.Adds)] StorageId storage,

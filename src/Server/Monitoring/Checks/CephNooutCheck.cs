@@ -3,10 +3,10 @@ using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Operations.Nodes;
 
-namespace Jarvis.Server.Operations.Nodes;
+namespace Jarvis.Server.Monitoring.Checks;
 
 /// <summary>Reports Ceph's noout flag if Jarvis set it for a node reboot and did not clear it.</summary>
 [AlertKind(Kind, "still has Ceph's noout flag set")]

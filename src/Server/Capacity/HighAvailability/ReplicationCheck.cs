@@ -4,9 +4,10 @@ using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
 
-namespace Jarvis.Server.Monitoring.Checks;
+namespace Jarvis.Server.Capacity.HighAvailability;
 
 /// <summary>Reports failing replication jobs.</summary>
 [AlertKind(Kind, "has a failing replication job")]

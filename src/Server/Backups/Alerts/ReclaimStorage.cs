@@ -7,9 +7,10 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Monitoring.Runbooks;
+namespace Jarvis.Server.Backups.Alerts;
 
 /// <summary>Proposes deleting a backup that newer ones have superseded, and lists other uses of space.</summary>
 internal sealed class ReclaimStorage : Runbook

@@ -1,8 +1,9 @@
+using Jarvis.Server.Capacity.HighAvailability;
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Tests.Monitoring;
 
-namespace Jarvis.Server.Tests.Monitoring.Checks;
+namespace Jarvis.Server.Tests.Capacity.HighAvailability;
 
 public sealed class ReplicationCheckTests
 {

@@ -1,0 +1,39 @@
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Platform.Tools;
+
+/// <summary>Formats a tool's name for users.</summary>
+internal static class ToolTitles
+{
+    /// <summary>Returns the title of an action for messages.</summary>
+    public static string Describe(string tool) => ToolFacts.Get(tool).Title ?? Format(tool);
+
+    /// <summary>A call without a plan of its own, such as a refused one, has the tool's name and description as its summary.</summary>
+    public static ShownPlan? ReplaceToolName(ShownPlan? plan) =>
+        plan is not null && plan.Summary.StartsWith($"{plan.Tool}: ", StringComparison.Ordinal)
+            ? plan with
+            {
+                Summary = $"{Describe(plan.Tool)}.",
+            }
+            : plan;
+
+    /// <summary>Returns “Restart crashed VM”, with the quotation marks, for the runbook <c>restart-crashed-vm</c>.</summary>
+    public static string QuoteRunbook(string? name) => $"“{Format((name ?? "").Replace('-', '_'))}”";
+
+    /// <summary>Returns "Stop VM" for <c>stop_vm</c>.</summary>
+    public static string Format(string tool)
+    {
+        var words = tool.Split('_').Select(FormatWord);
+        var title = string.Join(' ', words);
+        return title.Length == 0 ? title : char.ToUpperInvariant(title[0]) + title[1..];
+    }
+
+    private static string FormatWord(string word) =>
+        word switch
+        {
+            "vm" or "ssh" or "pbs" or "ups" or "zfs" or "ha" or "nvr" or "url" or "iso" => word.ToUpperInvariant(),
+            "vms" => "VMs",
+            "ceph" => "Ceph",
+            _ => word,
+        };
+}

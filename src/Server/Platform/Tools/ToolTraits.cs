@@ -1,0 +1,90 @@
+namespace Jarvis.Server.Platform.Tools;
+
+/// <summary>How a tool behaves. No trait is the cautious choice, and the right one for most tools.</summary>
+[Flags]
+internal enum ToolTraits
+{
+    None = 0,
+
+    /// <summary>
+    /// The plan's summary contains only names and numbers, so events and notifications quote it. These reach viewers and
+    /// other services, and describe other tools by title.
+    /// </summary>
+    PublicPlan = 1 << 0,
+
+    /// <summary>Usually takes far longer than a client would wait, so no answer waits for it.</summary>
+    Slow = 1 << 1,
+
+    /// <summary>Only collects information or edits memories, although it is above GREEN. An answer needs its output.</summary>
+    Foreground = 1 << 2,
+
+    /// <summary>Starts, stops, reboots, pauses or resumes one guest.</summary>
+    ChangesGuestPower = 1 << 3,
+
+    /// <summary>Affects every guest of its node, or of the cluster if it names no node.</summary>
+    AffectsAllGuests = 1 << 4,
+
+    /// <summary>Can stop or start nodes. A call without targets starts whatever a shutdown has stopped.</summary>
+    RestartsNodes = 1 << 5,
+
+    /// <summary>Starts nodes, and stops none.</summary>
+    OnlyStarts = 1 << 6,
+
+    /// <summary>Can restore a backup as a temporary guest.</summary>
+    TestsRestore = 1 << 7,
+
+    /// <summary>Ends quorum and every replica on purpose, so the gate does not treat that as a side effect.</summary>
+    StopsCluster = 1 << 8,
+
+    /// <summary>Has only one of its targets down at a time, so the gate predicts the side effects for each.</summary>
+    OneTargetAtATime = 1 << 9,
+
+    /// <summary>Sends one Proxmox request, so nothing has changed if a lock made it fail.</summary>
+    SingleRequest = 1 << 10,
+
+    /// <summary>
+    /// An interrupted call has had its effect if the gate later finds its task completed. For other tools, the gate may
+    /// have seen only one step: a VM's reboot task ends with the VM off, and a migration can first delete snapshots.
+    /// </summary>
+    EndsWithTask = 1 << 11,
+
+    /// <summary>Needs a user's browser or conversation, or manages schedules.</summary>
+    NotSchedulable = 1 << 12,
+
+    /// <summary>Changes a cluster, but cannot be a step of a custom runbook.</summary>
+    NotInRunbooks = 1 << 13,
+}
+
+/// <summary>The places that offer only some tools.</summary>
+[Flags]
+internal enum Audiences
+{
+    None = 0,
+
+    /// <summary>
+    /// Declared to every chat model that has room for declarations. Each adds about 140 tokens to every request, and
+    /// tests keep the first request below 8,000.
+    /// </summary>
+    Chat = 1 << 0,
+
+    /// <summary>Also declared if the context is large enough, because jobs of several steps often need it.</summary>
+    LargeChat = 1 << 1,
+
+    /// <summary>Listed, with its arguments, for chat models with a small context.</summary>
+    SmallChat = 1 << 2,
+
+    /// <summary>
+    /// A read of investigations. Every viewer can read an incident's report, so it must not reach the web, node files,
+    /// memories or the smart home.
+    /// </summary>
+    Investigation = 1 << 3,
+
+    /// <summary>Like <see cref="Investigation"/>, if the context has room for both its declaration and the results.</summary>
+    LargeInvestigation = 1 << 4,
+
+    /// <summary>A fix that the report of an investigation can propose.</summary>
+    InvestigationFix = 1 << 5,
+
+    /// <summary>A step of custom runbooks, although it does not change a cluster.</summary>
+    Runbook = 1 << 6,
+}
