@@ -205,10 +205,11 @@ public sealed class SafetyKernel : IDisposable
         foreach (var run in _context.Store.Write(transaction => transaction.Runs.ListByState(RunState.Unknown)))
         {
             var targets = JsonSerializer.Deserialize(run.Targets, SafetyJson.Default.ListTarget)!;
+            var wasInterrupted = run.Ending?.Cause is CauseCode.Interrupted;
             var result = await _context.Host.Reconcile(
                 new UnfinishedRun(run.AuditId, run.Tool, run.Arguments, targets, run.Upid, run.At)
                 {
-                    Unseen = run.Text == InterruptedMessage,
+                    Unseen = wasInterrupted,
                 },
                 cancellationToken
             );
@@ -219,7 +220,7 @@ public sealed class SafetyKernel : IDisposable
 
             // Keep the reason why the outcome was unknown, such as a cancellation, as part of the failure message.
             var prefix =
-                result.State is RunState.Failed && run.Text is { Length: > 0 } reason && reason != InterruptedMessage
+                result.State is RunState.Failed && run.Text is { Length: > 0 } reason && !wasInterrupted
                     ? $"{reason} "
                     : "";
             var text = PlainText.Shown(prefix + _context.Rules.Output.Clean(result.Text), 2000);
@@ -297,6 +298,11 @@ public sealed class SafetyKernel : IDisposable
             );
             transaction.Approvals.Finish(run.AuditId, approval, run.Arguments);
             var payload = new JsonObject { ["outcome"] = state.ToString(), ["text"] = text };
+            if (part is AuditPart.Outcome)
+            {
+                new RunEnding(CauseCode.Interrupted, null).Write(payload);
+            }
+
             AuditEntryFactory.AddVerification(payload, verification);
             if (run.Upid is not null)
             {

@@ -9,7 +9,14 @@ public sealed record Plan
     /// <summary>Targets in addition to those in the arguments, such as the guests that a selector matches.</summary>
     public IReadOnlyList<PlannedTarget> Touches { get; init; } = [];
 
-    public IReadOnlyList<string> Warnings { get; init; } = [];
+    /// <summary>The texts of <see cref="WarningDetails"/>. Setting them gives each the default severity.</summary>
+    public IReadOnlyList<string> Warnings
+    {
+        get => [.. WarningDetails.Select(warning => warning.Text)];
+        init => WarningDetails = [.. value];
+    }
+
+    public IReadOnlyList<PlanWarning> WarningDetails { get; init; } = [];
     public string? Duration { get; init; }
     public string? Undo { get; init; }
 
@@ -55,6 +62,13 @@ public sealed record ShownPlan
     public required IReadOnlyList<Change> Changes { get; init; }
     public required IReadOnlyList<ShownTarget> Targets { get; init; }
     public required IReadOnlyList<string> Warnings { get; init; }
+
+    /// <summary>The same warnings with their severities. Those of an earlier release have the default severity.</summary>
+    public IReadOnlyList<ShownWarning> WarningDetails
+    {
+        get => field ?? [.. Warnings.Select(text => new ShownWarning(text, WarningSeverity.Warning, null))];
+        init;
+    }
     public required string? Duration { get; init; }
     public required string? Undo { get; init; }
 

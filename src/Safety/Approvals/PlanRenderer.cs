@@ -19,8 +19,10 @@ internal sealed class PlanRenderer(OutputPolicy output)
         "A safety snapshot (jarvis-…) is taken first, if the guest's storage supports snapshots. "
         + "It uses space until it is deleted.";
 
-    public ShownPlan Render(PreparedToolCall call, Caller caller, Turn turn) =>
-        new()
+    public ShownPlan Render(PreparedToolCall call, Caller caller, Turn turn)
+    {
+        var warnings = ListWarnings(call).Select(w => new ShownWarning(Sanitize(w.Text)!, w.Severity, w.Cause) { SkippedVmid = w.Skipped?.Vmid }).ToList();
+        return new()
         {
             Tool = call.Tool.Name,
             Arguments = Sanitize(output.RedactArguments(call.CanonicalArguments), 20_000),
@@ -43,23 +45,14 @@ internal sealed class PlanRenderer(OutputPolicy output)
                     t.Effect >= Effect.Interrupts ? [.. t.State.Holds.Select(ProtectedTargets.Describe)] : []
                 )),
             ],
-            Warnings =
-            [
-                .. call.Tier is Tier.Orange && IsTooLong(output.RedactWords(GetSummary(call)))
-                    ? (string[])[TruncationNotice]
-                    : [],
-                .. call.Tier is Tier.Orange && output.RedactWords(GetSummary(call)) != GetSummary(call)
-                    ? (string[])[RedactionNotice]
-                    : [],
-                .. call.Consequences.Select(c => Sanitize(c.Text)!),
-                .. (call.Plan?.Warnings ?? []).Select(w => Sanitize(w)!),
-                .. TakesSnapshot(call) ? (string[])[SnapshotNotice] : [],
-            ],
+            Warnings = [.. warnings.Select(warning => warning.Text)],
+            WarningDetails = warnings,
             Duration = Sanitize(call.Plan?.Duration),
             Undo = Sanitize(call.Plan?.Undo),
             AskedAfterReading = caller is Caller.Operator ? [] : turn.Taints,
             ModelSays = Sanitize(turn.Reason),
         };
+    }
 
     /// <summary>Computes the digest that identifies the plan a user has reviewed.</summary>
     public static string ComputeDigest(ShownPlan plan) =>
@@ -68,6 +61,35 @@ internal sealed class PlanRenderer(OutputPolicy output)
     /// <summary>Returns whether the plan of an ORANGE call cannot show all of this summary.</summary>
     public static bool IsTooLong(string summary) =>
         PlainText.Shown(summary, MaxOrangeSummaryLength).Length > MaxOrangeSummaryLength;
+
+    private IEnumerable<PlanWarning> ListWarnings(PreparedToolCall call)
+    {
+        if (call.Tier is Tier.Orange && IsTooLong(output.RedactWords(GetSummary(call))))
+        {
+            yield return TruncationNotice;
+        }
+
+        if (call.Tier is Tier.Orange && output.RedactWords(GetSummary(call)) != GetSummary(call))
+        {
+            yield return RedactionNotice;
+        }
+
+        foreach (var consequence in call.Consequences)
+        {
+            var isDataLoss = consequence.Kind is ConsequenceKind.DeletesNewestBackup;
+            yield return new(consequence.Text, isDataLoss ? WarningSeverity.DataLoss : WarningSeverity.Warning) { Cause = CauseCode.SideEffect };
+        }
+
+        foreach (var warning in call.Plan?.WarningDetails ?? [])
+        {
+            yield return warning;
+        }
+
+        if (TakesSnapshot(call))
+        {
+            yield return PlanWarning.Note(SnapshotNotice);
+        }
+    }
 
     private static string GetSummary(PreparedToolCall call) =>
         call.Plan?.Summary ?? $"{call.Tool.Name}: {call.Tool.Description}";

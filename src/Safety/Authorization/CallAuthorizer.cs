@@ -205,6 +205,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             Consequences = call.Consequences,
             StateError = GetStateError(call, turn),
             StateErrorArgument = call.StateErrorArgument,
+            StateErrorCause = call.StateError is null ? CauseCode.TargetsChanged : call.StateErrorCause,
             SecretArgument = call.SecretArgument,
             Tainted = turn.Tainted,
             RequestedByUser = turn.WasRequested(call.Tool.Name, call.Targets),

@@ -23,6 +23,8 @@ internal sealed record GateInput
     /// <summary>The argument that <see cref="StateError"/> is about, or null.</summary>
     public string? StateErrorArgument { get; init; }
 
+    public CauseCode? StateErrorCause { get; init; }
+
     /// <summary>The name of a secret argument that has a value, or null.</summary>
     public string? SecretArgument { get; init; }
     public required bool Tainted { get; init; }

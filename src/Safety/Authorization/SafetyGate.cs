@@ -32,12 +32,12 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
         ?? CheckBudget(call);
 
     private static Verdict? CheckKillSwitch(GateInput call) =>
-        call.KillSwitchOn && call.Tier > Tier.Green ? new(VerdictCode.DenyKill, KillReason(call)) : null;
+        call.KillSwitchOn && call.Tier > Tier.Green ? CreateKillRefusal(call) : null;
 
-    private static string KillReason(GateInput call) =>
+    private static Verdict CreateKillRefusal(GateInput call) =>
         call.StoreProblem is { } problem
-            ? $"Changes are blocked because safety.db is unavailable: {PlainText.Shown(problem, 400)}"
-            : "The kill switch is on. All changes are blocked until an administrator turns it off.";
+            ? new(VerdictCode.DenyKill, $"Changes are blocked because safety.db is unavailable: {PlainText.Shown(problem, 400)}") { Cause = CauseCode.StoreUnavailable }
+            : new(VerdictCode.DenyKill, "The kill switch is on. All changes are blocked until an administrator turns it off.");
 
     private Verdict? CheckProtectedTargets(GateInput call)
     {
@@ -53,7 +53,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
             ? new(
                 VerdictCode.DenyProtected,
                 $"{PlainText.Shown(first.Text, 300)} Only a signed-in user can do this directly."
-            )
+            ) { Cause = CauseCode.SideEffect }
             : null;
     }
 
@@ -64,7 +64,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
                 call.EscalationReason is { } reason
                     ? $"This action is not allowed: {reason}."
                     : $"This action is never allowed in Jarvis. {call.Tool.Description}"
-            )
+            ) { Cause = call.EscalationReason is null ? CauseCode.ForbiddenTool : null }
             : null;
 
     private static Verdict? CheckRole(GateInput call)
@@ -125,7 +125,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
 
     private static Verdict? CheckTargetState(GateInput call) =>
         call.StateError is { } reason
-            ? new(VerdictCode.DenyState, reason) { Argument = call.StateErrorArgument }
+            ? new(VerdictCode.DenyState, reason) { Argument = call.StateErrorArgument, Cause = call.StateErrorCause }
             : null;
 
     private static Verdict? CheckBudget(GateInput call)

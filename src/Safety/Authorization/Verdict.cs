@@ -39,6 +39,9 @@ public sealed record Verdict(VerdictCode Code, string Why, Consent Consent = Con
     /// <summary>The top-level argument that caused a refusal, in snake_case. Null if no single argument did.</summary>
     public string? Argument { get; init; }
 
+    /// <summary>The reason for a refusal, if programs can do more with it than with its <see cref="Code"/>.</summary>
+    public CauseCode? Cause { get; init; }
+
     public bool Allows => Code is VerdictCode.Allow or VerdictCode.AllowLogged;
 
     public bool Waits => Code is VerdictCode.NeedsFactor or VerdictCode.NeedsHuman;

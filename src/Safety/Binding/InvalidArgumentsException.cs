@@ -10,4 +10,6 @@ internal sealed class InvalidArgumentsException(string message, VerdictCode code
 
     /// <summary>The top-level argument that is invalid, if known.</summary>
     public string? Argument { get; set; }
+
+    public CauseCode? Cause { get; init; }
 }

@@ -26,6 +26,8 @@ internal sealed record PreparedToolCall
     /// <summary>The argument that <see cref="StateError"/> is about, or null.</summary>
     public string? StateErrorArgument { get; init; }
 
+    public CauseCode? StateErrorCause { get; init; }
+
     /// <summary>The name of a secret argument that has a value, or null.</summary>
     public string? SecretArgument =>
         Array.FindIndex(Values, value => value is SecretText) is >= 0 and var index

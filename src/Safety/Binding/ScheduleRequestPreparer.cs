@@ -80,7 +80,7 @@ internal sealed class ScheduleRequestPreparer(
 
             // The state of a target can change before the first run. An invalid argument stays invalid.
             return call is { StateError: { } error, StateErrorArgument: not null }
-                ? throw new InvalidArgumentsException(PlainText.Shown(error, 500), VerdictCode.DenyState)
+                ? throw new InvalidArgumentsException(PlainText.Shown(error, 500), VerdictCode.DenyState) { Cause = call.StateErrorCause }
                 : call;
         }
         catch (InvalidArgumentsException e)
@@ -182,19 +182,22 @@ internal sealed class ScheduleRequestPreparer(
 
     private static Plan MergePlans(Plan request, PreparedToolCall call, ScheduleApproval approval)
     {
-        var obstacles = call.Consequences.Select(c => c.Text).Append(call.StateError).OfType<string>();
+        var obstacles = call
+            .Consequences.Select(c => (Text: (string?)c.Text, Cause: (CauseCode?)CauseCode.SideEffect))
+            .Append((Text: call.StateError, Cause: call.StateErrorCause))
+            .Where(obstacle => obstacle.Text is not null);
         var action = call.Plan?.Summary
             ?? $"Run {request.Schedules?.Title ?? call.Tool.Name} with {approval.Arguments}.";
         return request with
         {
             Summary = $"{request.Summary} {action}",
             Changes = [.. request.Changes, .. call.Plan?.Changes ?? []],
-            Warnings =
+            WarningDetails =
             [
-                .. request.Warnings,
-                .. obstacles.Select(text => $"A run would be refused right now: {text}"),
-                .. call.Plan?.Warnings ?? [],
-                .. call.Tool.SnapshotFirst ? (string[])["Each run can leave a safety snapshot (jarvis-…)."] : [],
+                .. request.WarningDetails,
+                .. obstacles.Select(o => new PlanWarning($"A run would be refused right now: {o.Text}") { Cause = o.Cause }),
+                .. call.Plan?.WarningDetails ?? [],
+                .. call.Tool.SnapshotFirst ? (PlanWarning[])[PlanWarning.Note("Each run can leave a safety snapshot (jarvis-…).")] : [],
             ],
             Duration = call.Plan?.Duration,
             Binds = [.. request.Binds, approval.Arguments, .. approval.Guests.Select(g => $"{g.Target}|{g.Identity}")],

@@ -53,7 +53,10 @@ internal sealed class ToolCallPreparer(
             error is OperationCanceledException
                 ? "it did not respond in time. It may be busy with another task. Nothing was changed; try again in a minute."
                 : PlainText.Shown(output.Clean(error.Message), 1000);
-        return new(VerdictCode.DenyState, $"Cannot check the target's current state: {reason}");
+        return new(VerdictCode.DenyState, $"Cannot check the target's current state: {reason}")
+        {
+            Cause = (error as IHasCause)?.Cause ?? CauseCode.TargetUnreadable,
+        };
     }
 
     private async Task<PreparedToolCall> PrepareCoreAsync(
@@ -115,6 +118,7 @@ internal sealed class ToolCallPreparer(
             Plan = plan,
             StateError = stateError?.Message,
             StateErrorArgument = stateError?.Argument,
+            StateErrorCause = stateError?.Cause,
         };
     }
 

@@ -29,6 +29,19 @@ internal sealed class ActiveRun(string id, string actor, bool writes) : IDisposa
     /// <summary>Whether the run was cancelled on request, as opposed to stopped by a server shutdown.</summary>
     public bool Cancelled { get; private set; }
 
+    /// <summary>The actor whose request stopped the run, or null.</summary>
+    public string? CancelledBy { get; private set; }
+
+    public void Cancel(string actor)
+    {
+        if (StopReason is null)
+        {
+            CancelledBy = actor;
+        }
+
+        Stop($"{actor} cancelled it");
+    }
+
     public void Stop(string reason, bool cancels = true)
     {
         StopReason ??= reason;

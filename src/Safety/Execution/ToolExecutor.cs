@@ -222,6 +222,10 @@ internal sealed class ToolExecutor(KernelContext context)
                             AuditId = activeRun.Id,
                             Verdict = verdict,
                         };
+                if (activeRun.CancelledBy is { } actor)
+                {
+                    outcome = outcome with { Ending = new(CauseCode.Cancelled, actor) };
+                }
             }
             catch (Exception e)
             {
@@ -232,6 +236,7 @@ internal sealed class ToolExecutor(KernelContext context)
                 {
                     AuditId = activeRun.Id,
                     Verdict = refusal ?? verdict,
+                    Ending = new((e as IHasCause)?.Cause, null),
                 };
             }
 
@@ -301,6 +306,7 @@ internal sealed class ToolExecutor(KernelContext context)
         if (state != RunState.Completed)
         {
             payload["text"] = PlainText.Shown(text, MaxTextLength);
+            new RunEnding(outcome.Cause, outcome.CancelledBy).Write(payload);
         }
 
         var entry = AuditEntryFactory.Create(

@@ -41,7 +41,7 @@ public sealed class ToolInvoker
                 null,
                 caller,
                 turn,
-                new Verdict(VerdictCode.DenyBlack, $"There is no tool named {PlainText.Shown(tool, 60)}.")
+                RefuseUnknownTool(tool)
             );
         }
 
@@ -131,7 +131,7 @@ public sealed class ToolInvoker
         if (_context.Catalogue.Find(tool) is not { } definition)
         {
             return new(
-                new Verdict(VerdictCode.DenyBlack, $"There is no tool named {PlainText.Shown(tool, 60)}."),
+                RefuseUnknownTool(tool),
                 null
             );
         }
@@ -274,9 +274,12 @@ public sealed class ToolInvoker
             return false;
         }
 
-        activeRun.Stop($"{PlainText.Shown(by.Actor, 100)} cancelled it");
+        activeRun.Cancel(PlainText.Shown(by.Actor, 100));
         return true;
     }
+
+    private static Verdict RefuseUnknownTool(string tool) =>
+        new(VerdictCode.DenyBlack, $"There is no tool named {PlainText.Shown(tool, 60)}.") { Cause = CauseCode.UnknownTool };
 
     private static string FormatTargets(string targets) =>
         string.Join(", ", JsonSerializer.Deserialize(targets, SafetyJson.Default.ListTarget)!);
@@ -324,7 +327,7 @@ public sealed class ToolInvoker
         }
         catch (InvalidArgumentsException e)
         {
-            return (null, new Verdict(e.Code, e.Message) { Argument = e.Argument });
+            return (null, new Verdict(e.Code, e.Message) { Argument = e.Argument, Cause = e.Cause });
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
@@ -376,7 +379,7 @@ public sealed class ToolInvoker
         var refusal = new Verdict(
             VerdictCode.DenyState,
             $"Changes are blocked while they cannot be recorded. {PlainText.Shown(e.Message, 300)}"
-        );
+        ) { Cause = CauseCode.StoreUnavailable };
         if (caller is not Caller.Operator || !call.Tool.Unrecorded)
         {
             return refusal;
@@ -503,18 +506,23 @@ public sealed class ToolInvoker
                 AuditId = run.AuditId,
                 Verdict = run.Verdict,
                 Verification = run.Verification,
+                IsReconciled = run.IsReconciled,
             },
             RunState.Failed => new ToolOutcome.Failed(run.Text ?? "", run.Upid, run.Snapshot)
             {
                 AuditId = run.AuditId,
                 Verdict = run.Verdict,
                 Verification = run.Verification,
+                IsReconciled = run.IsReconciled,
+                Ending = run.Ending,
             },
             RunState.Unknown => new ToolOutcome.Unknown(run.Text ?? "", run.Upid, run.Snapshot)
             {
                 AuditId = run.AuditId,
                 Verdict = run.Verdict,
                 Verification = run.Verification,
+                IsReconciled = run.IsReconciled,
+                Ending = run.Ending,
             },
             _ => new ToolOutcome.Running(_context.Executor.Find(run.AuditId)?.Progress)
             {

@@ -14,6 +14,17 @@ public abstract record ToolOutcome
     /// </summary>
     public Verification? Verification { get; init; }
 
+    /// <summary>Why the call was refused, failed or has an unknown outcome. Null if the cause has no code.</summary>
+    public CauseCode? Cause => this is Refused ? Verdict.Cause : Ending?.Cause;
+
+    /// <summary>The actor that cancelled the run, or null.</summary>
+    public string? CancelledBy => Ending?.CancelledBy;
+
+    /// <summary>Whether the outcome was unknown at first, and was determined later without a read-back.</summary>
+    public bool IsReconciled { get; init; }
+
+    internal RunEnding? Ending { get; init; }
+
     /// <summary>Whether this outcome of a <see cref="Tool.Outside"/> tool can contain untrusted text.</summary>
     public bool MayContainUntrustedText() => this is Completed { Output.IsTrusted: false } or Failed or Unknown;
 

@@ -115,7 +115,7 @@ public sealed class ToolRun
 /// <summary>
 /// Thrown by a plan method when the target's current state does not allow the call. The call is refused.
 /// </summary>
-public sealed class WrongStateException(string message) : Exception(message)
+public sealed class WrongStateException(string message) : Exception(message), IHasCause
 {
     /// <summary>Creates a refusal that one argument caused, so that a form can show it at that field.</summary>
     public WrongStateException(string message, string argument)
@@ -123,6 +123,9 @@ public sealed class WrongStateException(string message) : Exception(message)
 
     /// <summary>The name of the argument in snake_case, or null.</summary>
     public string? Argument { get; }
+
+    /// <summary>Set it if the state can end by itself, so that a schedule tries again, or if a client offers a fix.</summary>
+    public CauseCode? Cause { get; init; }
 }
 
 /// <summary>Thrown by a tool that cannot determine whether its request took effect.</summary>

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Safety;
@@ -34,6 +35,10 @@ internal sealed record StoredRun
     public bool IsTrusted { get; init; }
 
     public Verification? Verification { get; init; }
+
+    public RunEnding? Ending { get; init; }
+
+    public bool IsReconciled { get; init; }
 }
 
 internal sealed class RunTable(StatementCache sql)
@@ -41,6 +46,16 @@ internal sealed class RunTable(StatementCache sql)
     private const string Columns =
         "audit, state, tool, arguments, targets, kind, actor, channel, tier, verdict, why, approval, digest, "
         + "at, upid, text, snapshot, json, trusted, verification";
+
+    /// <summary>The audit log records how a run ended.</summary>
+    private static readonly string ColumnsWithEnding = FormattableString.Invariant(
+        $"""
+        {Columns},
+        (SELECT p.text FROM audit a JOIN payloads p ON p.seq = a.seq
+            WHERE a.id = runs.audit AND a.part = {(int)AuditPart.Outcome} AND json_valid(p.text)),
+        EXISTS (SELECT 1 FROM audit a WHERE a.id = runs.audit AND a.part = {(int)AuditPart.Reconciled})
+        """
+    );
 
     public void Insert(StoredRun run) =>
         sql.Execute(
@@ -91,10 +106,10 @@ internal sealed class RunTable(StatementCache sql)
         );
 
     public StoredRun? Find(string auditId) =>
-        sql.QueryFirst($"SELECT {Columns} FROM runs WHERE audit = $0", MapRow, auditId);
+        sql.QueryFirst($"SELECT {ColumnsWithEnding} FROM runs WHERE audit = $0", MapRow, auditId);
 
     public List<StoredRun> ListByState(RunState state) =>
-        sql.Query($"SELECT {Columns} FROM runs WHERE state = $0 ORDER BY at", MapRow, (int)state);
+        sql.Query($"SELECT {ColumnsWithEnding} FROM runs WHERE state = $0 ORDER BY at", MapRow, (int)state);
 
     /// <summary>
     /// Whether a run by this kind of caller that started after the given time is still active in the cluster.
@@ -146,5 +161,11 @@ internal sealed class RunTable(StatementCache sql)
                 : JsonSerializer
                     .Deserialize(row.GetString(19), SafetyJson.Default.Verification)
                     ?.AsStored((RunState)row.GetInt32(1) is RunState.Completed),
+            Ending = ReadEnding(row.IsDBNull(20) ? null : row.GetString(20), row.IsDBNull(15) ? "" : row.GetString(15)),
+            IsReconciled = row.GetInt32(21) != 0,
         };
+
+    // A run whose outcome is unknown can outlive its payload.
+    private static RunEnding ReadEnding(string? payload, string text) =>
+        payload is not null && JsonNode.Parse(payload) is JsonObject fields ? RunEnding.Read(fields) : RunEnding.ReadOldText(text);
 }

@@ -1,4 +1,4 @@
-import type { PasskeyChallenge } from './rest.gen.ts'
+import type { CauseCode, PasskeyChallenge } from './rest.gen.ts'
 
 /** The factors with which a sign-in can continue. A recovery code is always accepted. */
 export interface SecondFactorPrompt {
@@ -19,6 +19,8 @@ export interface ProblemDetails {
   readonly errors?: Readonly<Record<string, readonly string[]>>
   /** The tool argument that the error concerns. */
   readonly argument?: string
+  /** The reason for a refusal of the safety gate. */
+  readonly cause?: CauseCode
   /** Commands that fix the error when run on a node. */
   readonly cure?: readonly string[]
   /** Sent with `SECOND_FACTOR_REQUIRED`. */

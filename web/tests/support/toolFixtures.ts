@@ -30,6 +30,7 @@ export const buildPlan = (change: Partial<ShownPlan> = {}): ShownPlan => ({
   changes: [{ what: 'status', before: 'running', after: 'stopped' }],
   targets: [{ text: 'web (101) in lab', effect: 'interrupts', holds: [] }],
   warnings: ['The plug is pulled.'],
+  warningDetails: [{ text: 'The plug is pulled.', severity: 'dataLoss', cause: null, skippedVmid: null }],
   duration: null,
   undo: 'start it',
   askedAfterReading: [],

@@ -49,6 +49,8 @@ public sealed record ToolAnswer
 
     public Verification? Verification { get; init; }
 
+    internal CauseCode? Cause { get; init; }
+
     public bool IsError => Status is ToolStatus.Failed or ToolStatus.Refused or ToolStatus.Unknown;
 
     /// <summary>False for a command that ran but ended with a non-zero exit code.</summary>
@@ -71,6 +73,7 @@ public sealed record ToolAnswer
             AuditId = outcome.AuditId,
             Tier = tier,
             Verification = outcome.Verification,
+            Cause = outcome.Cause,
         };
         return outcome switch
         {

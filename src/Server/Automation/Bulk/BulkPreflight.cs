@@ -15,6 +15,8 @@ internal sealed record BulkCheck(GuestView Guest)
     /// <summary>Why Proxmox would refuse the action for this guest; null if it would not.</summary>
     public string? Refusal { get; set; }
 
+    public CauseCode? RefusalCause { get; set; }
+
     /// <summary>Proxmox suspends the container during its backup.</summary>
     public bool IsSuspended { get; set; }
 
@@ -26,8 +28,9 @@ internal static class BulkPreflight
 {
     private const int MaxParallelChecks = 4;
 
-    /// <summary>The start of the plan warning that gives the reason for skipping a guest.</summary>
-    public static string SkipPrefix(GuestView guest) => $"Skipped {guest.DisplayName}: ";
+    /// <summary>The cause of refusing a call whose guests were all skipped. One guest that can recover is worth a retry.</summary>
+    public static CauseCode? SelectCause(IEnumerable<CauseCode?> causes) =>
+        causes.Where(cause => cause is not null).OrderByDescending(cause => cause!.Value.IsTemporary()).FirstOrDefault();
 
     /// <summary>Returns one result for each guest, in order. A guest that cannot be checked in time gets a warning.</summary>
     public static async Task<IReadOnlyList<BulkCheck>> CheckAsync(
@@ -57,7 +60,7 @@ internal static class BulkPreflight
                 }
                 catch (WrongStateException e)
                 {
-                    check.Refusal = e.Message;
+                    (check.Refusal, check.RefusalCause) = (e.Message, e.Cause);
                 }
                 catch (ProxmoxException e)
                 {

@@ -100,10 +100,9 @@ internal sealed class BulkTools(
         // A caller that confirmed in advance has not seen the plan, so the report repeats what it skipped.
         foreach (var guest in selected.Except(guests))
         {
-            var prefix = BulkPreflight.SkipPrefix(guest);
-            if (run.Plan?.Warnings.FirstOrDefault(w => w.StartsWith(prefix, StringComparison.Ordinal)) is { } warning)
+            if (run.Plan?.WarningDetails.FirstOrDefault(w => w.Skipped?.Vmid == guest.Vmid)?.Skipped is { } skipped)
             {
-                steps.Add(new(guest.Vmid, guest.Name, BulkStep.Skipped, warning[prefix.Length..]));
+                steps.Add(new(guest.Vmid, guest.Name, BulkStep.Skipped, skipped.Reason));
             }
         }
 
@@ -205,7 +204,7 @@ internal sealed class BulkTools(
 
         if (planned.Find(g => g.Lock is not null && !IsHibernated(g)) is { } locked)
         {
-            throw new WrongStateException($"{locked.DisplayName} is locked ({locked.Lock}) by another operation.");
+            throw new WrongStateException($"{locked.DisplayName} is locked ({locked.Lock}) by another operation.") { Cause = CauseCode.GuestLocked };
         }
 
         cancellationToken.ThrowIfCancellationRequested();
@@ -218,7 +217,7 @@ internal sealed class BulkTools(
         var skipped = checks.Where(c => c.Refusal is not null).ToList();
         if (skipped.Count == planned.Count)
         {
-            throw new WrongStateException(string.Join(' ', skipped.Take(20).Select(c => c.Refusal)));
+            throw new WrongStateException(string.Join(' ', skipped.Take(20).Select(c => c.Refusal))) { Cause = BulkPreflight.SelectCause(skipped.Select(c => c.RefusalCause)) };
         }
 
         planned = [.. planned.Except(skipped.Select(c => c.Guest))];
@@ -252,9 +251,9 @@ internal sealed class BulkTools(
                     suspended.Contains(g.Vmid) ? Effect.Interrupts : GetEffect(action)
                 )),
             ],
-            Warnings =
+            WarningDetails =
             [
-                .. skipped.Select(c => BulkPreflight.SkipPrefix(c.Guest) + c.Refusal),
+                .. skipped.Select(c => PlanWarning.Skip(c.Guest.Vmid, c.Guest.DisplayName, c.Refusal!, c.RefusalCause)),
                 .. checks.Where(c => c.Refusal is null).SelectMany(c => c.Warnings),
                 .. action is BulkAction.Stop
                     ? (string[])["The guests will be powered off immediately. Unsaved data will be lost."]

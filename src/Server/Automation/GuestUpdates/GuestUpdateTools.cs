@@ -319,11 +319,9 @@ internal sealed class GuestUpdateTools(
     /// <summary>The plan of a scheduled run is not shown to anyone, so the report repeats what it skipped.</summary>
     private static IEnumerable<(GuestView Guest, string Reason)> GetSkipped(ToolRun run, LiveCluster cluster) =>
         from guest in cluster.Current.View.Guests
-        where run.Plan!.Binds.Contains(GuestUpdatePlanner.GetSkipBinding(guest.Vmid))
-        let prefix = BulkPreflight.SkipPrefix(guest)
-        from warning in run.Plan!.Warnings
-        where warning.StartsWith(prefix, StringComparison.Ordinal)
-        select (guest, warning[prefix.Length..]);
+        from warning in run.Plan!.WarningDetails
+        where warning.Skipped?.Vmid == guest.Vmid
+        select (guest, warning.Skipped!.Reason);
 
     private static int GetVmid(TargetState state) => int.Parse(state.Target.Id, CultureInfo.InvariantCulture);
 }

@@ -52,7 +52,7 @@ internal sealed class RollingUpdatePackageSteps(NodeShellService shellService, P
 
         if (shellService.GetUpgradeBlocker(session.Cluster, node.Name) is { } blocker)
         {
-            await session.AddNoteAsync($"Did not upgrade the packages. {blocker}");
+            await session.AddNoteAsync($"Did not upgrade the packages. {blocker.Reason}");
             return;
         }
 

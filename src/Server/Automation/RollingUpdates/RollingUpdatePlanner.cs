@@ -86,7 +86,7 @@ internal sealed class RollingUpdatePlanner(
 
         if (cluster.Current.Node(node.Name) is not { Missing: false, Status: NodeStatus.Online } view)
         {
-            throw new WrongStateException($"Cannot resume the rolling update: {node.Name} is not online.");
+            throw new WrongStateException($"Cannot resume the rolling update: {node.Name} is not online.") { Cause = CauseCode.NodeOffline };
         }
 
         if (node.Step is RollingUpdateStep.Return || view.StartedAt > node.RebootRequestedAt)
@@ -125,12 +125,12 @@ internal sealed class RollingUpdatePlanner(
         var blocker = update.Choices.Upgrade ? shellService.GetUpgradeBlocker(cluster, name) : null;
         if (blocker is not null && (update.Choices.OnlyIfNeeded || !update.Choices.Reboot))
         {
-            return Skip(plan, blocker);
+            return Skip(plan, blocker.Reason);
         }
 
         if (blocker is not null)
         {
-            plan = plan with { Warnings = [$"Packages will not be upgraded on {name}. {blocker}"] };
+            plan = plan with { Warnings = [$"Packages will not be upgraded on {name}. {blocker.Reason}"] };
         }
         else if (update.Choices.Upgrade)
         {

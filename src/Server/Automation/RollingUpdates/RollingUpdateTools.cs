@@ -245,7 +245,7 @@ internal sealed class RollingUpdateTools(
         var cluster = GetCluster(key);
         if (runs.IsRunning(RollingUpdate.RunKind, cluster.Key))
         {
-            throw new WrongStateException($"A rolling update is already running in {cluster.Key}.");
+            throw new WrongStateException($"A rolling update is already running in {cluster.Key}.") { Cause = CauseCode.RunInProgress };
         }
 
         if (runs.IsRunning(PowerSequence.RunKind, cluster.Key))

@@ -26,27 +26,20 @@ internal sealed partial record RunObstacle(string Text, bool IsWork = false)
     /// guest is running, it would undo a shutdown at 07:05.
     /// </summary>
     public static bool IsTransient(Verdict verdict) =>
-        verdict.Code is VerdictCode.DenyState or VerdictCode.DenyKill
-        && (IsLockError(verdict.Why) || TransientRefusal.IsMatch(verdict.Why));
+        verdict.Cause?.IsTemporary() is true;
 
+    /// <summary>Whether Proxmox's own error says that a lock was in the way.</summary>
     public static bool IsLockError(string message) => LockError.IsMatch(message);
 
     private static string? DescribeRetry(ScheduledAction action, ToolOutcome? outcome) =>
         outcome switch
         {
             ToolOutcome.Refused refused when IsTransient(refused.Verdict) => refused.Why,
-            ToolOutcome.Failed failed when action.Facts.Has(ToolTraits.SingleRequest) && IsLockError(failed.Why) =>
+            ToolOutcome.Failed failed when action.Facts.Has(ToolTraits.SingleRequest) && (failed.Cause is CauseCode.GuestLocked || IsLockError(failed.Why)) =>
                 "The guest is locked by another operation.",
             _ => null,
         };
 
     [GeneratedRegex(@"is locked \((?!suspended\))|can't lock file")]
     private static partial Regex LockError { get; }
-
-    [GeneratedRegex(
-        @"\ACannot check the target's current state|\AChanges are blocked|\AThe targets have changed"
-            + "|A rolling update is already running|is not online|quorum"
-            + "|available backup storage|storage .{1,100} is not available|the free space on .{1,100} is unknown"
-    )]
-    private static partial Regex TransientRefusal { get; }
 }

@@ -2,8 +2,6 @@ using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.Schedules;

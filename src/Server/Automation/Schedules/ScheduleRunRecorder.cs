@@ -20,7 +20,6 @@ internal sealed partial class ScheduleRunRecorder(
 )
 {
     private const int MaxMessageLength = 1000;
-    private const string InterruptedDetail = "the action was interrupted";
 
     /// <summary>How long a finished run is still worth an event, and its unknown outcome is looked up.</summary>
     private static readonly TimeSpan FollowUpTime = TimeSpan.FromDays(2);
@@ -93,9 +92,8 @@ internal sealed partial class ScheduleRunRecorder(
         outcome switch
         {
             // The gate reads nothing back after a restart, but it has seen the Proxmox task succeed.
-            ToolOutcome.Completed { Verification: { } verification }
-                when verification.Detail.StartsWith(InterruptedDetail, StringComparison.Ordinal)
-                    && ToolFacts.Get(tool).Has(ToolTraits.EndsWithTask) => (
+            ToolOutcome.Completed { IsReconciled: true, Verification: { State: VerificationState.NotConfirmed } verification }
+                when ToolFacts.Get(tool).Has(ToolTraits.EndsWithTask) => (
                 ScheduleRunStatus.Succeeded,
                 $"The action completed. {verification.Describe()}"
             ),

@@ -21,7 +21,6 @@ internal sealed partial class ScheduleRunner(
     ILogger<ScheduleRunner> log
 )
 {
-    private const string SkipPrefix = "Skipped ";
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan WaitInterval = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(30);
@@ -256,7 +255,7 @@ internal sealed partial class ScheduleRunner(
         {
             warnings.Add(SelectionHistory.Update(schedule, found.Guests) ?? "");
             warnings.AddRange(
-                preview.Plan?.Warnings.Where(w => w.StartsWith(SkipPrefix, StringComparison.Ordinal)) ?? []
+                preview.Plan?.WarningDetails.Where(w => w.SkippedVmid is not null).Select(w => w.Text) ?? []
             );
             await store.SaveSelectionAsync(schedule, cancellationToken);
         }

@@ -260,7 +260,7 @@ internal sealed class SnapshotRetentionTools(
         }
         catch (WrongStateException e)
         {
-            throw new WrongStateException(e.Message, "guest");
+            throw new WrongStateException(e.Message, "guest") { Cause = e.Cause };
         }
     }
 

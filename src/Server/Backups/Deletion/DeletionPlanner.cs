@@ -117,7 +117,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
         }
         catch (WrongStateException e)
         {
-            throw new WrongStateException($"Cannot take the final backup: {e.Message}", "storage");
+            throw new WrongStateException($"Cannot take the final backup: {e.Message}", "storage") { Cause = e.Cause };
         }
     }
 

@@ -121,7 +121,7 @@ internal sealed class HaTools(TargetResolver resolver, TargetRefresher refresher
     {
         if (handle.Cluster.Current.View.Header.Quorate is false)
         {
-            throw new WrongStateException("Cannot change the HA configuration: the cluster has no quorum.");
+            throw new WrongStateException("Cannot change the HA configuration: the cluster has no quorum.") { Cause = CauseCode.NoQuorum };
         }
     }
 

@@ -2,6 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Tools;
 
@@ -66,7 +67,7 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
             cancellationToken
         );
         return status.Lock is { } lockName
-            ? throw new WrongStateException($"{handle.DisplayName} is locked ({lockName}) by another operation.")
+            ? throw new WrongStateException($"{handle.DisplayName} is locked ({lockName}) by another operation.") { Cause = GuestLock.GetCause(lockName) }
             : status;
     }
 

@@ -2,23 +2,19 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 
 namespace Jarvis.Server.Clusters.Activities;
 
 /// <summary>Builds the record of a run from its rows in the audit log.</summary>
-internal sealed partial class ActionRecordReader(IServiceProvider services, RunTasks runTasks)
+internal sealed class ActionRecordReader(IServiceProvider services, RunTasks runTasks)
 {
     /// <summary>Keeps a record within the size limit of an event's data.</summary>
     private const int MaxTasks = 120;
 
     // Resolved on use, because the kernel's tools and its event publisher depend on this class.
     public SafetyKernel Kernel => services.GetRequiredService<SafetyKernel>();
-
-    [GeneratedRegex(@"(?<actor>\S+) cancelled it\b")]
-    private static partial Regex Cancellation { get; }
 
     public static string HashApprovalId(string id) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(id)).AsSpan(0, 12));
@@ -43,16 +39,14 @@ internal sealed partial class ActionRecordReader(IServiceProvider services, RunT
     /// <summary>Returns why a run did not succeed. The text can quote a command's output, so it is only for operators.</summary>
     public string? ReadError(string auditId)
     {
-        var reason = Kernel.Invoker.Find(auditId) switch
+        return Kernel.Invoker.Find(auditId) switch
         {
+            { CancelledBy: { } actor } => $"{ActorNames.Describe(actor, null, showKeyName: true)} cancelled it.",
             ToolOutcome.Failed failed => failed.Why,
             ToolOutcome.Unknown unknown => unknown.Why,
             ToolOutcome.Completed { Verification: { } verification } => verification.Describe(),
             _ => null,
         };
-        return Cancellation.Match(reason ?? "") is { Success: true } match
-            ? $"{ActorNames.Describe(match.Groups["actor"].Value, null, showKeyName: true)} cancelled it."
-            : reason;
     }
 
     private ActionRecord Create(AuditRow intent, List<AuditRow> outcomes)
@@ -80,7 +74,7 @@ internal sealed partial class ActionRecordReader(IServiceProvider services, RunT
             User = (string?)payload["person"],
             ApprovedBy = (string?)payload["approvedBy"],
             ApprovalHash = intent.Approval.Length == 0 ? null : HashApprovalId(intent.Approval),
-            Status = outcomes.Count == 0 ? ActivityStatus.Running : GetStatus(outcome),
+            Status = outcomes.Count == 0 ? ActivityStatus.Running : GetStatus(outcome, outcomes[0]),
             StartedAt = intent.At,
             EndedAt = outcomes.FirstOrDefault()?.At,
             Cluster = targets.Select(target => target.Cluster).OfType<string>().FirstOrDefault()
@@ -101,7 +95,7 @@ internal sealed partial class ActionRecordReader(IServiceProvider services, RunT
             ? (JsonNode.Parse(completed.Output.Text) as JsonObject)?["vmid"]?.ToString()
             : null;
 
-    private static ActivityStatus GetStatus(JsonNode outcome)
+    private static ActivityStatus GetStatus(JsonNode outcome, AuditRow firstOutcome)
     {
         if ((string?)outcome["outcome"] is nameof(RunState.Completed))
         {
@@ -111,7 +105,7 @@ internal sealed partial class ActionRecordReader(IServiceProvider services, RunT
                 : ActivityStatus.Done;
         }
 
-        if (Cancellation.IsMatch($"{outcome["text"]}"))
+        if (RunEnding.Read(JsonNode.Parse(firstOutcome.Text ?? "{}")!.AsObject()).Cause is CauseCode.Cancelled)
         {
             return ActivityStatus.Cancelled;
         }

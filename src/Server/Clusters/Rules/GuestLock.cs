@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Clusters.Rules;
@@ -8,6 +9,9 @@ internal readonly record struct GuestLock(int Vmid, string Node, string Name)
 {
     /// <summary>The backup of a container takes and deletes a snapshot, under the locks of those operations.</summary>
     private bool IsSetByBackup => Name is "backup" or "snapshot" or "snapshot-delete";
+
+    /// <summary>Returns the cause of a refusal because of this lock. A hibernated guest's lock stays until it starts.</summary>
+    public static CauseCode? GetCause(string? name) => name is null or "suspended" ? null : CauseCode.GuestLocked;
 
     /// <summary>Whether the log of a running backup job shows that it is working on another guest.</summary>
     public bool IsJobElsewhere(IEnumerable<string> log) =>

@@ -92,6 +92,9 @@ public sealed record ToolCallResponse
     [JsonPropertyName("why")]
     public string? Reason { get; init; }
 
+    /// <summary>Why the call failed or a dry run was refused, for programs. Null if the cause has no code.</summary>
+    public CauseCode? Cause { get; init; }
+
     /// <summary>The argument that caused the refusal of a dry run, in snake_case.</summary>
     public string? Argument { get; init; }
     public ApprovalView? Approval { get; init; }
@@ -152,6 +155,7 @@ public sealed record ToolCallResponse
             Verdict = outcome.Verdict.Name,
             AuditId = outcome.AuditId,
             Verification = outcome.Verification,
+            Cause = outcome.Cause,
         };
 }
 

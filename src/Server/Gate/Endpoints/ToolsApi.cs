@@ -138,6 +138,7 @@ internal static class ToolsApi
                         AuditId = null,
                         Reason = preview.Verdict.Why,
                         Argument = preview.Verdict.Argument,
+                        Cause = preview.Verdict.Cause,
                         Plan = ToolTitles.ReplaceToolName(preview.Plan),
                         PlanDigest = preview.Seen,
                     }

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -28,6 +29,11 @@ internal static class VerdictResults
         if (verdict.Argument is not null)
         {
             extensions["argument"] = verdict.Argument;
+        }
+
+        if (verdict.Cause is { } cause)
+        {
+            extensions["cause"] = JsonNamingPolicy.CamelCase.ConvertName(cause.ToString());
         }
 
         return TypedResults.Problem(verdict.Why, statusCode: GetStatusCode(verdict.Code), extensions: extensions);

@@ -1,4 +1,5 @@
 using System.IO.Enumeration;
+using Jarvis.Safety;
 
 namespace Jarvis.Server.Hosts.Ssh;
 
@@ -108,10 +109,9 @@ internal sealed class SshHostResolver(
     /// </exception>
     public SshHost Get(string cluster, string node) =>
         Find(cluster, node)
-        ?? throw new SshFailedException(
-            SshErrorKind.NotSetUp,
-            IsSimulated(cluster) && simulated.Find(cluster, node).Reason is { } reason ? reason : DescribeNotSetUp(node)
-        );
+        ?? throw (IsSimulated(cluster) && simulated.Find(cluster, node).Reason is { } reason
+            ? new SshFailedException(SshErrorKind.NotSetUp, reason) { IsSimulated = true }
+            : new SshFailedException(SshErrorKind.NotSetUp, DescribeNotSetUp(node)));
 
     private SshHost? FindGenerated(string cluster, string node)
     {
@@ -141,7 +141,19 @@ public enum SshErrorKind
 }
 
 /// <summary>A command did not run, or (<see cref="SshErrorKind.Lost"/>) its outcome is unknown.</summary>
-internal sealed class SshFailedException(SshErrorKind kind, string message) : Exception(message)
+internal sealed class SshFailedException(SshErrorKind kind, string message) : Exception(message), IHasCause
 {
     public SshErrorKind Kind => kind;
+
+    /// <summary>Whether the node is simulated, so that no setup can help.</summary>
+    public bool IsSimulated { get; init; }
+
+    public CauseCode? Cause =>
+        kind switch
+        {
+            _ when IsSimulated => null,
+            SshErrorKind.NotSetUp => CauseCode.SshNotSetUp,
+            SshErrorKind.KeyUnknown or SshErrorKind.KeyChanged or SshErrorKind.Refused => CauseCode.SshRejected,
+            _ => CauseCode.SshUnreachable,
+        };
 }

@@ -67,7 +67,7 @@ internal sealed class NodeShellService(
         }
         catch (SshFailedException e)
         {
-            throw new WrongStateException(e.Message);
+            throw new WrongStateException(e.Message) { Cause = e.Cause };
         }
     }
 
@@ -91,14 +91,14 @@ internal sealed class NodeShellService(
     /// <summary>
     /// Explains why a node and its containers cannot be upgraded with the current setup. Returns null if they can.
     /// </summary>
-    public string? GetUpgradeBlocker(LiveCluster cluster, string node)
+    public UpgradeBlocker? GetUpgradeBlocker(LiveCluster cluster, string node)
     {
         if (hosts.IsSimulated(cluster.Key))
         {
-            return "The node is simulated, so apt cannot run on it.";
+            return new("The node is simulated, so apt cannot run on it.", null);
         }
 
-        return hosts.Find(cluster.Key, node) is null ? SshHostResolver.DescribeNotSetUp(node) : null;
+        return hosts.Find(cluster.Key, node) is null ? new(SshHostResolver.DescribeNotSetUp(node), CauseCode.SshNotSetUp) : null;
     }
 
     /// <summary>Runs a command to completion, whatever its exit code.</summary>
@@ -155,7 +155,7 @@ internal sealed class NodeShellService(
         }
         catch (SshFailedException e)
         {
-            throw new ShellFailedException(e.Message);
+            throw new ShellFailedException(e.Message) { Cause = e.Cause };
         }
     }
 
@@ -205,4 +205,7 @@ internal sealed class NodeShellService(
 }
 
 /// <summary>A command did not run, or failed.</summary>
-internal sealed class ShellFailedException(string message) : Exception(message);
+internal sealed class ShellFailedException(string message) : Exception(message), IHasCause
+{
+    public CauseCode? Cause { get; init; }
+}

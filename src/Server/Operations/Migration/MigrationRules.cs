@@ -62,7 +62,7 @@ internal static class MigrationRules
             : [.. handle.Cluster.Current.View.Storages.Where(s => !s.Shared).Select(s => s.Name)];
         if (check is not null && DescribeObstacles(check, target, snapshots?.BoundVolumes, replaced) is { } obstacles)
         {
-            throw new WrongStateException($"Cannot migrate {handle.Guest.DisplayName} to {target}: {obstacles}.");
+            throw new WrongStateException($"Cannot migrate {handle.Guest.DisplayName} to {target}: {obstacles}.") { Cause = LacksStorage(check, target) ? CauseCode.StorageUnavailable : null };
         }
 
         CheckSharedStorages(handle, target, config);
@@ -183,6 +183,14 @@ internal static class MigrationRules
         return obstacles.Count == 0 ? null : string.Join("; ", obstacles);
     }
 
+    private static bool LacksStorage(MigrationCheck check, string target) =>
+        (check.NotAllowedNodes ?? check.NotAllowedContainerNodes) is { ValueKind: JsonValueKind.Object } nodes
+        && nodes.TryGetProperty(target, out var reasons)
+        && reasons.ValueKind is JsonValueKind.Object
+        && reasons.TryGetProperty("unavailable_storages", out var storages)
+        && storages is { ValueKind: JsonValueKind.Array }
+        && storages.GetArrayLength() > 0;
+
     /// <summary>Unlike the current configuration, Proxmox's list also has the volumes that only a snapshot refers to.</summary>
     private static List<string> GetBoundVolumes(MigrationCheck? check) =>
         [
@@ -297,7 +305,7 @@ internal static class MigrationRules
                 throw new WrongStateException(
                     $"Cannot migrate {handle.Guest.DisplayName} to {target}: {volume.Slot} needs storage {name}, which is not available there. {advice}",
                     TargetStorageRules.CanChoose(handle) ? TargetStorageRules.Argument : "target_node"
-                );
+                ) { Cause = CauseCode.StorageUnavailable };
             }
 
             if (volume.IsLinkedClone)
@@ -328,7 +336,7 @@ internal static class MigrationRules
                 throw new WrongStateException(
                     $"Cannot migrate {handle.Guest.DisplayName} to {target}: storage {name} is not available there.",
                     "target_node"
-                );
+                ) { Cause = CauseCode.StorageUnavailable };
             }
         }
     }

@@ -27,7 +27,6 @@ internal sealed record SnapshotDeletion(GuestHandle Handle, ManagedSnapshotEntit
 internal sealed class SnapshotDeletionPolicy
 {
     public const string ArgumentDescription = "delete Jarvis's own snapshots that block a migration";
-    public const string OptionLabel = "“Delete snapshots”";
 
     private readonly ManagedSnapshotService _snapshots;
     private readonly bool _isRequested;
@@ -78,8 +77,8 @@ internal sealed class SnapshotDeletionPolicy
         throw new WrongStateException(
             _isRequested
                 ? $"{obstacle.Cause} Jarvis deletes only the snapshots that the approved plan lists. Try again for a new plan."
-                : $"{obstacle.Cause} Jarvis created {pronoun}. Turn on {OptionLabel} to delete {pronoun} first."
-        );
+                : $"{obstacle.Cause} Jarvis created {pronoun}. Turn on “Delete snapshots” to delete {pronoun} first."
+        ) { Cause = _isRequested ? null : CauseCode.SnapshotsBlock };
     }
 
     /// <summary>Lists the deletions in the plan, and binds the approval to them.</summary>

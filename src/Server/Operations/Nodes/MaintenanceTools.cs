@@ -211,7 +211,7 @@ internal sealed class MaintenanceTools(
         var policy = SnapshotDeletionPolicy.ForPlan(snapshots, deleteSnapshots);
         Plan? evacuation = null;
         IReadOnlyList<PreparedMigration> prepared = [];
-        List<string> warnings = [];
+        List<PlanWarning> warnings = [];
         try
         {
             (evacuation, prepared) = await evacuations.PlanAsync(
@@ -234,9 +234,9 @@ internal sealed class MaintenanceTools(
 
         var options = new UpgradeOptions(securityOnly, skipFailedRepositories) { Refresh = true };
         var packages = (PendingUpgrade?)null;
-        if (upgrade && shellService.GetUpgradeBlocker(liveCluster, node.Value) is { } reason)
+        if (upgrade && shellService.GetUpgradeBlocker(liveCluster, node.Value) is { } blocker)
         {
-            warnings.Add($"Packages will not be upgraded. {reason}");
+            warnings.Add(new($"Packages will not be upgraded. {blocker.Reason}") { Cause = blocker.Cause });
         }
         else if (upgrade)
         {
@@ -266,12 +266,12 @@ internal sealed class MaintenanceTools(
                 .. PackageUpgrader.GetChanges(packages),
             ],
             Touches = evacuation?.Touches ?? [],
-            Warnings =
+            WarningDetails =
             [
                 .. warnings,
                 .. evacuation?.Warnings ?? [],
                 .. PackageUpgrader.GetWarnings(packages, options),
-                .. restart ? reboot.Warnings : [],
+                .. restart ? reboot.WarningDetails : [],
             ],
             Duration = "minutes to hours, depending on the time to migrate the guests twice",
             Binds = [.. packages?.Binds ?? [], .. reboot.Binds],
@@ -316,9 +316,9 @@ internal sealed class MaintenanceTools(
         CancellationToken cancellationToken
     )
     {
-        if (shellService.GetUpgradeBlocker(liveCluster, node) is { } reason)
+        if (shellService.GetUpgradeBlocker(liveCluster, node) is { } blocker)
         {
-            return $"Skipped. {reason}";
+            return $"Skipped. {blocker.Reason}";
         }
 
         var host = upgrader.GetHost(shellService.GetShell(liveCluster, node));

@@ -374,7 +374,7 @@ internal sealed class RebootTools(
         var result = resolver.GetNode(node, cluster);
         return result.Node is { Status: NodeStatus.Online, Missing: false }
             ? result
-            : throw new WrongStateException($"Node {node} is not online.");
+            : throw new WrongStateException($"Node {node} is not online.") { Cause = CauseCode.NodeOffline };
     }
 
     internal static List<string> GetOtherOnlineNodes(LiveCluster liveCluster, NodeName node) =>

@@ -3,7 +3,6 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Platform.Tools;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 

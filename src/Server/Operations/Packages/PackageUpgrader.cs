@@ -69,8 +69,8 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
     /// <summary>Returns a node, or one of its containers.</summary>
     /// <exception cref="WrongStateException">apt cannot run on the node with the current setup.</exception>
     public SshAptHost GetHost(NodeShell shell, GuestHandle? container = null) =>
-        shellService.GetUpgradeBlocker(shell.Cluster, shell.Node) is { } reason
-            ? throw new WrongStateException($"Cannot upgrade packages on {shell.Node}. {reason}")
+        shellService.GetUpgradeBlocker(shell.Cluster, shell.Node) is { } blocker
+            ? throw new WrongStateException($"Cannot upgrade packages on {shell.Node}. {blocker.Reason}") { Cause = blocker.Cause }
             : new(shellService, shell, container);
 
     /// <summary>Simulates the upgrade from the current package lists and checks that it is safe.</summary>

@@ -276,9 +276,9 @@ internal sealed class UpgradeTools(
     private Plan PlanGetContainerUpdates(NodeName node, ClusterKey? cluster)
     {
         var shell = shellService.GetShell(node, cluster);
-        if (shellService.GetUpgradeBlocker(shell.Cluster, shell.Node) is { } reason)
+        if (shellService.GetUpgradeBlocker(shell.Cluster, shell.Node) is { } blocker)
         {
-            throw new WrongStateException($"Cannot check the containers on {shell.Node}. {reason}");
+            throw new WrongStateException($"Cannot check the containers on {shell.Node}. {blocker.Reason}") { Cause = blocker.Cause };
         }
 
         return new()

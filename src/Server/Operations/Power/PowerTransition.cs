@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using GuestStatus = Jarvis.Proxmox.Wire.GuestStatus;
 
@@ -112,7 +113,7 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
         {
             throw new WrongStateException(
                 $"{handle.DisplayName} is locked ({lockName}) by another operation. Wait for it to finish, or remove a stale lock."
-            );
+            ) { Cause = GuestLock.GetCause(lockName) };
         }
 
         List<string> warnings = [];

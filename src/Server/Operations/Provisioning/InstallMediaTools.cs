@@ -105,7 +105,7 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
         );
         if ((storageView?.Node ?? storageView?.QueryNode) is not { } viaNode)
         {
-            throw new WrongStateException($"Storage {storage} is not available.");
+            throw new WrongStateException($"Storage {storage} is not available.") { Cause = CauseCode.StorageUnavailable };
         }
 
         List<StorageVolume> all = [];

@@ -24,7 +24,7 @@ internal static class NewGuestPlanner
         var (node, name, source, size, network, login) = spec;
         if (cluster.Current.Node(node.Value) is not { Status: NodeStatus.Online } nodeView)
         {
-            throw new WrongStateException($"Node {node} is not online.", "node");
+            throw new WrongStateException($"Node {node} is not online.", "node") { Cause = CauseCode.NodeOffline };
         }
 
         GuestIdentityRules.ValidateName(name);

@@ -20,7 +20,7 @@ internal static class StorageFiles
         var (liveCluster, client) = connection;
         if (liveCluster.Current.Node(node.Value) is not { Status: NodeStatus.Online })
         {
-            throw new WrongStateException($"Node {node} is not online.", "node");
+            throw new WrongStateException($"Node {node} is not online.", "node") { Cause = CauseCode.NodeOffline };
         }
 
         NodeStorages.GetRequired(liveCluster, node.Value, storage, file.Content);

@@ -12,7 +12,8 @@ export async function callReadOnlyTool<T>(tool: string, args: Readonly<Record<st
     response = await getRun(response.auditId)
   }
   if (response.outcome !== 'completed') {
-    throw new ApiError(409, { code: 'FAILED', detail: response.why ?? `The tool ${tool} did not complete.` })
+    const detail = response.why ?? `The tool ${tool} did not complete.`
+    throw new ApiError(409, { code: 'FAILED', detail, cause: response.cause ?? undefined })
   }
   return response.result as T
 }

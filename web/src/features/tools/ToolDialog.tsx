@@ -7,7 +7,7 @@ import type { ToolView } from '../../contract/rest.gen.ts'
 import { ActionError } from '../actions/ActionError.tsx'
 import { planToolCall } from '../actions/api.ts'
 import { formatToolName } from '../actions/formatTool.ts'
-import { formatDenial } from '../actions/permissions/denialMessages.ts'
+import { formatRefusedPlan } from '../actions/permissions/denialMessages.ts'
 import { isPermitted } from '../actions/permissions/isPermitted.ts'
 import { runTool } from '../actions/runs/runTool.ts'
 import type { ToolRequest } from '../actions/store.ts'
@@ -53,7 +53,7 @@ function ToolDialogForm({ tool, args, onClose }: { readonly tool: ToolView } & O
   const refusal =
     check.data &&
     !isPermitted(check.data) &&
-    formatDenial(check.data.verdict, check.data.why ?? '', tool.name)
+    formatRefusedPlan(check.data, tool.name)
   return (
     <Form
       submitLabel={title}

@@ -1,4 +1,5 @@
 import type { ProblemDetails, SecondFactorPrompt } from '../../contract/problem.ts'
+import type { CauseCode } from '../../contract/rest.gen.ts'
 import { splitCommands } from '../commands.ts'
 
 export const DEFAULT_TIMEOUT_MS = 15_000
@@ -9,6 +10,7 @@ export class ApiError extends Error {
   readonly code: string
   /** The tool argument that the error concerns. */
   readonly argument: string | null
+  readonly causeCode: CauseCode | null
   readonly traceId: string | null
   readonly commands: readonly string[]
   readonly secondFactor: SecondFactorPrompt | null
@@ -21,11 +23,15 @@ export class ApiError extends Error {
     this.status = status
     this.code = details.code ?? ''
     this.argument = details.argument ?? null
+    this.causeCode = details.cause ?? null
     this.traceId = details.traceId ?? null
     this.commands = details.cure ?? splitCommands(details.detail ?? '').commands
     this.secondFactor = details.secondFactor ?? null
   }
 }
+
+/** The reason why the safety gate refused a call or why the call failed, if it has a code. */
+export const getCause = (error: unknown): CauseCode | null => (error instanceof ApiError ? error.causeCode : null)
 
 /** Throws an `ApiError` unless the response is a success. */
 export async function sendRequest(request: Request): Promise<Response> {

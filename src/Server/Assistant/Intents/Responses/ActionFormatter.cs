@@ -5,7 +5,6 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
@@ -79,14 +78,13 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
 
     /// <summary>The refusal names a check box, which the chat does not have.</summary>
     private static string GetSnapshotHint(ToolAnswer answer) =>
-        answer.Text?.Contains(SnapshotDeletionPolicy.OptionLabel, StringComparison.Ordinal) is true
+        answer.Cause is CauseCode.SnapshotsBlock
             ? " In the chat, repeat the request with “and delete the snapshots”."
             : "";
 
     /// <summary>The gate uses the same verdict for a side effect such as lost quorum, with its own next step.</summary>
     private static string GetInclusionHint(ToolAnswer answer) =>
-        answer is { Tool: "shutdown_node" or "shutdown_cluster", Verdict: "DENY_PROTECTED", Text: { } reason }
-        && !reason.Contains("Only a signed-in user", StringComparison.Ordinal)
+        answer is { Tool: "shutdown_node" or "shutdown_cluster", Verdict: "DENY_PROTECTED", Cause: not CauseCode.SideEffect }
             ? " An administrator can include protected targets in a shutdown on the Power page."
             : "";
 

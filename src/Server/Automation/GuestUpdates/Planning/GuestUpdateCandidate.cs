@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Clusters.Actions;
@@ -10,6 +11,8 @@ internal sealed class GuestUpdateCandidate(GuestHandle handle)
     public GuestHandle Handle => handle;
     public string Name => handle.Guest.DisplayName;
     public string? SkipReason { get; set; }
+
+    public CauseCode? SkipCause { get; set; }
     public int Checks { get; set; }
 
     /// <summary>The disks, devices and settings whose data the snapshot or backup does not contain.</summary>

@@ -41,7 +41,7 @@ internal sealed class GuestUpdatePlanner(
     /// <summary>Binds the approval to the guests for which the plan announced a rollback.</summary>
     public static string GetRollbackBinding(int vmid) => $"may roll back {PlanText.FormatNumber(vmid)}";
 
-    public static string GetSkipBinding(int vmid) => $"skip {PlanText.FormatNumber(vmid)}";
+    private static string GetSkipBinding(int vmid) => $"skip {PlanText.FormatNumber(vmid)}";
 
     /// <summary>Binds the approval to the guests whose app turned out to be a community script.</summary>
     public static string GetScriptBinding(int vmid) => $"may run the script in {PlanText.FormatNumber(vmid)}";
@@ -81,7 +81,7 @@ internal sealed class GuestUpdatePlanner(
         {
             throw new WrongStateException(
                 string.Join(' ', skipped.Take(20).Select(c => $"Cannot update {c.Name}. {c.SkipReason}"))
-            );
+            ) { Cause = BulkPreflight.SelectCause(skipped.Select(c => c.SkipCause)) };
         }
 
         var retention = await snapshots.DescribeRetentionAsync(guests[0].Cluster.Key, cancellationToken);
@@ -106,7 +106,7 @@ internal sealed class GuestUpdatePlanner(
                     Effect.Interrupts
                 )),
             ],
-            Warnings =
+            WarningDetails =
             [
                 .. planned.Select(c => c.ReleaseWarning).OfType<string>(),
                 .. GuestUpdatePlanText.DescribeRollback(request, planned),
@@ -114,7 +114,7 @@ internal sealed class GuestUpdatePlanner(
                 .. request.Packages ? request.Options.Describe() : [],
                 .. planned.SelectMany(c => GuestUpdatePlanText.DescribeGuest(c).Concat(c.RestorePointWarnings)),
                 .. GuestUpdatePlanText.DescribeRetention(request, planned, retention),
-                .. skipped.Select(c => BulkPreflight.SkipPrefix(c.Handle.Guest) + c.SkipReason),
+                .. skipped.Select(c => PlanWarning.Skip(c.Handle.Vmid, c.Handle.Guest.DisplayName, c.SkipReason!, c.SkipCause)),
             ],
             Duration = "a few minutes per guest",
             Undo = request.DeleteSnapshot ? $"none after a verified update; otherwise, {undo}" : undo,
@@ -266,7 +266,7 @@ internal sealed class GuestUpdatePlanner(
         }
         catch (WrongStateException e)
         {
-            candidate.SkipReason = e.Message;
+            (candidate.SkipReason, candidate.SkipCause) = (e.Message, e.Cause);
         }
     }
 

@@ -2,8 +2,9 @@ import { useMutation } from '@tanstack/react-query'
 import { type MouseEvent, type ReactNode, useState } from 'react'
 import { Form } from '../../../components/forms/Form.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
-import type { ToolCallResponse } from '../../../contract/rest.gen.ts'
+import type { CauseCode, ShownPlan, ToolCallResponse } from '../../../contract/rest.gen.ts'
 import { describeError, type ErrorDescription } from '../../../lib/api/errors.ts'
+import { getCause } from '../../../lib/api/http.ts'
 import { splitCommands, splitRootCommand } from '../../../lib/commands.ts'
 import { ActionError } from '../ActionError.tsx'
 import { PlanDetails } from '../PlanDetails.tsx'
@@ -11,7 +12,6 @@ import { isPermitted } from '../permissions/isPermitted.ts'
 import { useActionsBlocked } from '../permissions/useActionsBlocked.ts'
 import { useDenial } from '../permissions/useDeniedActions.ts'
 import { submitToolCall } from '../runs/runTool.ts'
-import { mentionsMissingSsh } from '../ssh/availability.ts'
 import { SshSetupButton } from '../ssh/SshRequired.tsx'
 import type { ToolRequest } from '../store.ts'
 import { NO_PASSPHRASE, usePassphraseMissing } from '../usePassphraseMissing.ts'
@@ -37,6 +37,7 @@ interface Props {
 
 interface Refusal extends Pick<ErrorDescription, 'message' | 'commands'> {
   readonly argument: string | null
+  readonly cause: CauseCode | null
 }
 
 const getArgument = (source: object): string | null =>
@@ -56,7 +57,7 @@ const needsPassphrase = (preview: ToolCallResponse | undefined) =>
 
 function getRefusal(error: Error | null, preview: ToolCallResponse | undefined): Refusal | null {
   if (error) {
-    return { ...describeError(error), argument: getArgument(error) }
+    return { ...describeError(error), argument: getArgument(error), cause: getCause(error) }
   }
   if (!preview || isPermitted(preview)) {
     return null
@@ -64,7 +65,7 @@ function getRefusal(error: Error | null, preview: ToolCallResponse | undefined):
   const { text, commands } = splitCommands(
     preview.why ?? 'This action is not allowed. Check the values and try again, or ask an administrator.',
   )
-  return { message: text, commands, argument: getArgument(preview) }
+  return { message: text, commands, argument: getArgument(preview), cause: preview.cause ?? null }
 }
 
 function withRootCommand(refusal: Refusal | null): Refusal | null {
@@ -141,7 +142,7 @@ export function ActionForm({
             <DialogError planRefusal={planRefusal} submitError={submitError} onRetry={() => void refetch()} />
           )}
           {plan && <PlanDetails plan={plan} />}
-          <SshOffer cluster={String(request.args.cluster)} texts={[refusal, plan]} />
+          <SshOffer cluster={String(request.args.cluster)} refusal={refusal} plan={plan} />
           {needsPassphrase(preview) && !isPassphraseMissing && (
             <p>You enter the approval passphrase in the next step.</p>
           )}
@@ -151,9 +152,16 @@ export function ActionForm({
   )
 }
 
+interface SshOfferProps {
+  readonly cluster: string
+  readonly refusal: Refusal | null
+  readonly plan: ShownPlan | null | undefined
+}
+
 /** Leads to the SSH setup if the refusal or the plan says that it is missing. */
-function SshOffer({ cluster, texts }: { readonly cluster: string; readonly texts: readonly unknown[] }) {
-  return mentionsMissingSsh(JSON.stringify(texts)) && <SshSetupButton cluster={cluster} />
+function SshOffer({ cluster, refusal, plan }: SshOfferProps) {
+  const isMissing = [refusal, ...(plan?.warningDetails ?? [])].some((item) => item?.cause === 'sshNotSetUp')
+  return isMissing && <SshSetupButton cluster={cluster} />
 }
 
 interface DialogErrorProps {

@@ -2,14 +2,17 @@ import { expect, it } from 'vitest'
 import { formatDenial } from './denialMessages.ts'
 
 it('refers to Proxmox for a blocked tool, but not for an unknown one', () => {
-  expect(formatDenial('DENY_BLACK', 'delete_vm is never allowed in Jarvis.')).toContain('Use Proxmox')
-  expect(formatDenial('DENY_BLACK', 'There is no tool named x.')).toBe('There is no tool named x.')
+  const denial = { code: 'DENY_BLACK', message: 'Refused.' }
+  expect(formatDenial(denial)).toContain('Use Proxmox')
+  expect(formatDenial({ ...denial, cause: 'unknownTool' })).toBe('Refused.')
+  expect(formatDenial({ ...denial, cause: 'forbiddenTool' })).toBe('Refused.')
 })
 
 it('refers to the Power page only if a protected target blocks a shutdown', () => {
-  const reason = 'db (102) is protected.'
-  expect(formatDenial('DENY_PROTECTED', reason, 'shutdown_node')).toContain('Power page')
-  expect(formatDenial('DENY_PROTECTED', reason, 'shutdown_cluster')).toContain('Power page')
-  expect(formatDenial('DENY_PROTECTED', reason, 'reboot_node')).toContain('Settings → Safety')
-  expect(formatDenial('DENY_KILL', 'The kill switch is on.', 'shutdown_node')).not.toContain('Power page')
+  const denial = { code: 'DENY_PROTECTED', message: 'db (102) is protected.', tool: 'shutdown_node' }
+  expect(formatDenial(denial)).toContain('Power page')
+  expect(formatDenial({ ...denial, tool: 'shutdown_cluster' })).toContain('Power page')
+  expect(formatDenial({ ...denial, tool: 'reboot_node' })).toContain('Settings → Safety')
+  expect(formatDenial({ ...denial, code: 'DENY_KILL' })).not.toContain('Power page')
+  expect(formatDenial({ ...denial, cause: 'sideEffect' })).not.toContain('Power page')
 })

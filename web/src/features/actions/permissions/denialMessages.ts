@@ -1,3 +1,4 @@
+import type { CauseCode, ToolCallResponse } from '../../../contract/rest.gen.ts'
 import { splitCommands } from '../../../lib/commands.ts'
 
 /** The next step for each error code. The server's message names the target and the cause. */
@@ -20,18 +21,25 @@ const advice: Readonly<Record<string, string>> = {
 const SHUTDOWN_TOOLS = new Set(['shutdown_node', 'shutdown_cluster'])
 const INCLUSION_ADVICE = 'An administrator can include protected targets in a shutdown on the Power page.'
 
-/** An unknown tool name shares the code DENY_BLACK with the destructive tools. */
-const UNKNOWN_TOOL_PREFIX = 'There is no tool named '
+/** A blocked tool's description says where to perform the action, and an unknown tool has no next step. */
+const CAUSES_WITHOUT_ADVICE = new Set<CauseCode | null | undefined>(['forbiddenTool', 'unknownTool'])
 
-/** A blocked tool's own description, which says where to perform the action. */
-const BLOCKED_TOOL_HINT = 'Always refused: '
+interface Denial {
+  readonly code: string
+  readonly message: string
+  readonly cause?: CauseCode | null
+  readonly tool?: string
+}
 
 /** The server's message, followed by the next step. A missing privilege already names its next step. */
-export function formatDenial(code: string, message: string, tool = ''): string {
-  const hasNextStep = splitCommands(message).commands.length > 0 || message.includes(BLOCKED_TOOL_HINT)
-  if (hasNextStep || message.startsWith(UNKNOWN_TOOL_PREFIX)) {
+export function formatDenial({ code, message, cause, tool = '' }: Denial): string {
+  if (splitCommands(message).commands.length > 0 || CAUSES_WITHOUT_ADVICE.has(cause)) {
     return message
   }
-  const canInclude = code === 'DENY_PROTECTED' && SHUTDOWN_TOOLS.has(tool)
+  const canInclude = code === 'DENY_PROTECTED' && cause !== 'sideEffect' && SHUTDOWN_TOOLS.has(tool)
   return [message, canInclude ? INCLUSION_ADVICE : advice[code]].filter(Boolean).join(' ')
 }
+
+/** Like `formatDenial`, for a dry run that the gate would refuse. */
+export const formatRefusedPlan = ({ verdict, why, cause }: ToolCallResponse, tool?: string): string =>
+  formatDenial({ code: verdict, message: why ?? '', cause, tool })

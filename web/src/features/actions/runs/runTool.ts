@@ -1,6 +1,6 @@
-import type { ApprovalView, DecisionRequest, ToolCallResponse } from '../../../contract/rest.gen.ts'
+import type { ApprovalView, CauseCode, DecisionRequest, ToolCallResponse } from '../../../contract/rest.gen.ts'
 import { describeError } from '../../../lib/api/errors.ts'
-import { ApiError } from '../../../lib/api/http.ts'
+import { ApiError, getCause } from '../../../lib/api/http.ts'
 import { sleep } from '../../../lib/async/sleep.ts'
 import { getSessionEpoch } from '../../../lib/auth/sessionEpoch.ts'
 import { randomId } from '../../../lib/randomId.ts'
@@ -16,8 +16,8 @@ import {
   getRuns,
   planToolCall,
 } from '../api.ts'
-import { formatDenial } from '../permissions/denialMessages.ts'
-import { mentionsMissingSsh, openSshSetup } from '../ssh/availability.ts'
+import { formatDenial, formatRefusedPlan } from '../permissions/denialMessages.ts'
+import { openSshSetup } from '../ssh/availability.ts'
 import {
   openApprovalDialog,
   removeToolRuns,
@@ -33,8 +33,6 @@ import { restoreSavedRuns } from './savedRuns.ts'
 
 const MIN_POLL_MS = 250
 const MAX_POLL_MS = 1_000
-/** How the gate words a cancellation by a user. */
-const CANCELLATION = /: \S+ cancelled it\b/
 const neverAborted = new AbortController().signal
 
 type RunStatus = Pick<ToolCallResponse, 'outcome' | 'auditId'> & Partial<ToolCallResponse>
@@ -69,15 +67,15 @@ function parseArguments(json: string): ToolRequest['args'] {
 
 /** Keeps quoted commands in the text, where the tray finds them. */
 const formatError = (error: unknown, tool?: string): string =>
-  error instanceof ApiError ? formatDenial(error.code, error.message, tool) : describeError(error).message
+  error instanceof ApiError ? formatDenial({ code: error.code, message: error.message, cause: error.causeCode, tool }) : describeError(error).message
 
 function reportRefusal(run: ToolRun, error: unknown): void {
   setToolRun({ ...run, outcome: 'refused', message: formatError(error, run.tool) })
 }
 
 /** Missing SSH leads to its setup. The refusal is then shown only if it quotes a command to run instead. */
-function reportRefusedPlan(request: ToolRequest, message: string): void {
-  const needsSsh = mentionsMissingSsh(message)
+function reportRefusedPlan(request: ToolRequest, message: string, cause?: CauseCode | null): void {
+  const needsSsh = cause === 'sshNotSetUp'
   if (needsSsh) {
     openSshSetup(typeof request.args.cluster === 'string' ? request.args.cluster : undefined)
   }
@@ -101,7 +99,7 @@ async function readStatus(auditId: string, previous: RunStatus): Promise<RunStat
 
 function showStatus(
   run: ToolRun,
-  { outcome, auditId, why: reason, progress, result, snapshot, approval, verification, upid }: RunStatus,
+  { outcome, auditId, why: reason, progress, result, snapshot, approval, verification, upid, cause }: RunStatus,
 ): void {
   if (outcome === 'waiting' && approval?.twoPersons) {
     setToolRun({
@@ -129,7 +127,7 @@ function showStatus(
     share: progress?.share,
     upid,
     approvalId: approval?.id,
-    isCancelled: CANCELLATION.test(reason ?? ''),
+    isCancelled: cause === 'cancelled',
   })
   if (outcome === 'waiting' && approval) {
     openApprovalDialog(approval)
@@ -208,20 +206,20 @@ export async function runTool(request: ToolRequest): Promise<void> {
     preview = await planToolCall(request)
   } catch (error) {
     if (getSessionEpoch() === epoch) {
-      reportRefusedPlan(request, formatError(error, request.tool))
+      reportRefusedPlan(request, formatError(error, request.tool), getCause(error))
     }
     return
   }
   if (getSessionEpoch() !== epoch) {
     return
   }
-  const { verdict, plan, seen: planDigest, why: reason } = preview
+  const { verdict, plan, seen: planDigest } = preview
   if (verdict.startsWith('NEEDS') && plan) {
     setActionDialog({ kind: 'confirm', request, plan, planDigest, destructive: preview.destructive })
   } else if (verdict.startsWith('ALLOW')) {
     await sendAndFollow(request, null)
   } else {
-    reportRefusedPlan(request, formatDenial(verdict, reason ?? '', request.tool))
+    reportRefusedPlan(request, formatRefusedPlan(preview, request.tool), preview.cause)
   }
 }
 

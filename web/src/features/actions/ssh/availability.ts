@@ -38,7 +38,3 @@ export async function runWithSsh(cluster: string, node: string, action: () => vo
     action()
   }
 }
-
-/** The gate has no code for this cause, but all of its refusals and plans use these words. */
-export const mentionsMissingSsh = (text: string | null | undefined): boolean =>
-  text?.includes('SSH is not set up') ?? false

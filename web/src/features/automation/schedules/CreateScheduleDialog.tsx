@@ -9,7 +9,7 @@ import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import type { ToolView } from '../../../contract/rest.gen.ts'
 import { getTimeZone } from '../../../lib/timeZone.ts'
 import { planToolCall } from '../../actions/api.ts'
-import { formatDenial } from '../../actions/permissions/denialMessages.ts'
+import { formatRefusedPlan } from '../../actions/permissions/denialMessages.ts'
 import { setActionDialog, type ToolRequest } from '../../actions/store.ts'
 import { useTools } from '../../actions/useTools.ts'
 import { useSessionStore } from '../../auth/store.ts'
@@ -53,9 +53,10 @@ function withOneTarget(schema: JsonSchema, usesSelector: boolean): JsonSchema {
 
 /** Throws a refusal, so that the form can show it. Otherwise opens the plan for confirmation. */
 async function showPlan(request: ToolRequest): Promise<void> {
-  const { verdict, plan, seen: planDigest, why: reason, destructive } = await planToolCall(request)
+  const preview = await planToolCall(request)
+  const { verdict, plan, seen: planDigest, destructive } = preview
   if (!verdict.startsWith('NEEDS') || !plan) {
-    throw new Error(formatDenial(verdict, reason ?? ''))
+    throw new Error(formatRefusedPlan(preview))
   }
   setActionDialog({ kind: 'confirm', request, plan, planDigest, destructive })
 }

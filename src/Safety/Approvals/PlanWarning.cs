@@ -1,0 +1,43 @@
+namespace Jarvis.Safety;
+
+/// <summary>How much a warning matters for the decision to approve a plan.</summary>
+public enum WarningSeverity
+{
+    /// <summary>Explains how the action works. Ignoring it does no harm.</summary>
+    Note,
+
+    /// <summary>The action interrupts something, may fail, or needs a step afterwards.</summary>
+    Warning,
+
+    /// <summary>The action deletes or discards data, or can do so.</summary>
+    DataLoss,
+}
+
+/// <summary>A warning of a plan. A plain string converts to one of <see cref="WarningSeverity.Warning"/>.</summary>
+public sealed record PlanWarning(string Text, WarningSeverity Severity = WarningSeverity.Warning)
+{
+    public CauseCode? Cause { get; init; }
+
+    /// <summary>The guest that the call selects but the plan leaves out, if the warning is about one.</summary>
+    public SkippedGuest? Skipped { get; init; }
+
+    public static implicit operator PlanWarning(string text) => FromString(text);
+
+    public static PlanWarning FromString(string text) => new(text);
+
+    public static PlanWarning Note(string text) => new(text, WarningSeverity.Note);
+
+    public static PlanWarning DataLoss(string text) => new(text, WarningSeverity.DataLoss);
+
+    public static PlanWarning Skip(int vmid, string displayName, string reason, CauseCode? cause) =>
+        new($"Skipped {displayName}: {reason}") { Cause = cause, Skipped = new(vmid, reason) };
+}
+
+public sealed record SkippedGuest(int Vmid, string Reason);
+
+/// <summary>A warning as it is shown to the approver.</summary>
+public sealed record ShownWarning(string Text, WarningSeverity Severity, CauseCode? Cause)
+{
+    /// <summary>The guest that the call selects but the plan leaves out, if the warning is about one.</summary>
+    public int? SkippedVmid { get; init; }
+}

@@ -1,0 +1,77 @@
+namespace Jarvis.Safety;
+
+/// <summary>
+/// The reason for a refusal, a failure or a warning. Programs read this, because the text may be reworded. The names
+/// are stored.
+/// </summary>
+public enum CauseCode
+{
+    /// <summary>The state of a target could not be read.</summary>
+    TargetUnreadable,
+
+    /// <summary>The gate's database is unavailable.</summary>
+    StoreUnavailable,
+
+    /// <summary>The targets differ from those of the reviewed plan.</summary>
+    TargetsChanged,
+
+    /// <summary>Another run of the same kind has not ended.</summary>
+    RunInProgress,
+
+    /// <summary>Another operation has locked the guest.</summary>
+    GuestLocked,
+
+    NodeOffline,
+
+    /// <summary>The cluster has no quorum, or too few of its nodes are online to spare one.</summary>
+    NoQuorum,
+
+    StorageUnavailable,
+
+    /// <summary>The call would end quorum, stop the last replica or delete the newest backup.</summary>
+    SideEffect,
+
+    UnknownTool,
+
+    /// <summary>The tool is always refused, and its description says where to perform the action.</summary>
+    ForbiddenTool,
+
+    SshNotSetUp,
+
+    /// <summary>The node does not answer over SSH, or the connection was lost.</summary>
+    SshUnreachable,
+
+    /// <summary>The node rejects the key, or its host key is unknown or has changed.</summary>
+    SshRejected,
+
+    /// <summary>Snapshots prevent a migration, and the call could delete them.</summary>
+    SnapshotsBlock,
+
+    /// <summary>A caller cancelled the run.</summary>
+    Cancelled,
+
+    /// <summary>The server ended during the run.</summary>
+    Interrupted,
+}
+
+public static class CauseCodeExtensions
+{
+    /// <summary>Whether the cause is likely to end by itself, so that the same call can succeed in a moment.</summary>
+    public static bool IsTemporary(this CauseCode cause) =>
+        cause
+            is CauseCode.TargetUnreadable
+                or CauseCode.StoreUnavailable
+                or CauseCode.TargetsChanged
+                or CauseCode.RunInProgress
+                or CauseCode.GuestLocked
+                or CauseCode.NodeOffline
+                or CauseCode.NoQuorum
+                or CauseCode.StorageUnavailable
+ or CauseCode.SshUnreachable;
+}
+
+/// <summary>An exception that passes its cause on to the refusal or failure that it leads to.</summary>
+public interface IHasCause
+{
+    CauseCode? Cause { get; }
+}
