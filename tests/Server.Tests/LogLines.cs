@@ -3,18 +3,37 @@ using Microsoft.Extensions.Logging;
 
 namespace Jarvis.Server.Tests;
 
-/// <summary>Collects log output, including exceptions.</summary>
+/// <summary>Collects log output, including exceptions. The report of a failed test shows those of errors.</summary>
 internal sealed class LogLines : ILoggerProvider
 {
     private readonly ConcurrentQueue<string> _lines = new();
+    private readonly ITestOutputHelper? _output = TestContext.Current.TestOutputHelper;
 
     public IReadOnlyList<string> All => [.. _lines];
 
-    public ILogger CreateLogger(string categoryName) => new Writer(categoryName, _lines);
+    public ILogger CreateLogger(string categoryName) => new Writer(categoryName, this);
 
     public void Dispose() { }
 
-    private sealed class Writer(string category, ConcurrentQueue<string> lines) : ILogger
+    private void Add(string line, bool isUnexpected)
+    {
+        _lines.Enqueue(line);
+        if (!isUnexpected)
+        {
+            return;
+        }
+
+        try
+        {
+            _output?.WriteLine(line);
+        }
+        catch (InvalidOperationException)
+        {
+            // A shared server outlives the test that started it.
+        }
+    }
+
+    private sealed class Writer(string category, LogLines log) : ILogger
     {
         public IDisposable? BeginScope<TState>(TState state)
             where TState : notnull => null;
@@ -27,6 +46,6 @@ internal sealed class LogLines : ILoggerProvider
             TState state,
             Exception? exception,
             Func<TState, Exception?, string> formatter
-        ) => lines.Enqueue($"{logLevel} {category}: {formatter(state, exception)} {exception}");
+        ) => log.Add($"{logLevel} {category}: {formatter(state, exception)} {exception}", logLevel >= LogLevel.Error && exception is not null);
     }
 }

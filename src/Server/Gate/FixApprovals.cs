@@ -53,7 +53,7 @@ internal sealed class FixApprovals(
             fix.Plan.Tier,
             fix.Verdict.Why,
             KeywordRequired: fix.Verdict.Code is VerdictCode.NeedsFactor,
-            NeedsSecondApprover: twoPersonRules.AppliesTo(fix.Plan),
+            NeedsSecondApprover: twoPersonRules.AppliesTo(fix.Targets),
             fix.Actor,
             Person: null,
             Channel,

@@ -8,6 +8,7 @@ internal sealed record ProposedFix(
     string? ApprovalId,
     Verdict Verdict,
     ShownPlan Plan,
+    IReadOnlyList<Touched> Targets,
     string Description,
     string Actor,
     DateTimeOffset ProposedAt

@@ -30,6 +30,7 @@ internal sealed class ProposedFixSource(
                 incident.Approval,
                 preview.Verdict,
                 preview.Plan,
+                preview.Targets,
                 preview.Description,
                 preview.Caller.Actor,
                 preview.ProposedAt

@@ -7,6 +7,7 @@ namespace Jarvis.Server.Monitoring.Remediation;
 internal sealed record ProposalPreview(
     Verdict Verdict,
     ShownPlan Plan,
+    IReadOnlyList<Touched> Targets,
     string Description,
     Caller Caller,
     DateTimeOffset ProposedAt
@@ -24,7 +25,7 @@ internal sealed class ProposalPreviewCache(TimeProvider time)
         if (preview.Plan is { } plan)
         {
             var proposedAt = Find(incidentId)?.ProposedAt ?? time.GetUtcNow();
-            _previews[incidentId] = new(preview.Verdict, plan, description, caller, proposedAt);
+            _previews[incidentId] = new(preview.Verdict, plan, preview.Targets, description, caller, proposedAt);
         }
     }
 
