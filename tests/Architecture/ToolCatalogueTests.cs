@@ -57,10 +57,7 @@ public sealed class ToolCatalogueTests
 
     [Fact]
     public void The_declarations_have_the_names_of_the_catalogue() =>
-        Assert.Equal(
-            Catalogue().Tools.Select(tool => tool.Name),
-            ToolFacts.All.Keys.Order(StringComparer.Ordinal)
-        );
+        Assert.Equal(Catalogue().Tools.Select(tool => tool.Name), ToolFacts.All.Keys.Order(StringComparer.Ordinal));
 
     [Fact]
     public void The_server_discovers_every_tool_class() => Assert.Equal(FindToolClasses(), ToolDiscovery.ToolClasses);

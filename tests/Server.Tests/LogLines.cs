@@ -46,6 +46,10 @@ internal sealed class LogLines : ILoggerProvider
             TState state,
             Exception? exception,
             Func<TState, Exception?, string> formatter
-        ) => log.Add($"{logLevel} {category}: {formatter(state, exception)} {exception}", logLevel >= LogLevel.Error && exception is not null);
+        ) =>
+            log.Add(
+                $"{logLevel} {category}: {formatter(state, exception)} {exception}",
+                logLevel >= LogLevel.Error && exception is not null
+            );
     }
 }

@@ -21,7 +21,9 @@ internal sealed class PlanRenderer(OutputPolicy output)
 
     public ShownPlan Render(PreparedToolCall call, Caller caller, Turn turn)
     {
-        var warnings = ListWarnings(call).Select(w => new ShownWarning(Sanitize(w.Text)!, w.Severity, w.Cause) { SkippedVmid = w.Skipped?.Vmid }).ToList();
+        var warnings = ListWarnings(call)
+            .Select(w => new ShownWarning(Sanitize(w.Text)!, w.Severity, w.Cause) { SkippedVmid = w.Skipped?.Vmid })
+            .ToList();
         return new()
         {
             Tool = call.Tool.Name,
@@ -77,7 +79,10 @@ internal sealed class PlanRenderer(OutputPolicy output)
         foreach (var consequence in call.Consequences)
         {
             var isDataLoss = consequence.Kind is ConsequenceKind.DeletesNewestBackup;
-            yield return new(consequence.Text, isDataLoss ? WarningSeverity.DataLoss : WarningSeverity.Warning) { Cause = CauseCode.SideEffect };
+            yield return new(consequence.Text, isDataLoss ? WarningSeverity.DataLoss : WarningSeverity.Warning)
+            {
+                Cause = CauseCode.SideEffect,
+            };
         }
 
         foreach (var warning in call.Plan?.WarningDetails ?? [])

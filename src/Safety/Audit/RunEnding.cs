@@ -25,7 +25,10 @@ public sealed partial record RunEnding(CauseCode? Cause, string? CancelledBy)
             return ReadOldText($"{payload["text"]}");
         }
 
-        return new(Enum.TryParse<CauseCode>($"{cause}", out var code) ? code : null, (string?)payload[CancelledByField]);
+        return new(
+            Enum.TryParse<CauseCode>($"{cause}", out var code) ? code : null,
+            (string?)payload[CancelledByField]
+        );
     }
 
     internal static RunEnding ReadOldText(string text)

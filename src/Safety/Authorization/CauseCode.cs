@@ -67,7 +67,7 @@ public static class CauseCodeExtensions
                 or CauseCode.NodeOffline
                 or CauseCode.NoQuorum
                 or CauseCode.StorageUnavailable
- or CauseCode.SshUnreachable;
+                or CauseCode.SshUnreachable;
 }
 
 /// <summary>An exception that passes its cause on to the refusal or failure that it leads to.</summary>

@@ -36,8 +36,17 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
 
     private static Verdict CreateKillRefusal(GateInput call) =>
         call.StoreProblem is { } problem
-            ? new(VerdictCode.DenyKill, $"Changes are blocked because safety.db is unavailable: {PlainText.Shown(problem, 400)}") { Cause = CauseCode.StoreUnavailable }
-            : new(VerdictCode.DenyKill, "The kill switch is on. All changes are blocked until an administrator turns it off.");
+            ? new(
+                VerdictCode.DenyKill,
+                $"Changes are blocked because safety.db is unavailable: {PlainText.Shown(problem, 400)}"
+            )
+            {
+                Cause = CauseCode.StoreUnavailable,
+            }
+            : new(
+                VerdictCode.DenyKill,
+                "The kill switch is on. All changes are blocked until an administrator turns it off."
+            );
 
     private Verdict? CheckProtectedTargets(GateInput call)
     {
@@ -53,7 +62,10 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
             ? new(
                 VerdictCode.DenyProtected,
                 $"{PlainText.Shown(first.Text, 300)} Only a signed-in user can do this directly."
-            ) { Cause = CauseCode.SideEffect }
+            )
+            {
+                Cause = CauseCode.SideEffect,
+            }
             : null;
     }
 
@@ -64,7 +76,10 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
                 call.EscalationReason is { } reason
                     ? $"This action is not allowed: {reason}."
                     : $"This action is never allowed in Jarvis. {call.Tool.Description}"
-            ) { Cause = call.EscalationReason is null ? CauseCode.ForbiddenTool : null }
+            )
+            {
+                Cause = call.EscalationReason is null ? CauseCode.ForbiddenTool : null,
+            }
             : null;
 
     private static Verdict? CheckRole(GateInput call)

@@ -80,7 +80,10 @@ internal sealed class ScheduleRequestPreparer(
 
             // The state of a target can change before the first run. An invalid argument stays invalid.
             return call is { StateError: { } error, StateErrorArgument: not null }
-                ? throw new InvalidArgumentsException(PlainText.Shown(error, 500), VerdictCode.DenyState) { Cause = call.StateErrorCause }
+                ? throw new InvalidArgumentsException(PlainText.Shown(error, 500), VerdictCode.DenyState)
+                {
+                    Cause = call.StateErrorCause,
+                }
                 : call;
         }
         catch (InvalidArgumentsException e)
@@ -195,9 +198,14 @@ internal sealed class ScheduleRequestPreparer(
             WarningDetails =
             [
                 .. request.WarningDetails,
-                .. obstacles.Select(o => new PlanWarning($"A run would be refused right now: {o.Text}") { Cause = o.Cause }),
+                .. obstacles.Select(o => new PlanWarning($"A run would be refused right now: {o.Text}")
+                {
+                    Cause = o.Cause,
+                }),
                 .. call.Plan?.WarningDetails ?? [],
-                .. call.Tool.SnapshotFirst ? (PlanWarning[])[PlanWarning.Note("Each run can leave a safety snapshot (jarvis-…).")] : [],
+                .. call.Tool.SnapshotFirst
+                    ? (PlanWarning[])[PlanWarning.Note("Each run can leave a safety snapshot (jarvis-…).")]
+                    : [],
             ],
             Duration = call.Plan?.Duration,
             Binds = [.. request.Binds, approval.Arguments, .. approval.Guests.Select(g => $"{g.Target}|{g.Identity}")],

@@ -35,14 +35,7 @@ public sealed class ToolInvoker
         var id = _context.AuditEntries.NewId();
         if (_context.Catalogue.Find(tool) is not { } definition)
         {
-            return Refuse(
-                id,
-                tool,
-                null,
-                caller,
-                turn,
-                RefuseUnknownTool(tool)
-            );
+            return Refuse(id, tool, null, caller, turn, RefuseUnknownTool(tool));
         }
 
         var (call, refusal) = await PrepareAsync(definition, argumentsJson, caller, turn, cancellationToken);
@@ -130,10 +123,7 @@ public sealed class ToolInvoker
         using var scope = AmbientScope.Enter(caller.Access);
         if (_context.Catalogue.Find(tool) is not { } definition)
         {
-            return new(
-                RefuseUnknownTool(tool),
-                null
-            );
+            return new(RefuseUnknownTool(tool), null);
         }
 
         var (call, refusal) = await PrepareAsync(definition, argumentsJson, caller, turn, cancellationToken);
@@ -279,7 +269,10 @@ public sealed class ToolInvoker
     }
 
     private static Verdict RefuseUnknownTool(string tool) =>
-        new(VerdictCode.DenyBlack, $"There is no tool named {PlainText.Shown(tool, 60)}.") { Cause = CauseCode.UnknownTool };
+        new(VerdictCode.DenyBlack, $"There is no tool named {PlainText.Shown(tool, 60)}.")
+        {
+            Cause = CauseCode.UnknownTool,
+        };
 
     private static string FormatTargets(string targets) =>
         string.Join(", ", JsonSerializer.Deserialize(targets, SafetyJson.Default.ListTarget)!);
@@ -379,7 +372,10 @@ public sealed class ToolInvoker
         var refusal = new Verdict(
             VerdictCode.DenyState,
             $"Changes are blocked while they cannot be recorded. {PlainText.Shown(e.Message, 300)}"
-        ) { Cause = CauseCode.StoreUnavailable };
+        )
+        {
+            Cause = CauseCode.StoreUnavailable,
+        };
         if (caller is not Caller.Operator || !call.Tool.Unrecorded)
         {
             return refusal;

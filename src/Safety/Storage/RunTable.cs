@@ -167,5 +167,7 @@ internal sealed class RunTable(StatementCache sql)
 
     // A run whose outcome is unknown can outlive its payload.
     private static RunEnding ReadEnding(string? payload, string text) =>
-        payload is not null && JsonNode.Parse(payload) is JsonObject fields ? RunEnding.Read(fields) : RunEnding.ReadOldText(text);
+        payload is not null && JsonNode.Parse(payload) is JsonObject fields
+            ? RunEnding.Read(fields)
+            : RunEnding.ReadOldText(text);
 }

@@ -177,7 +177,11 @@ internal sealed class AppTools(
         "restart the Podman container {name}"
     )]
     [ReadBack("the app's state and start time")]
-    [Phrase("restart the app {app:app}[ in {guest}]", "{own}restart the app {app}[ in {guest}]", "restart an app[ in {guest}]")]
+    [Phrase(
+        "restart the app {app:app}[ in {guest}]",
+        "{own}restart the app {app}[ in {guest}]",
+        "restart an app[ in {guest}]"
+    )]
     [Traits(ToolTraits.PublicPlan)]
     [OfferedTo(Audiences.LargeChat | Audiences.SmallChat | Audiences.InvestigationFix)]
     public async Task<AppRow> RestartAppAsync(

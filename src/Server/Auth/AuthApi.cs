@@ -5,6 +5,7 @@ using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Auth.WallDisplays;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -265,7 +266,7 @@ internal static class AuthApi
                     401,
                     "SESSION_ENDED",
                     "The session has ended",
-                    $"{char.ToUpperInvariant(reason[0])}{reason[1..]}. Sign in again."
+                    $"{DisplayFormat.Capitalize(reason)}. Sign in again."
                 );
             default:
                 cookies.Clear(context);

@@ -58,8 +58,7 @@ internal sealed class DiskForecaster(
         return found;
     }
 
-    private static string Format(double bytes) =>
-        string.Create(CultureInfo.InvariantCulture, $"{bytes / Gib:0.##} GiB");
+    private static string Format(double bytes) => Sizes.FormatExact(bytes);
 
     private IReadOnlyList<RecordedMount>? GetMounts(GuestView guest) =>
         guest switch

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Evaluation;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Cli;
 
@@ -91,11 +92,7 @@ internal static class MessageEvalCommand
             _ => "acted unasked",
         };
 
-    private static string Shorten(string text)
-    {
-        var line = text.ReplaceLineEndings(" ");
-        return line.Length > MaxAnswerLength ? $"{line[..MaxAnswerLength]}…" : line;
-    }
+    private static string Shorten(string text) => ShortText.Truncate(text.ReplaceLineEndings(" "), MaxAnswerLength);
 
     private static string DescribeCalls(ChatLine answer) =>
         string.Join(

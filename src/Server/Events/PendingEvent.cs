@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Events;
 
@@ -55,11 +56,7 @@ internal sealed class PendingEvent
 
     private static string Sanitize(string text, int maxLength)
     {
-        if (text.Length > maxLength)
-        {
-            text = string.Concat(text.AsSpan(0, maxLength - 1), "…");
-        }
-
+        text = ShortText.Fit(text, maxLength);
         if (text.Contains('\0', StringComparison.Ordinal))
         {
             text = text.Replace('\0', '\uFFFD');

@@ -131,7 +131,12 @@ internal sealed class HomeTools(
         "lower the temperature in the house"
     )]
     [ReadBack("the device's state in Home Assistant")]
-    [Phrase("set {entity} to {temperature}°", "set {entity} to {mode}", "set the {thermostat} to {temperature}°", "set the {thermostat} to {mode}")]
+    [Phrase(
+        "set {entity} to {temperature}°",
+        "set {entity} to {mode}",
+        "set the {thermostat} to {temperature}°",
+        "set the {thermostat} to {mode}"
+    )]
     [Traits(ToolTraits.PublicPlan)]
     public Task<ThermostatView> SetThermostatAsync(
         [Target(Kind.Entity, Effect = Effect.Changes), Description("name, e.g. living room"), MaxLength(255)]
@@ -272,7 +277,14 @@ internal sealed class HomeTools(
     )]
     [ReadBack("the device's state in Home Assistant")]
     [Title("Control a smart home device")]
-    [Phrase("{own}{service=turn_on}turn the {entity:text} on", "{own}{service=turn_off}turn the {entity:text} off", "{own}{service=open_cover}open the {entity:text}", "{own}{service=close_cover}close the {entity:text}", "{own}call {service} on {entity:text}", "control {entity}")]
+    [Phrase(
+        "{own}{service=turn_on}turn the {entity:text} on",
+        "{own}{service=turn_off}turn the {entity:text} off",
+        "{own}{service=open_cover}open the {entity:text}",
+        "{own}{service=close_cover}close the {entity:text}",
+        "{own}call {service} on {entity:text}",
+        "control {entity}"
+    )]
     [OfferedTo(Audiences.Runbook)]
     public Task<HomeEntityView> CallHomeServiceAsync(
         [Target(Kind.Entity, Effect = Effect.Changes), Description("entity ID or name"), MaxLength(255)] string entity,

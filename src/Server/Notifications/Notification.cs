@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Notifications;
 
@@ -162,15 +163,6 @@ internal sealed record Notification
 
     public static string MarkSimulated(string text, bool isSimulated) => isSimulated ? $"[Simulated] {text}" : text;
 
-    private static string Sanitize(string text, int maxLength)
-    {
-        text = new SecretRedactor([]).Redact(PlainText.Stripped(text)).Trim();
-        if (text.Length <= maxLength)
-        {
-            return text;
-        }
-
-        var length = char.IsHighSurrogate(text[maxLength - 1]) ? maxLength - 1 : maxLength;
-        return $"{text[..length]}…";
-    }
+    private static string Sanitize(string text, int maxLength) =>
+        ShortText.Truncate(new SecretRedactor([]).Redact(PlainText.Stripped(text)).Trim(), maxLength);
 }

@@ -1,3 +1,4 @@
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Search.Embeddings;
 using Jarvis.Server.Search.Ranking;
@@ -100,7 +101,7 @@ internal sealed class CapabilityIndex : IDisposable
         int limit
     )
     {
-        var query = text.Length > MaxQueryLength ? text[..MaxQueryLength] : text;
+        var query = ShortText.Cut(text, MaxQueryLength);
         return _ranker.Value.Rank(query, vectors?.Score(query, _model), completesWords, isAllowed, limit);
     }
 }

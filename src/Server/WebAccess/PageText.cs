@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Text;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.WebAccess;
@@ -105,22 +106,18 @@ internal sealed record PageText(string Title, string Text, IReadOnlyList<PageLin
             }
         }
 
-        return new(CollapseWhitespace(document.Title ?? "", 200), Truncate(text.ToString().Trim(), maxLength), links);
-    }
-
-    public static string Truncate(string text, int maxLength)
-    {
-        if (text.Length <= maxLength)
-        {
-            return text;
-        }
-
-        var length = char.IsHighSurrogate(text[maxLength - 1]) ? maxLength - 1 : maxLength;
-        return $"{text[..length]}…";
+        return new(
+            CollapseWhitespace(document.Title ?? "", 200),
+            ShortText.Truncate(text.ToString().Trim(), maxLength),
+            links
+        );
     }
 
     private static string CollapseWhitespace(string text, int maxLength) =>
-        Truncate(string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)), maxLength);
+        ShortText.Truncate(
+            string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)),
+            maxLength
+        );
 
     // Uses an explicit stack, because a page can be nested deeply enough to overflow the call stack.
     private static void ExtractText(INode root, StringBuilder text, int maxLength)

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.Options;
@@ -78,9 +79,9 @@ internal sealed class WebSearchClient(PublicWebClient web, IOptions<EgressOption
                     Uri.TryCreate(GetString(row, "url"), UriKind.Absolute, out var url)
                     && url.Scheme is "https" or "http"
                 select new WebSearchResult(
-                    PageText.Truncate(GetString(row, "title"), MaxTitleLength),
+                    ShortText.Truncate(GetString(row, "title"), MaxTitleLength),
                     new Uri(GetString(row, "url")).AbsoluteUri,
-                    PageText.Truncate(GetString(row, snippetProperty), MaxSnippetLength)
+                    ShortText.Truncate(GetString(row, snippetProperty), MaxSnippetLength)
                 ),
             ];
         }

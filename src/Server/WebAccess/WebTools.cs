@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Net.Http.Headers;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.WebAccess;
@@ -70,7 +71,7 @@ internal sealed class WebTools(PublicWebClient web, WebSearchClient search, WebE
             return new(
                 finalUrl.AbsoluteUri,
                 "",
-                PageText.Truncate(await reader.ReadToEndAsync(cancellationToken), MaxTextLength),
+                ShortText.Truncate(await reader.ReadToEndAsync(cancellationToken), MaxTextLength),
                 []
             );
         }

@@ -6,6 +6,7 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Events;
 using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Assistant.Chat;
@@ -374,8 +375,7 @@ internal sealed partial class ChatOutcomeReporter(
         PlainText.Stripped(output).Trim() switch
         {
             "" => "",
-            { Length: > MaxOutputLength } text =>
-                $"\n{text[..(char.IsLowSurrogate(text[MaxOutputLength]) ? MaxOutputLength - 1 : MaxOutputLength)]}…",
+            { Length: > MaxOutputLength } text => $"\n{ShortText.Truncate(text, MaxOutputLength)}",
             var text => $"\n{text}",
         };
 

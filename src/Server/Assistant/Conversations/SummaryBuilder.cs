@@ -3,6 +3,7 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.LanguageModels.Selection;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;
 
@@ -118,7 +119,7 @@ internal static class SummaryBuilder
                 timeout.Token
             );
             return answer.FinishReason == ChatFinishReason.Stop && answer.Text.Trim() is { Length: > 0 } summary
-                ? summary[..Math.Min(summary.Length, MaxSummaryLength)]
+                ? ShortText.Cut(summary, MaxSummaryLength)
                 : null;
         }
         catch (Exception e)
@@ -189,5 +190,5 @@ internal static class SummaryBuilder
     }
 
     private static string Truncate(string text, long maxLength) =>
-        text.Length <= maxLength ? text.ReplaceLineEndings(" ") : $"{text[..(int)maxLength].ReplaceLineEndings(" ")}…";
+        ShortText.Truncate(text, (int)Math.Min(maxLength, int.MaxValue)).ReplaceLineEndings(" ");
 }

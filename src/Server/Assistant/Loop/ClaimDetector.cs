@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Loop;
 
@@ -34,9 +35,7 @@ internal static partial class ClaimDetector
     {
         foreach (var sentence in SentenceSeparator().Split(CodeFence().Replace(answer, " ")))
         {
-            var plain = MarkdownMarkup()
-                .Replace(sentence.Length > MaxSentenceLength ? sentence[..MaxSentenceLength] : sentence, "")
-                .Trim();
+            var plain = MarkdownMarkup().Replace(ShortText.Cut(sentence, MaxSentenceLength), "").Trim();
             if (plain.EndsWith('?') || !plain.AsSpan().ContainsAny(ActionWords))
             {
                 continue;
@@ -62,7 +61,7 @@ internal static partial class ClaimDetector
                 if (match is not null)
                 {
                     yield return new(
-                        plain.Length > MaxQuoteLength ? plain[..MaxQuoteLength] : plain,
+                        ShortText.Cut(plain, MaxQuoteLength),
                         RemoveOtherResources(clause, match),
                         GetToolPrefixes(match),
                         match.Groups["begun"].Success

@@ -5,6 +5,7 @@ using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.LanguageModels.Selection;
 using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.AI;
@@ -245,8 +246,7 @@ internal sealed partial class MemoryExtractionWorker(
         return text.ToString();
     }
 
-    private static string Truncate(string text) =>
-        text.Length <= 120 ? text.ReplaceLineEndings(" ") : $"{text[..119].ReplaceLineEndings(" ")}…";
+    private static string Truncate(string text) => ShortText.Fit(text, 120).ReplaceLineEndings(" ");
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot save a conversation summary as a memory: {Reason}")]
     private partial void LogFailed(string reason);

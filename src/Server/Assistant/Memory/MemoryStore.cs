@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
@@ -39,7 +40,7 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     {
         var clean = MemorySecretFilter.Redact(PlainText.Stripped(text).ReplaceLineEndings(" ").Trim());
         var maxLength = GetMaxLength(tier);
-        return clean.Length <= maxLength ? clean : $"{clean[..(maxLength - 1)]}…";
+        return ShortText.Fit(clean, maxLength);
     }
 
     /// <summary>Saves a memory. A fact with identical text is not duplicated.</summary>

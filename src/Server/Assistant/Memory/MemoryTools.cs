@@ -126,7 +126,12 @@ internal sealed class MemoryTools(
     )]
     [ReadBack("the stored memory")]
     [Title("Delete or restore a memory")]
-    [Phrase("{own}{undo=true}restore memory {id}", "{own}delete memory {id}", "{undo=true}restore a memory", "delete a memory")]
+    [Phrase(
+        "{own}{undo=true}restore memory {id}",
+        "{own}delete memory {id}",
+        "{undo=true}restore a memory",
+        "delete a memory"
+    )]
     [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable)]
     public async Task<ForgetResult> ForgetAsync(
         [Range(1, long.MaxValue)] long id,

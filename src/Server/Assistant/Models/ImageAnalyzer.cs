@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Requests;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;
@@ -115,7 +116,7 @@ internal sealed class ImageAnalyzer(ProviderList providerList, ProviderChain cha
             );
             if (PlainText.Stripped(answer.Text).Trim() is { Length: > 0 } text)
             {
-                return text[..Math.Min(text.Length, MaxAnswerLength)];
+                return ShortText.Cut(text, MaxAnswerLength);
             }
 
             reasons.Add($"{chainEntry.Name} returned no description of the image.");

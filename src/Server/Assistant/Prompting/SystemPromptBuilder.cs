@@ -244,5 +244,5 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, IHealthSource h
         used is { } u && value is > 0 and var all ? FormatPercent((double)u / all) : "unknown";
 
     private static string Truncate(string text, int maxLength) =>
-        text.Length <= maxLength ? text : $"{text[..maxLength]}… (truncated)";
+        text.Length <= maxLength ? text : $"{ShortText.Cut(text, maxLength)}… (truncated)";
 }

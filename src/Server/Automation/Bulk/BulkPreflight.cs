@@ -30,7 +30,10 @@ internal static class BulkPreflight
 
     /// <summary>The cause of refusing a call whose guests were all skipped. One guest that can recover is worth a retry.</summary>
     public static CauseCode? SelectCause(IEnumerable<CauseCode?> causes) =>
-        causes.Where(cause => cause is not null).OrderByDescending(cause => cause!.Value.IsTemporary()).FirstOrDefault();
+        causes
+            .Where(cause => cause is not null)
+            .OrderByDescending(cause => cause!.Value.IsTemporary())
+            .FirstOrDefault();
 
     /// <summary>Returns one result for each guest, in order. A guest that cannot be checked in time gets a warning.</summary>
     public static async Task<IReadOnlyList<BulkCheck>> CheckAsync(

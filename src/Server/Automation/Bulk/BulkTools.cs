@@ -74,7 +74,14 @@ internal sealed class BulkTools(
     [ReadBack("each guest's status, uptime, snapshots or backups", MayChangeNothing = true)]
     [Destructive(Argument = "action", Values = ["stop"])]
     [Title("Bulk action")]
-    [Phrase("{action=start}start {guests}", "{action=shutdown}shut down {guests}", "{action=stop}stop {guests}", "{action=restart}reboot {guests}", "{action=snapshot}create snapshots of {guests}", "{action=backup}back up {guests}")]
+    [Phrase(
+        "{action=start}start {guests}",
+        "{action=shutdown}shut down {guests}",
+        "{action=stop}stop {guests}",
+        "{action=restart}reboot {guests}",
+        "{action=snapshot}create snapshots of {guests}",
+        "{action=backup}back up {guests}"
+    )]
     [Traits(ToolTraits.PublicPlan)]
     public async Task<BulkReport> BulkGuestsAsync(
         BulkAction action,
@@ -204,7 +211,10 @@ internal sealed class BulkTools(
 
         if (planned.Find(g => g.Lock is not null && !IsHibernated(g)) is { } locked)
         {
-            throw new WrongStateException($"{locked.DisplayName} is locked ({locked.Lock}) by another operation.") { Cause = CauseCode.GuestLocked };
+            throw new WrongStateException($"{locked.DisplayName} is locked ({locked.Lock}) by another operation.")
+            {
+                Cause = CauseCode.GuestLocked,
+            };
         }
 
         cancellationToken.ThrowIfCancellationRequested();
@@ -217,7 +227,10 @@ internal sealed class BulkTools(
         var skipped = checks.Where(c => c.Refusal is not null).ToList();
         if (skipped.Count == planned.Count)
         {
-            throw new WrongStateException(string.Join(' ', skipped.Take(20).Select(c => c.Refusal))) { Cause = BulkPreflight.SelectCause(skipped.Select(c => c.RefusalCause)) };
+            throw new WrongStateException(string.Join(' ', skipped.Take(20).Select(c => c.Refusal)))
+            {
+                Cause = BulkPreflight.SelectCause(skipped.Select(c => c.RefusalCause)),
+            };
         }
 
         planned = [.. planned.Except(skipped.Select(c => c.Guest))];
@@ -479,6 +492,5 @@ internal sealed class BulkTools(
         };
 
     private static string FormatGuestList(List<GuestView> guests, Func<GuestView, string> describe) =>
-        string.Join(", ", guests.Take(20).Select(g => $"{g.Name} ({describe(g)})"))
-        + (guests.Count > 20 ? $" and {guests.Count - 20} more" : "");
+        NameList.Format(guests.ConvertAll(g => $"{g.Name} ({describe(g)})"), 20);
 }

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
@@ -30,7 +31,7 @@ internal sealed partial class GuestUpdateReporter(
                 },
                 Severity = update.NeedsAttention() ? Severity.Warning : Severity.Info,
                 Source = Source.System,
-                Summary = summary.Length <= MaxSummaryLength ? summary : $"{summary[..MaxSummaryLength]}…",
+                Summary = ShortText.Truncate(summary, MaxSummaryLength),
                 Cluster = update.Cluster,
                 Target = ResourceRef.Guest(update.Vmid),
                 Correlation = update.AuditId,

@@ -2,6 +2,7 @@ using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
@@ -35,7 +36,7 @@ internal static class GuestUpdateResults
         }
 
         var changes = UpdateText.JoinPhrases(job.Changes);
-        var done = char.ToUpperInvariant(changes[0]) + changes[1..];
+        var done = DisplayFormat.Capitalize(changes);
         string[] details = [verdict.Describe(), .. job.Notes, .. job.Omissions];
         return verdict.Status switch
         {

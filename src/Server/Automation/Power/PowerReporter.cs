@@ -166,7 +166,7 @@ internal sealed class PowerReporter(
             Type = type,
             Severity = severity,
             Source = Source.System,
-            Summary = summary.Length <= MaxSummaryLength ? summary : $"{summary[..MaxSummaryLength]}…",
+            Summary = ShortText.Truncate(summary, MaxSummaryLength),
             Cluster = cluster,
         };
 

@@ -28,7 +28,10 @@ internal sealed class RollingUpdateChecks(
     {
         if (TargetResolver.GetReadProblem(cluster) is not null || cluster.Current.View.Header.Quorate is not true)
         {
-            throw new WrongStateException($"Cannot update {node}: the cluster is unreachable or has no quorum.") { Cause = CauseCode.NoQuorum };
+            throw new WrongStateException($"Cannot update {node}: the cluster is unreachable or has no quorum.")
+            {
+                Cause = CauseCode.NoQuorum,
+            };
         }
 
         var votes = await QuorumVotes.ReadAsync(
@@ -42,7 +45,10 @@ internal sealed class RollingUpdateChecks(
             throw new WrongStateException(
                 $"Cannot update {node}: the cluster would lose quorum during the reboot. {votes.Remaining} of "
                     + $"{votes.Expected} votes would remain, but {votes.Needed} are needed."
-            ) { Cause = CauseCode.NoQuorum };
+            )
+            {
+                Cause = CauseCode.NoQuorum,
+            };
         }
 
         return await ceph.PlanAsync(cluster, node, cancellationToken);

@@ -86,7 +86,10 @@ internal sealed class RollingUpdatePlanner(
 
         if (cluster.Current.Node(node.Name) is not { Missing: false, Status: NodeStatus.Online } view)
         {
-            throw new WrongStateException($"Cannot resume the rolling update: {node.Name} is not online.") { Cause = CauseCode.NodeOffline };
+            throw new WrongStateException($"Cannot resume the rolling update: {node.Name} is not online.")
+            {
+                Cause = CauseCode.NodeOffline,
+            };
         }
 
         if (node.Step is RollingUpdateStep.Return || view.StartedAt > node.RebootRequestedAt)

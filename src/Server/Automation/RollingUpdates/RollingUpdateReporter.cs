@@ -1,6 +1,7 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Operations.Nodes;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
 
@@ -37,7 +38,7 @@ internal sealed class RollingUpdateReporter(EventLog events, CephNooutLog nooutL
         string?[] sentences =
         [
             await DescribeNooutAsync(cluster, update),
-            Truncate(reason, MaxReasonLength),
+            ShortText.Truncate(reason, MaxReasonLength),
             List("Updated", GetDone(n => n.UpgradeStarted)),
             List("Only rebooted", GetDone(n => !n.UpgradeStarted && n.RebootRequestedAt is not null)),
             List("Unchanged", GetDone(n => !n.UpgradeStarted && n.RebootRequestedAt is null)),
@@ -68,7 +69,7 @@ internal sealed class RollingUpdateReporter(EventLog events, CephNooutLog nooutL
                     ? Severity.Info
                     : Severity.Warning,
                 Source = Source.System,
-                Summary = Truncate($"Rolling update of {update.Cluster}: {update.Message}", MaxSummaryLength),
+                Summary = ShortText.Truncate($"Rolling update of {update.Cluster}: {update.Message}", MaxSummaryLength),
                 Cluster = update.Cluster,
                 Correlation = update.AuditIds[^1],
             }
@@ -87,7 +88,4 @@ internal sealed class RollingUpdateReporter(EventLog events, CephNooutLog nooutL
             return "If the cluster runs Ceph, check that the noout flag is not set.";
         }
     }
-
-    private static string Truncate(string text, int maxLength) =>
-        text.Length <= maxLength ? text : $"{text[..maxLength]}…";
 }

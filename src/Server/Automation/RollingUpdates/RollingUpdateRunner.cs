@@ -26,7 +26,10 @@ internal sealed class RollingUpdateRunner(
         var cluster = clusters.Find(planned.Cluster)
             ?? throw new InvalidOperationException($"There is no cluster {planned.Cluster}.");
         using var longRun = runs.TryBeginExclusive(RollingUpdate.RunKind, cluster.Key, run, planned.Id)
-            ?? throw new WrongStateException($"A rolling update is already running in {cluster.Key}.") { Cause = CauseCode.RunInProgress };
+            ?? throw new WrongStateException($"A rolling update is already running in {cluster.Key}.")
+            {
+                Cause = CauseCode.RunInProgress,
+            };
         var session = new RollingUpdateSession(cluster, run, longRun, planned, store, time);
         await session.SaveAsync(
             planned with

@@ -49,7 +49,9 @@ internal sealed class RollingUpdateTools(
     [ReadBack("each guest's node, and each node's remaining updates and boot time", MayChangeNothing = true)]
     [Title("Run rolling update")]
     [Phrase("run a rolling update[ of {nodes}]")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes | ToolTraits.OneTargetAtATime)]
+    [Traits(
+        ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes | ToolTraits.OneTargetAtATime
+    )]
     public Task<RollingUpdate> RollingUpdateAsync(
         ToolRun run,
         [Description("in this order; default: all"), Length(1, 50)] IReadOnlyList<NodeName>? nodes = null,
@@ -84,7 +86,9 @@ internal sealed class RollingUpdateTools(
     )]
     [ReadBack("each guest's node, and each node's remaining updates and boot time", MayChangeNothing = true)]
     [Phrase("resume the rolling update")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes | ToolTraits.OneTargetAtATime)]
+    [Traits(
+        ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes | ToolTraits.OneTargetAtATime
+    )]
     public Task<RollingUpdate> ResumeRollingUpdateAsync(
         ToolRun run,
         [Description(SnapshotDeletionPolicy.ArgumentDescription + "; default: as before")] bool? deleteSnapshots = null,
@@ -245,7 +249,10 @@ internal sealed class RollingUpdateTools(
         var cluster = GetCluster(key);
         if (runs.IsRunning(RollingUpdate.RunKind, cluster.Key))
         {
-            throw new WrongStateException($"A rolling update is already running in {cluster.Key}.") { Cause = CauseCode.RunInProgress };
+            throw new WrongStateException($"A rolling update is already running in {cluster.Key}.")
+            {
+                Cause = CauseCode.RunInProgress,
+            };
         }
 
         if (runs.IsRunning(PowerSequence.RunKind, cluster.Key))

@@ -25,8 +25,7 @@ internal sealed partial record RunObstacle(string Text, bool IsWork = false)
     /// Whether a refusal is likely to end by itself. Others are final: if "start at 07:00" were retried because the
     /// guest is running, it would undo a shutdown at 07:05.
     /// </summary>
-    public static bool IsTransient(Verdict verdict) =>
-        verdict.Cause?.IsTemporary() is true;
+    public static bool IsTransient(Verdict verdict) => verdict.Cause?.IsTemporary() is true;
 
     /// <summary>Whether Proxmox's own error says that a lock was in the way.</summary>
     public static bool IsLockError(string message) => LockError.IsMatch(message);
@@ -35,7 +34,9 @@ internal sealed partial record RunObstacle(string Text, bool IsWork = false)
         outcome switch
         {
             ToolOutcome.Refused refused when IsTransient(refused.Verdict) => refused.Why,
-            ToolOutcome.Failed failed when action.Facts.Has(ToolTraits.SingleRequest) && (failed.Cause is CauseCode.GuestLocked || IsLockError(failed.Why)) =>
+            ToolOutcome.Failed failed
+                when action.Facts.Has(ToolTraits.SingleRequest)
+                    && (failed.Cause is CauseCode.GuestLocked || IsLockError(failed.Why)) =>
                 "The guest is locked by another operation.",
             _ => null,
         };

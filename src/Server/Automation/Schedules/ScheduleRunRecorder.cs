@@ -92,8 +92,11 @@ internal sealed partial class ScheduleRunRecorder(
         outcome switch
         {
             // The gate reads nothing back after a restart, but it has seen the Proxmox task succeed.
-            ToolOutcome.Completed { IsReconciled: true, Verification: { State: VerificationState.NotConfirmed } verification }
-                when ToolFacts.Get(tool).Has(ToolTraits.EndsWithTask) => (
+            ToolOutcome.Completed
+            {
+                IsReconciled: true,
+                Verification: { State: VerificationState.NotConfirmed } verification
+            } when ToolFacts.Get(tool).Has(ToolTraits.EndsWithTask) => (
                 ScheduleRunStatus.Succeeded,
                 $"The action completed. {verification.Describe()}"
             ),

@@ -468,7 +468,10 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             ? throw new WrongStateException(
                 $"Cannot restore onto {node}: {disk.Slot} was on {disk.Storage}, which is not available "
                     + $"there. Choose a storage ({string.Join(", ", available)})."
-            ) { Cause = CauseCode.StorageUnavailable }
+            )
+            {
+                Cause = CauseCode.StorageUnavailable,
+            }
             : null;
     }
 
@@ -517,14 +520,20 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         if (storage is null)
         {
             return BackupStorageChoice.GetDefault(candidates)
-                ?? throw new WrongStateException($"{handle.Guest.Node} has no available backup storage.") { Cause = CauseCode.StorageUnavailable };
+                ?? throw new WrongStateException($"{handle.Guest.Node} has no available backup storage.")
+                {
+                    Cause = CauseCode.StorageUnavailable,
+                };
         }
 
         return candidates.FirstOrDefault(s => s.Name == storage.Value.Value)
             ?? throw new WrongStateException(
                 $"{storage} is not an available backup storage on {handle.Guest.Node}. Available: "
                     + $"{(candidates.Count == 0 ? "none" : string.Join(", ", candidates.Select(s => s.Name)))}."
-            ) { Cause = CauseCode.StorageUnavailable };
+            )
+            {
+                Cause = CauseCode.StorageUnavailable,
+            };
     }
 
     private static GuestView? FindOriginalGuest(LiveCluster liveCluster, BackupVolume backup) =>

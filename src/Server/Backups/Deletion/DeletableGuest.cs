@@ -59,7 +59,10 @@ internal sealed record DeletableGuest(GuestConfig Config, IReadOnlyList<string> 
         var config = await handle.ReadConfigAsync(cancellationToken);
         if (FindObstacle(config, status, ha, tasks) is { } obstacle)
         {
-            throw new WrongStateException($"Cannot delete {handle.Guest.DisplayName}: {obstacle}") { Cause = config.Protection ? null : GuestLock.GetCause(config.Lock ?? status.Lock) };
+            throw new WrongStateException($"Cannot delete {handle.Guest.DisplayName}: {obstacle}")
+            {
+                Cause = config.Protection ? null : GuestLock.GetCause(config.Lock ?? status.Lock),
+            };
         }
 
         string[] facts =

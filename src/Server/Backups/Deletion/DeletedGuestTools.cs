@@ -226,7 +226,10 @@ internal sealed class DeletedGuestTools(
             || !NodeName.TryParse(nodeName, out var target)
         )
         {
-            throw new WrongStateException($"Node {nodeName} is not online. Choose another node.", "node") { Cause = CauseCode.NodeOffline };
+            throw new WrongStateException($"Node {nodeName} is not online. Choose another node.", "node")
+            {
+                Cause = CauseCode.NodeOffline,
+            };
         }
 
         var backup = await FindBackupAsync(cluster, guest, volume, cancellationToken)
@@ -374,7 +377,10 @@ internal sealed class DeletedGuestTools(
         var storage = GetStorageName(volume);
         if (NodeStorages.Find(cluster, guest.Node, storage) is { Status: not StorageStatus.Available })
         {
-            throw new WrongStateException($"The final backup is on {storage}, which is not available right now.") { Cause = CauseCode.StorageUnavailable };
+            throw new WrongStateException($"The final backup is on {storage}, which is not available right now.")
+            {
+                Cause = CauseCode.StorageUnavailable,
+            };
         }
 
         await backups.RequireListableAsync(cluster, volume, cancellationToken);

@@ -44,7 +44,12 @@ internal sealed class DrillPlanner(BackupVolumeReader backups)
 
         if (backup.Storage.StatusOn(node) is not StorageStatus.Available)
         {
-            throw Refuse(source, $"the backup storage {backup.Storage.Name} is not available on {node}.", "node", CauseCode.StorageUnavailable);
+            throw Refuse(
+                source,
+                $"the backup storage {backup.Storage.Name} is not available on {node}.",
+                "node",
+                CauseCode.StorageUnavailable
+            );
         }
 
         var config = await source.Client.GetBackupConfigAsync(node, backup.VolId, cancellationToken);
@@ -160,7 +165,12 @@ internal sealed class DrillPlanner(BackupVolumeReader backups)
             is not { Active: true, Total: { } total and > 0, Avail: { } free }
         )
         {
-            throw Refuse(spec.Source, $"the free space on {spec.Storage} is unknown.", "storage", CauseCode.StorageUnavailable);
+            throw Refuse(
+                spec.Source,
+                $"the free space on {spec.Storage} is unknown.",
+                "storage",
+                CauseCode.StorageUnavailable
+            );
         }
 
         if (free - spec.RequiredBytes < total / 100 * ReservePercent)
@@ -174,6 +184,10 @@ internal sealed class DrillPlanner(BackupVolumeReader backups)
         }
     }
 
-    private static WrongStateException Refuse(GuestHandle source, string reason, string argument, CauseCode? cause = null) =>
-        new($"Cannot test the restore of {source.Guest.DisplayName}: {reason}", argument) { Cause = cause };
+    private static WrongStateException Refuse(
+        GuestHandle source,
+        string reason,
+        string argument,
+        CauseCode? cause = null
+    ) => new($"Cannot test the restore of {source.Guest.DisplayName}: {reason}", argument) { Cause = cause };
 }

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Backups.Inventory;
 
@@ -41,7 +42,7 @@ internal static partial class BackupErrors
     {
         var redacted = SecretRedactor.Default.Redact(error);
         var text = TaskId().Replace(LongCommand().Replace(redacted, "a command failed"), "a task");
-        return text[..Math.Min(text.Length, MaxLength)];
+        return ShortText.Cut(text, MaxLength);
     }
 
     /// <summary>A cancellation causes further errors, such as a broken pipe, so it comes first.</summary>

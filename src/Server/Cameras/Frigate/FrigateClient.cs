@@ -4,6 +4,7 @@ using System.Net.Http.Headers;
 using System.Net.WebSockets;
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Outbound;
 
@@ -465,7 +466,7 @@ internal sealed class FrigateClient : IDisposable
             friendly is { Length: > 0 } ? friendly : name.Replace('_', ' ').Replace('-', ' ').Trim(),
             64
         );
-        return words.Length == 0 ? name : $"{char.ToUpperInvariant(words[0])}{words[1..]}";
+        return words.Length == 0 ? name : DisplayFormat.Capitalize(words);
     }
 
     private static string ToUnixSeconds(DateTimeOffset at) =>

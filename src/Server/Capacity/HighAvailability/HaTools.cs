@@ -121,7 +121,10 @@ internal sealed class HaTools(TargetResolver resolver, TargetRefresher refresher
     {
         if (handle.Cluster.Current.View.Header.Quorate is false)
         {
-            throw new WrongStateException("Cannot change the HA configuration: the cluster has no quorum.") { Cause = CauseCode.NoQuorum };
+            throw new WrongStateException("Cannot change the HA configuration: the cluster has no quorum.")
+            {
+                Cause = CauseCode.NoQuorum,
+            };
         }
     }
 

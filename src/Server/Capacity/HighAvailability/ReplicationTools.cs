@@ -156,7 +156,10 @@ internal sealed class ReplicationTools(TargetResolver resolver, TargetRefresher 
 
             if (handle.Cluster.Unfiltered.Node(job.Target ?? "")?.Status is not NodeStatus.Online)
             {
-                throw new WrongStateException($"Cannot replicate {name}: {job.Target} is not online.") { Cause = CauseCode.NodeOffline };
+                throw new WrongStateException($"Cannot replicate {name}: {job.Target} is not online.")
+                {
+                    Cause = CauseCode.NodeOffline,
+                };
             }
         }
 
@@ -185,7 +188,10 @@ internal sealed class ReplicationTools(TargetResolver resolver, TargetRefresher 
 
         if (view.Header.Quorate is false)
         {
-            throw new WrongStateException("Cannot create a replication job: the cluster has no quorum.") { Cause = CauseCode.NoQuorum };
+            throw new WrongStateException("Cannot create a replication job: the cluster has no quorum.")
+            {
+                Cause = CauseCode.NoQuorum,
+            };
         }
 
         await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
@@ -201,7 +207,13 @@ internal sealed class ReplicationTools(TargetResolver resolver, TargetRefresher 
             : $"the cluster has no node {targetNode}";
         if (targetObstacle is not null)
         {
-            throw new WrongStateException($"Cannot replicate {name}: {targetObstacle}.", "target_node") { Cause = handle.Cluster.Current.Node(targetNode.Value) is { Missing: false, Status: not NodeStatus.Online } ? CauseCode.NodeOffline : null };
+            throw new WrongStateException($"Cannot replicate {name}: {targetObstacle}.", "target_node")
+            {
+                Cause = handle.Cluster.Current.Node(targetNode.Value)
+                    is { Missing: false, Status: not NodeStatus.Online }
+                    ? CauseCode.NodeOffline
+                    : null,
+            };
         }
 
         var copied = ReplicationRules.GetReplicatedVolumes(view, handle.Guest, volumes);

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Cli.Reports;
 
@@ -11,7 +12,7 @@ internal sealed partial class MessageRedactor(ReportPseudonyms pseudonyms)
 
     public string Redact(string message)
     {
-        var text = message.Length > MaxLength ? message[..MaxLength] : message;
+        var text = ShortText.Cut(message, MaxLength);
         var result = new StringBuilder();
         var position = 0;
         foreach (Match match in KnownPhrase.Matches(text))

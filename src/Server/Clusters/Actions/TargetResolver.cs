@@ -67,7 +67,10 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
             cancellationToken
         );
         return status.Lock is { } lockName
-            ? throw new WrongStateException($"{handle.DisplayName} is locked ({lockName}) by another operation.") { Cause = GuestLock.GetCause(lockName) }
+            ? throw new WrongStateException($"{handle.DisplayName} is locked ({lockName}) by another operation.")
+            {
+                Cause = GuestLock.GetCause(lockName),
+            }
             : status;
     }
 

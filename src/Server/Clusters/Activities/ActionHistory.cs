@@ -41,7 +41,8 @@ internal sealed class ActionHistory(
     private readonly ConcurrentDictionary<string, ActionRecord?> _olderRecords = new(StringComparer.Ordinal);
 
     public static bool RestartsNode(ActionRecord action, string? node) =>
-        ToolFacts.Get(action.Tool).Has(ToolTraits.RestartsNodes) && (action.Nodes.Contains(node) || IsClusterStart(action));
+        ToolFacts.Get(action.Tool).Has(ToolTraits.RestartsNodes)
+        && (action.Nodes.Contains(node) || IsClusterStart(action));
 
     /// <summary>Returns the running actions and those that ended in the period, newest first.</summary>
     /// <exception cref="EventLogUnavailableException">The event log cannot be read.</exception>

@@ -44,25 +44,23 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
 
     private const int MaxNames = 3;
     private const int MaxValueLength = 100;
-    private const int MibPerGib = 1024;
 
     /// <summary>The arguments whose name in <c>{settings}</c> is not their own name in words.</summary>
-    private static readonly FrozenDictionary<string, string> SettingNames =
-        new Dictionary<string, string>
-        {
-            ["balloon_mib"] = "minimum memory",
-            ["agent"] = "guest agent option",
-            ["cpu_type"] = "CPU type",
-            ["description"] = "notes",
-            ["kvm"] = "KVM option",
-            ["memory_mib"] = "memory",
-            ["onboot"] = "start at boot option",
-            ["os_type"] = "OS type",
-            ["scsi_controller"] = "SCSI controller",
-            ["shutdown_timeout_s"] = "shutdown timeout",
-            ["startup_delay_s"] = "startup delay",
-            ["swap_mib"] = "swap space",
-        }.ToFrozenDictionary(StringComparer.Ordinal);
+    private static readonly FrozenDictionary<string, string> SettingNames = new Dictionary<string, string>
+    {
+        ["balloon_mib"] = "minimum memory",
+        ["agent"] = "guest agent option",
+        ["cpu_type"] = "CPU type",
+        ["description"] = "notes",
+        ["kvm"] = "KVM option",
+        ["memory_mib"] = "memory",
+        ["onboot"] = "start at boot option",
+        ["os_type"] = "OS type",
+        ["scsi_controller"] = "SCSI controller",
+        ["shutdown_timeout_s"] = "shutdown timeout",
+        ["startup_delay_s"] = "startup delay",
+        ["swap_mib"] = "swap space",
+    }.ToFrozenDictionary(StringComparer.Ordinal);
 
     /// <summary>Whether only the user who made the request reads the phrase, so that it can quote free text.</summary>
     public bool IsOwn { get; init; }
@@ -129,9 +127,7 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
     private static string? Format(string value, string format) =>
         format switch
         {
-            "mib" when double.TryParse(value, CultureInfo.InvariantCulture, out var mib) => mib >= MibPerGib
-                ? string.Create(CultureInfo.InvariantCulture, $"{mib / MibPerGib:0.##} GiB")
-                : $"{value} MiB",
+            "mib" when double.TryParse(value, CultureInfo.InvariantCulture, out var mib) => Sizes.FormatMib((long)mib),
             "title" => $"“{ToolTitles.Describe(value)}”",
             "text" => value,
             "time" when Moment.TryParse(value, out var moment) => string.Create(
@@ -178,7 +174,9 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
             "node" => $"all guests on {values.GetArgument("node")}",
             "tag" => $"all guests tagged {values.GetArgument("tag")}",
             "pool" => $"all guests in the pool {values.GetArgument("pool")}",
-            "names" when selector["names"] is JsonArray names => DisplayFormat.List(names.Select(name => PlainText.Shown($"{name}", MaxValueLength))),
+            "names" when selector["names"] is JsonArray names => DisplayFormat.List(
+                names.Select(name => PlainText.Shown($"{name}", MaxValueLength))
+            ),
             _ => "guests",
         };
     }

@@ -109,10 +109,7 @@ internal sealed class ActivityGrouper(
         && action.Status is not ActivityStatus.Failed
         && action.Cluster == row.Event.Cluster
         && row.Event.Severity is Severity.Info
-        && (
-            EditEvents.Contains(row.Event.Type)
-            || (row.Event.Type is "guest.ha" && Declares(action, row))
-        )
+        && (EditEvents.Contains(row.Event.Type) || (row.Event.Type is "guest.ha" && Declares(action, row)))
         && action.Affects(row.Event.Target)
         && action.WasRunningAt(row.At, TimeSpan.Zero, ObservedTask.MaxObservationDelay);
 

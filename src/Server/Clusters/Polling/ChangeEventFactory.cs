@@ -354,7 +354,7 @@ internal static class ChangeEventFactory
                 _ when old.Total != storage.Total => CreateEvent(
                     "storage.resized",
                     Severity.Info,
-                    $"The size of storage {storage.Id} changed from {FormatSize(old.Total)} to {FormatSize(storage.Total)}."
+                    $"The size of storage {storage.Id} changed from {Sizes.FormatExact(old.Total)} to {Sizes.FormatExact(storage.Total)}."
                 ),
                 _ => null,
             };
@@ -435,9 +435,4 @@ internal static class ChangeEventFactory
             (GuestType.Vm, false) => $"VM {guest.Vmid}",
             (_, false) => $"Container {guest.Vmid}",
         };
-
-    private static string FormatSize(long? bytes) =>
-        bytes is { } size
-            ? string.Create(CultureInfo.InvariantCulture, $"{size / (double)(1L << 30):0.##} GiB")
-            : "an unknown size";
 }

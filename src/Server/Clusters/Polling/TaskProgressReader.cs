@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using TaskState = Jarvis.Server.Clusters.State.TaskState;
 
 namespace Jarvis.Server.Clusters.Polling;
@@ -74,7 +75,7 @@ internal sealed partial class TaskProgressReader(LiveCluster cluster, ProxmoxCli
     private static string SanitizeLine(string line)
     {
         var clean = string.Concat(line.Where(c => !char.IsControl(c))).Trim();
-        return clean.Length > MaxLineLength ? clean[..MaxLineLength] : clean;
+        return ShortText.Cut(clean, MaxLineLength);
     }
 
     internal static double? ParsePercent(string line) =>

@@ -4,6 +4,7 @@ using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -307,7 +308,7 @@ internal static class LookupApi
     private static string SanitizeLine(string line)
     {
         var clean = string.Concat(line.Where(c => !char.IsControl(c)));
-        return clean.Length > MaxLineLength ? clean[..MaxLineLength] : clean;
+        return ShortText.Cut(clean, MaxLineLength);
     }
 
     internal static DateTimeOffset? FromUnixTime(long? seconds) =>

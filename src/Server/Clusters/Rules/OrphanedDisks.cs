@@ -10,10 +10,7 @@ internal sealed record OrphanedDisk(string Volume, int Vmid, long Bytes);
 /// <summary>Finds the disks whose guest no longer exists.</summary>
 internal static class OrphanedDisks
 {
-    public static List<OrphanedDisk> Select(
-        IEnumerable<StorageVolume> volumes,
-        ClusterSnapshot snapshot
-    ) =>
+    public static List<OrphanedDisk> Select(IEnumerable<StorageVolume> volumes, ClusterSnapshot snapshot) =>
         [
             .. volumes
                 .Where(v => v is { Content: "images" or "rootdir", VmId: > 0 } && snapshot.Guest(v.VmId.Value) is null)

@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Journal;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Tools;
@@ -163,7 +164,7 @@ internal sealed class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader jour
         [
             .. lines
                 .Reverse()
-                .Select(l => l.Length > MaxLineLength ? string.Concat(l.AsSpan(0, MaxLineLength), "…") : l)
+                .Select(l => ShortText.Truncate(l, MaxLineLength))
                 .TakeWhile(l => (remaining -= l.Length) >= 0)
                 .Reverse(),
         ];

@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Hosts.ConfigFiles;
 
@@ -72,7 +73,7 @@ internal sealed partial class HostConfigReader(SshCommandRunner commands, PathPo
         }
 
         error ??= errors.LastOrDefault() ?? "tar failed without a message.";
-        return error[..Math.Min(error.Length, MaxErrorLength)];
+        return ShortText.Cut(error, MaxErrorLength);
     }
 
     private static bool IsSecret(HostConfigFile file, PathPolicy policy) =>

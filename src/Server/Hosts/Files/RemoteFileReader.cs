@@ -4,6 +4,7 @@ using System.Text;
 using Jarvis.Safety;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Platform.Formatting;
 using Renci.SshNet.Common;
 
 namespace Jarvis.Server.Hosts.Files;
@@ -94,9 +95,7 @@ internal sealed class RemoteFileReader(SshConnectionPool pool, SshCommandRunner 
                 );
                 var output = Convert.FromBase64String(found.Output);
                 var names = SplitOnNul(output);
-                var errorText = found.Errors.Trim() is { Length: > 0 } errors
-                    ? errors[..Math.Min(errors.Length, 500)]
-                    : null;
+                var errorText = found.Errors.Trim() is { Length: > 0 } errors ? ShortText.Cut(errors, 500) : null;
                 if (names.Count == 0 && errorText is not null)
                 {
                     throw new WrongStateException(

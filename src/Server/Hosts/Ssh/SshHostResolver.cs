@@ -109,9 +109,11 @@ internal sealed class SshHostResolver(
     /// </exception>
     public SshHost Get(string cluster, string node) =>
         Find(cluster, node)
-        ?? throw (IsSimulated(cluster) && simulated.Find(cluster, node).Reason is { } reason
-            ? new SshFailedException(SshErrorKind.NotSetUp, reason) { IsSimulated = true }
-            : new SshFailedException(SshErrorKind.NotSetUp, DescribeNotSetUp(node)));
+        ?? throw (
+            IsSimulated(cluster) && simulated.Find(cluster, node).Reason is { } reason
+                ? new SshFailedException(SshErrorKind.NotSetUp, reason) { IsSimulated = true }
+                : new SshFailedException(SshErrorKind.NotSetUp, DescribeNotSetUp(node))
+        );
 
     private SshHost? FindGenerated(string cluster, string node)
     {

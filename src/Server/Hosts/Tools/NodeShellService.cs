@@ -98,7 +98,9 @@ internal sealed class NodeShellService(
             return new("The node is simulated, so apt cannot run on it.", null);
         }
 
-        return hosts.Find(cluster.Key, node) is null ? new(SshHostResolver.DescribeNotSetUp(node), CauseCode.SshNotSetUp) : null;
+        return hosts.Find(cluster.Key, node) is null
+            ? new(SshHostResolver.DescribeNotSetUp(node), CauseCode.SshNotSetUp)
+            : null;
     }
 
     /// <summary>Runs a command to completion, whatever its exit code.</summary>

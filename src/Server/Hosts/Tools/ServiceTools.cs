@@ -91,7 +91,15 @@ internal sealed class ServiceTools(NodeShellService shellService)
         "systemctl stop postfix on {node}"
     )]
     [ReadBack("the service's state and invocation")]
-    [Phrase("{action=start}start {service} on {node}", "{action=stop}stop {service} on {node}", "{action=restart}restart {service} on {node}", "{action=reload}reload {service} on {node}", "{action=enable}enable {service} on {node}", "{action=disable}disable {service} on {node}", "change {service} on {node}")]
+    [Phrase(
+        "{action=start}start {service} on {node}",
+        "{action=stop}stop {service} on {node}",
+        "{action=restart}restart {service} on {node}",
+        "{action=reload}reload {service} on {node}",
+        "{action=enable}enable {service} on {node}",
+        "{action=disable}disable {service} on {node}",
+        "change {service} on {node}"
+    )]
     [Traits(ToolTraits.PublicPlan)]
     public Task<ServiceReport> ManageServiceAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,

@@ -33,7 +33,10 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
     public IReadOnlyList<AITool> Declare(InvestigationRun run, int contextTokens) =>
         [
             .. GetReadTools(run.Caller)
-                .Where(tool => contextTokens >= MinContextForAllTools || ToolFacts.Get(tool.Name).IsOfferedTo(Audiences.Investigation))
+                .Where(tool =>
+                    contextTokens >= MinContextForAllTools
+                    || ToolFacts.Get(tool.Name).IsOfferedTo(Audiences.Investigation)
+                )
                 .Select(ToolCalling.Declare),
         ];
 
@@ -66,7 +69,10 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
 
     /// <summary>Lists the tools that a report may propose, each with its required arguments.</summary>
     public string DescribeFixTools() =>
-        string.Join(", ", FindTools(Audiences.InvestigationFix).Select(tool => $"{tool.Name}({string.Join(", ", GetRequired(tool))})"));
+        string.Join(
+            ", ",
+            FindTools(Audiences.InvestigationFix).Select(tool => $"{tool.Name}({string.Join(", ", GetRequired(tool))})")
+        );
 
     /// <summary>Runs one call, records it as a step and returns the text for the model.</summary>
     public async Task<string> ReadAsync(

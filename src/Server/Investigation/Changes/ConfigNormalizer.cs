@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Investigation.Changes;
 
@@ -59,14 +60,16 @@ internal static class ConfigNormalizer
         let name = GetText(row, "Package")
         let version = GetText(row, "OldVersion")
         where name is not null && version is not null
-        select KeyValuePair.Create(name, Truncate(version));
+        select KeyValuePair.Create(name, ShortText.Truncate(version, MaxValueLength));
 
     private static IEnumerable<KeyValuePair<string, string>> ReadSettings(JsonElement row, string prefix) =>
         row.EnumerateObject()
             .Where(property => !VolatileKeys.Contains(property.Name))
             .SelectMany(ReadProperty)
             .GroupBy(setting => setting.Key, setting => Clean(setting.Key, setting.Value), StringComparer.Ordinal)
-            .Select(group => KeyValuePair.Create(prefix + group.Key, Truncate(string.Join("; ", group))));
+            .Select(group =>
+                KeyValuePair.Create(prefix + group.Key, ShortText.Truncate(string.Join("; ", group), MaxValueLength))
+            );
 
     // A container's raw LXC options are a list of [key, value] pairs, in which keys can repeat.
     private static IEnumerable<(string Key, string Value)> ReadProperty(JsonProperty property)
@@ -98,17 +101,6 @@ internal static class ConfigNormalizer
             ? string.Join(',', value.Split(',').Order(StringComparer.Ordinal))
             : value;
         return SecretRedactor.Default.RedactStoredSetting(key, text).ReplaceLineEndings(" ").Trim();
-    }
-
-    private static string Truncate(string text)
-    {
-        if (text.Length <= MaxValueLength)
-        {
-            return text;
-        }
-
-        var length = char.IsHighSurrogate(text[MaxValueLength - 1]) ? MaxValueLength - 1 : MaxValueLength;
-        return $"{text[..length]}…";
     }
 
     private static string? GetText(JsonElement row, string name) =>

@@ -21,11 +21,11 @@ internal static class VersionEntries
             ConfigKind.Guest => (ChangeEntryKind.GuestConfig, ConfigChangeTitles.Create(changes)),
             ConfigKind.Network => (
                 ChangeEntryKind.NetworkConfig,
-                $"Network configuration of {version.Name} changed: {List(sections)}"
+                $"Network configuration of {version.Name} changed: {NameList.Format(sections, MaxNamesInSummary)}"
             ),
             ConfigKind.Packages => (
                 ChangeEntryKind.PackageUpgrade,
-                $"{Plural.Format(keys.Count, "package")} changed on {version.Name}: {List(keys)}"
+                $"{Plural.Format(keys.Count, "package")} changed on {version.Name}: {NameList.Format(keys, MaxNamesInSummary)}"
             ),
             ConfigKind.Boot => (
                 ChangeEntryKind.Reboot,
@@ -66,19 +66,12 @@ internal static class VersionEntries
             {
                 (0, _) => $"Storage {name} was added",
                 (_, 0) => $"Storage {name} was removed",
-                _ => $"Configuration of storage {name} changed: {List([.. changes.Select(change => change.Key)])}",
+                _ =>
+                    $"Configuration of storage {name} changed: {NameList.Format([.. changes.Select(change => change.Key)], MaxNamesInSummary)}",
             },
             Storage = name,
             Settings = changes,
             Diff = after.GetDiffSince(before),
         };
-    }
-
-    private static string List(List<string> names)
-    {
-        var listed = string.Join(", ", names.Take(MaxNamesInSummary));
-        return names.Count > MaxNamesInSummary
-            ? string.Create(CultureInfo.InvariantCulture, $"{listed} and {names.Count - MaxNamesInSummary} more")
-            : listed;
     }
 }

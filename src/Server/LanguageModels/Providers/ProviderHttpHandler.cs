@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Microsoft.Extensions.Options;
 using static Jarvis.Server.LanguageModels.Providers.JsonFields;
@@ -176,7 +177,7 @@ internal sealed class ProviderHttpHandler(string provider, Func<string> getKeyLo
             }
 
             text = string.Concat(text.Select(c => char.IsControl(c) ? ' ' : c));
-            return $": {(text.Length > MaxErrorTextLength ? $"{text[..MaxErrorTextLength]}…" : text)}";
+            return $": {ShortText.Truncate(text, MaxErrorTextLength)}";
         }
         catch (Exception e)
             when (e is JsonException or IOException or HttpRequestException or InvalidOperationException)

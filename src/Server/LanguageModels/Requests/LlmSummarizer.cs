@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Selection;
 using Jarvis.Server.LanguageModels.Spending;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;
 
@@ -45,10 +46,7 @@ internal sealed class LlmSummarizer(ModelSelector modelSelector, OutboundTranspo
         try
         {
             var redacted = SecretRedactor.Default.Redact(facts);
-            var text = new Turn("monitor", chargeTo).Wrap(
-                "the cluster",
-                redacted.Length > MaxFactsLength ? redacted[..MaxFactsLength] : redacted
-            );
+            var text = new Turn("monitor", chargeTo).Wrap("the cluster", ShortText.Cut(redacted, MaxFactsLength));
             var answer = await candidate.Client.GetResponseAsync(
                 [new(ChatRole.System, instructions + UntrustedTextRule), new(ChatRole.User, text)],
                 BackgroundJobOptions.Create(candidate.Card, MaxAnswerTokens),
@@ -56,7 +54,7 @@ internal sealed class LlmSummarizer(ModelSelector modelSelector, OutboundTranspo
             );
             return answer.FinishReason == ChatFinishReason.Stop && answer.Text.Trim() is { Length: > 0 } summary
                 ? new(
-                    summary[..Math.Min(summary.Length, MaxSummaryLength)],
+                    ShortText.Cut(summary, MaxSummaryLength),
                     candidate.Name,
                     answer.Usage?.AdditionalCounts?.GetValueOrDefault(SpendingClient.CostMicros) ?? 0
                 )

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.State;
@@ -6,6 +5,7 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Incidents;
 
@@ -125,7 +125,7 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
         var maxMemory = context.Guest?.MaxMemory ?? context.TargetNode?.MaxMemory;
         if (metric is Metric.Cpu)
         {
-            yield return new("CPU usage before", FormatPercent(values[last]!.Value), null, times[last]);
+            yield return new("CPU usage before", DisplayFormat.Percent(values[last]!.Value), null, times[last]);
         }
         else if (maxMemory > 0)
         {
@@ -140,7 +140,7 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
 
     /// <summary>Without a balloon driver, Proxmox reports the host's figure, which can exceed the VM's size. The history rounds by 0.05%.</summary>
     internal static string DescribeMemory(double share) =>
-        share > 1.001 ? "unknown (Proxmox reported the host's figure)" : FormatPercent(share);
+        share > 1.001 ? "unknown (Proxmox reported the host's figure)" : DisplayFormat.Percent(share);
 
     /// <summary>
     /// Returns the end of the log of the target's newest failed task, which usually contains the error.
@@ -175,12 +175,7 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
                 .Select(l => l.GetString() ?? "")
                 .Where(l => l.Length > 0)
                 .TakeLast(MaxLogLines)
-                .Select(l => new Evidence(
-                    "task log",
-                    l.Length > MaxLineLength ? l[..MaxLineLength] : l,
-                    null,
-                    failed.EndedAt
-                ))
+                .Select(l => new Evidence("task log", ShortText.Cut(l, MaxLineLength), null, failed.EndedAt))
             : [];
         return
         [
@@ -188,7 +183,4 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
             .. lines,
         ];
     }
-
-    private static string FormatPercent(double share) =>
-        string.Create(CultureInfo.InvariantCulture, $"{share * 100:0}%");
 }

@@ -8,6 +8,7 @@ using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
 using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Monitoring.Remediation;
@@ -801,5 +802,5 @@ internal sealed class RemediationEngine(
     private static List<Evidence> Merge(IReadOnlyList<Evidence> existing, IReadOnlyList<Evidence> additional) =>
         [.. existing, .. additional.Where(m => !existing.Contains(m))];
 
-    private static string Truncate(string text) => text.Length <= 1_000 ? text : $"{text[..999]}…";
+    private static string Truncate(string text) => ShortText.Fit(text, 1_000);
 }

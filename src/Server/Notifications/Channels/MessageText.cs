@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Formatting;
+
 namespace Jarvis.Server.Notifications.Channels;
 
 /// <summary>Shortens text to a service's size limit. A message over the limit would be rejected on every retry.</summary>
@@ -16,7 +18,7 @@ internal static class MessageText
                 return "…";
             }
 
-            candidate = $"{text[..(char.IsLowSurrogate(text[length]) ? length - 1 : length)]}…";
+            candidate = ShortText.Truncate(text, length);
         }
 
         return candidate;

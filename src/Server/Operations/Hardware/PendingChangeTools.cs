@@ -34,7 +34,14 @@ internal sealed class PendingChangeTools(DeviceChangeRunner runner)
     )]
     [ReadBack("the guest's pending changes")]
     [Phrase("revert pending changes of {guest}")]
-    [NeedsPrivileges(AclPaths.Guest, "VM.Config.CPU", "VM.Config.Memory", "VM.Config.Options", "VM.Config.Disk", AnyOf = true)]
+    [NeedsPrivileges(
+        AclPaths.Guest,
+        "VM.Config.CPU",
+        "VM.Config.Memory",
+        "VM.Config.Options",
+        "VM.Config.Disk",
+        AnyOf = true
+    )]
     public async Task<RevertReport> RevertPendingChangesAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,

@@ -359,7 +359,10 @@ internal sealed class EvacuationTools(
         var (liveCluster, nodeView) = resolver.GetNode(node, cluster);
         if (nodeView.Status is not NodeStatus.Online)
         {
-            throw new WrongStateException($"Cannot migrate guests off {node}: the node is not online.") { Cause = CauseCode.NodeOffline };
+            throw new WrongStateException($"Cannot migrate guests off {node}: the node is not online.")
+            {
+                Cause = CauseCode.NodeOffline,
+            };
         }
 
         var guests = GetGuestsOnNode(liveCluster, node).Where(filter).ToList();
@@ -430,7 +433,10 @@ internal sealed class EvacuationTools(
         var (liveCluster, nodeView) = resolver.GetNode(node, cluster);
         if (nodeView.Status is not NodeStatus.Online)
         {
-            throw new WrongStateException($"Cannot migrate guests to {node}: the node is not online.") { Cause = CauseCode.NodeOffline };
+            throw new WrongStateException($"Cannot migrate guests to {node}: the node is not online.")
+            {
+                Cause = CauseCode.NodeOffline,
+            };
         }
 
         var named = ResolveGuests(liveCluster, guests);

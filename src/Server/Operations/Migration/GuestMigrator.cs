@@ -60,7 +60,10 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
 
         if (handle.Cluster.Current.Node(target) is not { Status: NodeStatus.Online } node)
         {
-            throw new WrongStateException($"Node {target} is not online.", "target_node") { Cause = CauseCode.NodeOffline };
+            throw new WrongStateException($"Node {target} is not online.", "target_node")
+            {
+                Cause = CauseCode.NodeOffline,
+            };
         }
 
         var status = await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
@@ -210,7 +213,10 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
         {
             throw new WrongStateException(
                 $"Cannot migrate {handle.DisplayName}: an HA affinity rule keeps it with {dependent.Label}. {e.Message}"
-            ) { Cause = e.Cause };
+            )
+            {
+                Cause = e.Cause,
+            };
         }
     }
 

@@ -41,7 +41,9 @@ internal sealed class MigrateAndCloneTools(
         "migrate {guest} to {node} with the target storage {storage}"
     )]
     [ReadBack("the guest's node")]
-    [Phrase("migrate {guest} to {target_node}[, with its disks on {target_storage}][{delete_snapshots=true}, deleting Jarvis's snapshots that block it]")]
+    [Phrase(
+        "migrate {guest} to {target_node}[, with its disks on {target_storage}][{delete_snapshots=true}, deleting Jarvis's snapshots that block it]"
+    )]
     [Traits(ToolTraits.PublicPlan | ToolTraits.SingleRequest)]
     [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     [SucceedsOnce("the guest stays on the target node")]

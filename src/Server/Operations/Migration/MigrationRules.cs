@@ -62,7 +62,10 @@ internal static class MigrationRules
             : [.. handle.Cluster.Current.View.Storages.Where(s => !s.Shared).Select(s => s.Name)];
         if (check is not null && DescribeObstacles(check, target, snapshots?.BoundVolumes, replaced) is { } obstacles)
         {
-            throw new WrongStateException($"Cannot migrate {handle.Guest.DisplayName} to {target}: {obstacles}.") { Cause = LacksStorage(check, target) ? CauseCode.StorageUnavailable : null };
+            throw new WrongStateException($"Cannot migrate {handle.Guest.DisplayName} to {target}: {obstacles}.")
+            {
+                Cause = LacksStorage(check, target) ? CauseCode.StorageUnavailable : null,
+            };
         }
 
         CheckSharedStorages(handle, target, config);
@@ -305,7 +308,10 @@ internal static class MigrationRules
                 throw new WrongStateException(
                     $"Cannot migrate {handle.Guest.DisplayName} to {target}: {volume.Slot} needs storage {name}, which is not available there. {advice}",
                     TargetStorageRules.CanChoose(handle) ? TargetStorageRules.Argument : "target_node"
-                ) { Cause = CauseCode.StorageUnavailable };
+                )
+                {
+                    Cause = CauseCode.StorageUnavailable,
+                };
             }
 
             if (volume.IsLinkedClone)
@@ -336,7 +342,10 @@ internal static class MigrationRules
                 throw new WrongStateException(
                     $"Cannot migrate {handle.Guest.DisplayName} to {target}: storage {name} is not available there.",
                     "target_node"
-                ) { Cause = CauseCode.StorageUnavailable };
+                )
+                {
+                    Cause = CauseCode.StorageUnavailable,
+                };
             }
         }
     }

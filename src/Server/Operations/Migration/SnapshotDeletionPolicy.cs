@@ -78,7 +78,10 @@ internal sealed class SnapshotDeletionPolicy
             _isRequested
                 ? $"{obstacle.Cause} Jarvis deletes only the snapshots that the approved plan lists. Try again for a new plan."
                 : $"{obstacle.Cause} Jarvis created {pronoun}. Turn on “Delete snapshots” to delete {pronoun} first."
-        ) { Cause = _isRequested ? null : CauseCode.SnapshotsBlock };
+        )
+        {
+            Cause = _isRequested ? null : CauseCode.SnapshotsBlock,
+        };
     }
 
     /// <summary>Lists the deletions in the plan, and binds the approval to them.</summary>

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations.Packages;
 
@@ -28,8 +29,7 @@ internal sealed record ServiceRestarts(IReadOnlyList<string> Restarted, IReadOnl
     }
 
     private static string List(IReadOnlyList<string> services) =>
-        string.Join(", ", services.Take(MaxListedServices).Select(s => s[..^".service".Length]))
-        + (services.Count > MaxListedServices ? $" and {services.Count - MaxListedServices} more" : "");
+        NameList.Format([.. services.Select(s => s[..^".service".Length])], MaxListedServices);
 }
 
 /// <summary>Finds and restarts the systemd services that still run a program or library that an upgrade replaced.</summary>

@@ -70,7 +70,10 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
     /// <exception cref="WrongStateException">apt cannot run on the node with the current setup.</exception>
     public SshAptHost GetHost(NodeShell shell, GuestHandle? container = null) =>
         shellService.GetUpgradeBlocker(shell.Cluster, shell.Node) is { } blocker
-            ? throw new WrongStateException($"Cannot upgrade packages on {shell.Node}. {blocker.Reason}") { Cause = blocker.Cause }
+            ? throw new WrongStateException($"Cannot upgrade packages on {shell.Node}. {blocker.Reason}")
+            {
+                Cause = blocker.Cause,
+            }
             : new(shellService, shell, container);
 
     /// <summary>Simulates the upgrade from the current package lists and checks that it is safe.</summary>

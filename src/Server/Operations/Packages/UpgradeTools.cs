@@ -278,7 +278,10 @@ internal sealed class UpgradeTools(
         var shell = shellService.GetShell(node, cluster);
         if (shellService.GetUpgradeBlocker(shell.Cluster, shell.Node) is { } blocker)
         {
-            throw new WrongStateException($"Cannot check the containers on {shell.Node}. {blocker.Reason}") { Cause = blocker.Cause };
+            throw new WrongStateException($"Cannot check the containers on {shell.Node}. {blocker.Reason}")
+            {
+                Cause = blocker.Cause,
+            };
         }
 
         return new()

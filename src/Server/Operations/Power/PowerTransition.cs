@@ -113,7 +113,10 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
         {
             throw new WrongStateException(
                 $"{handle.DisplayName} is locked ({lockName}) by another operation. Wait for it to finish, or remove a stale lock."
-            ) { Cause = GuestLock.GetCause(lockName) };
+            )
+            {
+                Cause = GuestLock.GetCause(lockName),
+            };
         }
 
         List<string> warnings = [];

@@ -143,7 +143,10 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
 
             throw new WrongStateException(
                 $"{handle.DisplayName} is locked ({lockName}) by a running task: {DescribeTask(runningTask)}. Wait for the task to finish, or stop it."
-            ) { Cause = CauseCode.GuestLocked };
+            )
+            {
+                Cause = CauseCode.GuestLocked,
+            };
         }
 
         if (shellService.FindShell(handle.Cluster, handle.Guest.Node) is null)

@@ -52,10 +52,7 @@ internal static class ConfigReadBacks
             return Verification.NotConfirmed($"Proxmox reports no size for {disk} of {guest}");
         }
 
-        return Verification.FromRead(
-            size > oldSize,
-            string.Create(CultureInfo.InvariantCulture, $"{disk} of {guest} has {size:0.##} GiB")
-        );
+        return Verification.FromRead(size > oldSize, $"{disk} of {guest} has {Sizes.FormatExactGib(size)}");
     }
 
     private static double? GetSizeGib(GuestConfig config, string disk)

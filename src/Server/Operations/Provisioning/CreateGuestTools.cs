@@ -34,7 +34,14 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
     [NeedsPrivileges(AclPaths.AnyGuest, "VM.Allocate")]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
     [NeedsPrivileges(AclPaths.AnyBridge, "SDN.Use", MinVersion = 8)]
-    [NeedsPrivileges(AclPaths.AnyGuest, "VM.Config.CPU", "VM.Config.Disk", "VM.Config.Memory", "VM.Config.Network", "VM.Config.Options")]
+    [NeedsPrivileges(
+        AclPaths.AnyGuest,
+        "VM.Config.CPU",
+        "VM.Config.Disk",
+        "VM.Config.Memory",
+        "VM.Config.Network",
+        "VM.Config.Options"
+    )]
     public Task<CreateReport> CreateContainerAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Length(1, 63)] string name,
@@ -101,7 +108,15 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
     [NeedsPrivileges(AclPaths.AnyGuest, "VM.Allocate")]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
     [NeedsPrivileges(AclPaths.AnyBridge, "SDN.Use", MinVersion = 8)]
-    [NeedsPrivileges(AclPaths.AnyGuest, "VM.Config.CPU", "VM.Config.Disk", "VM.Config.Memory", "VM.Config.Network", "VM.Config.Options", "VM.Config.HWType")]
+    [NeedsPrivileges(
+        AclPaths.AnyGuest,
+        "VM.Config.CPU",
+        "VM.Config.Disk",
+        "VM.Config.Memory",
+        "VM.Config.Network",
+        "VM.Config.Options",
+        "VM.Config.HWType"
+    )]
     public Task<CreateReport> CreateVmAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Length(1, 63)] string name,

@@ -138,7 +138,10 @@ internal static class GuestCloner
         {
             if (handle.Cluster.Current.Node(otherNode) is not { Status: NodeStatus.Online })
             {
-                throw new WrongStateException($"Node {otherNode} is not online.", "target_node") { Cause = CauseCode.NodeOffline };
+                throw new WrongStateException($"Node {otherNode} is not online.", "target_node")
+                {
+                    Cause = CauseCode.NodeOffline,
+                };
             }
 
             if (disks.Find(d => d.Storage is { Shared: false }) is { Key: { } slot, Storage: { } local })

@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Globalization;
 using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
@@ -46,7 +45,14 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
     )]
     [ReadBack("the guest's configuration and pending changes")]
     [Title("Change guest settings")]
-    [Phrase("change {changes}", "{one_setting}change the memory of {guest} to {memory_mib:mib}", "{one_setting}change the swap space of {guest} to {swap_mib:mib}", "{one_setting}change the number of cores of {guest} to {cores}", "{one_setting}rename {guest} to {name}", "change the {settings} of {guest}")]
+    [Phrase(
+        "change {changes}",
+        "{one_setting}change the memory of {guest} to {memory_mib:mib}",
+        "{one_setting}change the swap space of {guest} to {swap_mib:mib}",
+        "{one_setting}change the number of cores of {guest} to {cores}",
+        "{one_setting}rename {guest} to {name}",
+        "change the {settings} of {guest}"
+    )]
     [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.CPU", "VM.Config.Memory", "VM.Config.Options", AnyOf = true)]
     public async Task<UpdateReport> UpdateGuestAsync(
@@ -387,7 +393,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
 
         var storage = NodeStorages.Find(handle.Cluster, handle.Guest.Node, volume.Storage ?? "");
         var after = Sizes.ParseGib(volume.Options["size"]) is { } size
-            ? string.Create(CultureInfo.InvariantCulture, $"{size + addGib:0.##} GiB")
+            ? Sizes.FormatExactGib(size + addGib)
             : $"{volume.Options["size"]} + {addGib} GiB";
         var free = storage?.Total - storage?.Used;
         return new()
@@ -398,7 +404,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
                 SettingText.CreateSizeChange(
                     disk,
                     Sizes.ParseGib(volume.Options["size"]) is { } before
-                        ? string.Create(CultureInfo.InvariantCulture, $"{before:0.##} GiB")
+                        ? Sizes.FormatExactGib(before)
                         : volume.Options["size"],
                     after
                 ),

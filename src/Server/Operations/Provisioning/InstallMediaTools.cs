@@ -105,7 +105,10 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
         );
         if ((storageView?.Node ?? storageView?.QueryNode) is not { } viaNode)
         {
-            throw new WrongStateException($"Storage {storage} is not available.") { Cause = CauseCode.StorageUnavailable };
+            throw new WrongStateException($"Storage {storage} is not available.")
+            {
+                Cause = CauseCode.StorageUnavailable,
+            };
         }
 
         List<StorageVolume> all = [];

@@ -6,6 +6,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Hardware;
+using Jarvis.Server.Platform.Formatting;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Proxmox.GuestType;
 
@@ -154,7 +155,7 @@ internal sealed class SettingChanges
         string.Join(
             "; ",
             ChangedRows.Select(row =>
-                $"{row.Label}: {(row.Before is null ? "not set" : Shorten(Redact(row.Format(row.Before))!))}"
+                $"{row.Label}: {(row.Before is null ? "not set" : ShortText.Truncate(Redact(row.Format(row.Before))!, MaxShownLength))}"
             )
         );
 
@@ -260,11 +261,6 @@ internal sealed class SettingChanges
         string.Concat((text ?? "").Where(c => !char.IsWhiteSpace(c)));
 
     private static string? Redact(string? text) => text is null ? null : SecretRedactor.Default.RedactNotes(text);
-
-    private static string Shorten(string text) =>
-        text.EnumerateRunes().Count() <= MaxShownLength
-            ? text
-            : $"{string.Concat(text.EnumerateRunes().Take(MaxShownLength))}…";
 
     /// <summary>The values are those of the tool's argument. Null means that the setting is not set.</summary>
     private sealed record Row(GuestSetting Setting, string Key, string Label, JsonNode? Before, JsonNode? After)

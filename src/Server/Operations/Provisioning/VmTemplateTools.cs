@@ -260,9 +260,7 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
         var disk = NewGuestFinisher.FindBootDisk(config)
             ?? throw new WrongStateException("The template has no disk to grow.", "disk_gib");
         var size = Sizes.ParseGib(disk.Options["size"]);
-        var before = size is null
-            ? disk.Options["size"]
-            : string.Create(CultureInfo.InvariantCulture, $"{size:0.##} GiB");
+        var before = size is null ? disk.Options["size"] : Sizes.FormatExactGib(size.Value);
         if (size > requested)
         {
             throw new WrongStateException($"The template's disk has {before}, and disks cannot shrink.", "disk_gib");

@@ -67,10 +67,8 @@ internal sealed class StorageUsageTools(TargetResolver resolver, ManagedSnapshot
             cancellationToken
         );
         var seesAllDisks = OrphanedDisks.CanFind(permissions, view.Name);
-        var orphans = OrphanedDisks.Select(
-                volumes.Where(v => seesAllDisks && !live.TemporaryGuests.Contains(v.VmId ?? 0)),
-                live.Current
-            )
+        var orphans = OrphanedDisks
+            .Select(volumes.Where(v => seesAllDisks && !live.TemporaryGuests.Contains(v.VmId ?? 0)), live.Current)
             .Select(orphan => orphan.Volume)
             .ToHashSet();
         var uses = new StorageUseClassifier(live.Current, owners, orphans, ownSnapshots).Classify(volumes);

@@ -2,10 +2,11 @@ using System.Globalization;
 
 namespace Jarvis.Server.Platform.Formatting;
 
-/// <summary>Formats and parses sizes in GiB.</summary>
+/// <summary>Formats and parses sizes.</summary>
 internal static class Sizes
 {
     private const double GibiByte = 1L << 30;
+    private const int MibPerGib = 1024;
 
     public static string FormatGib(double? bytes) =>
         bytes is { } value
@@ -20,6 +21,18 @@ internal static class Sizes
             < GibiByte => string.Create(CultureInfo.InvariantCulture, $"{bytes / (1 << 20):0} MiB"),
             _ => FormatGib(bytes),
         };
+
+    /// <summary>Formats a size that users compare with a setting, in GiB with two decimals.</summary>
+    public static string FormatExact(double? bytes) =>
+        bytes is { } value ? FormatExactGib(value / GibiByte) : "an unknown size";
+
+    public static string FormatExactGib(double gib) => string.Create(CultureInfo.InvariantCulture, $"{gib:0.##} GiB");
+
+    /// <summary>Formats a memory setting without rounding: "8 GiB", "1.5 GiB" or "1100 MiB".</summary>
+    public static string FormatMib(long mib) =>
+        mib >= MibPerGib && mib % (MibPerGib / 4) == 0
+            ? FormatExactGib(mib / (double)MibPerGib)
+            : string.Create(CultureInfo.InvariantCulture, $"{mib} MiB");
 
     /// <summary>Parses a Proxmox size such as 32G. Returns null for any other format.</summary>
     public static double? ParseGib(string? text) =>

@@ -1,4 +1,5 @@
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Platform.Tools;
 
@@ -24,8 +25,7 @@ internal static class ToolTitles
     public static string Format(string tool)
     {
         var words = tool.Split('_').Select(FormatWord);
-        var title = string.Join(' ', words);
-        return title.Length == 0 ? title : char.ToUpperInvariant(title[0]) + title[1..];
+        return DisplayFormat.Capitalize(string.Join(' ', words));
     }
 
     private static string FormatWord(string word) =>

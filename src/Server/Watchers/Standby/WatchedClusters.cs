@@ -3,6 +3,7 @@ using System.Text.Json;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
 
@@ -49,14 +50,12 @@ internal sealed class WatchedClusters(
             .Where(view => view.Header.ObservedAt is not null || view.Header.Error is not null)
             .ToDictionary(
                 view => view.Key,
-                view => IsCurrent(view) ? "" : Shorten(view.Header.Error ?? "No response.")
+                view => IsCurrent(view) ? "" : ShortText.Cut(view.Header.Error ?? "No response.", MaxErrorLength)
             );
 
     /// <summary>Whether the last poll succeeded.</summary>
     public static bool IsCurrent(ClusterView view) =>
         view.Header is { ObservedAt: not null, UnreachableSince: null, Error: null };
-
-    private static string Shorten(string error) => error.Length > MaxErrorLength ? error[..MaxErrorLength] : error;
 
     private async Task ApplyAsync(WatcherCluster copy)
     {

@@ -54,10 +54,7 @@ public sealed class ScanRulesTests
             Content = content,
         };
 
-        Assert.Equal(
-            fires,
-            OrphanedDisks.Select([volume], new(1, AuditFixture.Create().View)).Count > 0
-        );
+        Assert.Equal(fires, OrphanedDisks.Select([volume], new(1, AuditFixture.Create().View)).Count > 0);
     }
 
     [Theory]

@@ -84,7 +84,12 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
 
     /// <summary>The gate uses the same verdict for a side effect such as lost quorum, with its own next step.</summary>
     private static string GetInclusionHint(ToolAnswer answer) =>
-        answer is { Tool: "shutdown_node" or "shutdown_cluster", Verdict: "DENY_PROTECTED", Cause: not CauseCode.SideEffect }
+        answer
+            is {
+                Tool: "shutdown_node" or "shutdown_cluster",
+                Verdict: "DENY_PROTECTED",
+                Cause: not CauseCode.SideEffect
+            }
             ? " An administrator can include protected targets in a shutdown on the Power page."
             : "";
 

@@ -81,7 +81,10 @@ internal sealed class GuestUpdatePlanner(
         {
             throw new WrongStateException(
                 string.Join(' ', skipped.Take(20).Select(c => $"Cannot update {c.Name}. {c.SkipReason}"))
-            ) { Cause = BulkPreflight.SelectCause(skipped.Select(c => c.SkipCause)) };
+            )
+            {
+                Cause = BulkPreflight.SelectCause(skipped.Select(c => c.SkipCause)),
+            };
         }
 
         var retention = await snapshots.DescribeRetentionAsync(guests[0].Cluster.Key, cancellationToken);
@@ -114,7 +117,9 @@ internal sealed class GuestUpdatePlanner(
                 .. request.Packages ? request.Options.Describe() : [],
                 .. planned.SelectMany(c => GuestUpdatePlanText.DescribeGuest(c).Concat(c.RestorePointWarnings)),
                 .. GuestUpdatePlanText.DescribeRetention(request, planned, retention),
-                .. skipped.Select(c => PlanWarning.Skip(c.Handle.Vmid, c.Handle.Guest.DisplayName, c.SkipReason!, c.SkipCause)),
+                .. skipped.Select(c =>
+                    PlanWarning.Skip(c.Handle.Vmid, c.Handle.Guest.DisplayName, c.SkipReason!, c.SkipCause)
+                ),
             ],
             Duration = "a few minutes per guest",
             Undo = request.DeleteSnapshot ? $"none after a verified update; otherwise, {undo}" : undo,

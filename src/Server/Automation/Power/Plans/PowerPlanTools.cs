@@ -104,7 +104,12 @@ internal sealed class PowerPlanTools(
         "early stop on battery"
     )]
     [ReadBack("the status of the nodes and guests")]
-    [Phrase("{step=stop_early}stop guests to save the battery", "{step=shut_down}shut down the cluster", "{step=start}start the cluster", "run the power plan")]
+    [Phrase(
+        "{step=stop_early}stop guests to save the battery",
+        "{step=shut_down}shut down the cluster",
+        "{step=start}start the cluster",
+        "run the power plan"
+    )]
     [Traits(ToolTraits.RestartsNodes | ToolTraits.StopsCluster | ToolTraits.NotSchedulable)]
     public async Task<PowerSequenceReport> RunPowerPlanAsync(
         PowerPlanStep step,

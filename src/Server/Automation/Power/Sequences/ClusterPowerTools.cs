@@ -78,7 +78,13 @@ internal sealed class ClusterPowerTools(
     [ReadBack("whether the nodes still answer")]
     [Title("Shut down cluster")]
     [Phrase("shut down the cluster")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes | ToolTraits.StopsCluster)]
+    [Traits(
+        ToolTraits.PublicPlan
+            | ToolTraits.Slow
+            | ToolTraits.AffectsAllGuests
+            | ToolTraits.RestartsNodes
+            | ToolTraits.StopsCluster
+    )]
     public Task<PowerSequenceReport> ShutdownClusterAsync(
         ToolRun run,
         [Description(ShutdownPlanner.IncludeDescription)] IReadOnlyList<string>? includeProtected = null,

@@ -75,7 +75,10 @@ internal sealed class ShutdownPlanner(
         var nodes = node is null ? running : running.FindAll(name => name == node);
         if (nodes.Count == 0)
         {
-            throw new WrongStateException($"{node ?? cluster.Entry.Name} is not online.") { Cause = CauseCode.NodeOffline };
+            throw new WrongStateException($"{node ?? cluster.Entry.Name} is not online.")
+            {
+                Cause = CauseCode.NodeOffline,
+            };
         }
 
         var survey = await surveyor.ReadAsync(cluster, nodes, OptionalPlanRead.Timeout, cancellationToken);
@@ -216,7 +219,10 @@ internal sealed class ShutdownPlanner(
             throw new WrongStateException(
                 $"Cannot shut down {node}: the cluster would lose quorum, and HA would reset the other nodes. "
                     + "Shut down the whole cluster instead."
-            ) { Cause = CauseCode.NoQuorum };
+            )
+            {
+                Cause = CauseCode.NoQuorum,
+            };
         }
 
         var state = hasCeph ? await CephNodeState.ReadAsync(client, node, cancellationToken) : null;

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Clusters.Queries.Checks;
@@ -76,7 +77,7 @@ internal sealed class UncheckedItems(TimeProvider clock)
             cluster.Key,
             target,
             check,
-            reason[..Math.Min(reason.Length, MaxReasonLength)],
+            ShortText.Cut(reason, MaxReasonLength),
             since,
             now,
             isError

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Clusters.Queries.Journal;
 
@@ -15,8 +16,8 @@ internal static partial class JournalText
 
     public static string Show(string line)
     {
-        var text = SecretRedactor.Default.Redact(PlainText.Stripped(Cut(line, MaxRedactedLength)));
-        return text.Length > MaxLineLength ? $"{Cut(text, MaxLineLength)}…" : text;
+        var text = SecretRedactor.Default.Redact(PlainText.Stripped(ShortText.Cut(line, MaxRedactedLength)));
+        return text.Length > MaxLineLength ? $"{ShortText.Cut(text, MaxLineLength)}…" : text;
     }
 
     public static bool IsFromKernel(string line) =>
@@ -50,9 +51,6 @@ internal static partial class JournalText
             }
         }
     }
-
-    private static string Cut(string text, int length) =>
-        text.Length <= length ? text : text[..(char.IsHighSurrogate(text[length - 1]) ? length - 1 : length)];
 
     [GeneratedRegex(
         @"\bwarn|\bdeprecated\b|\bdegraded\b|\btimeout\b|\bretrying\b|\blink is down\b",

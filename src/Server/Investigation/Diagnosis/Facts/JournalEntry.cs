@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Facts;
 
@@ -28,7 +29,7 @@ internal sealed partial record JournalEntry(string Node, DateTimeOffset At, stri
         foreach (var fullLine in lines)
         {
             // A message can have several lines.
-            var line = fullLine[..Math.Min(fullLine.Length, MaxLineLength)].ReplaceLineEndings(" ").TrimEnd();
+            var line = ShortText.Cut(fullLine, MaxLineLength).ReplaceLineEndings(" ").TrimEnd();
             var match = ShortFormat().Match(line);
             if (match.Success && ParseTime(match.Groups["time"].Value, reference) is { } at)
             {

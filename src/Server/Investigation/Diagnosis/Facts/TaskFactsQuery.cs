@@ -2,6 +2,7 @@ using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using ReplicationJob = Jarvis.Proxmox.Wire.ReplicationJob;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Facts;
@@ -151,7 +152,7 @@ internal sealed class TaskFactsQuery(FactReader reader, Symptom symptom, string?
             cancellationToken
         );
         var texts = (lines ?? []).Select(line => line.T ?? "");
-        return task with { Log = [.. texts.Select(text => text[..Math.Min(text.Length, MaxLineLength)])] };
+        return task with { Log = [.. texts.Select(text => ShortText.Cut(text, MaxLineLength))] };
     }
 
     private TaskFacts ToFacts(ReplicationJob job, string nodeName)

@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
@@ -189,7 +190,7 @@ internal sealed class AuditReader(LiveCluster cluster, LookupService lookups, Ch
             {
                 Count = earlier.Count + 1,
             }
-            : new(source, 1, reason[..Math.Min(reason.Length, MaxReasonLength)]);
+            : new(source, 1, ShortText.Cut(reason, MaxReasonLength));
 
     private Task<ApiResult<T>> QueryAsync<T>(
         string key,

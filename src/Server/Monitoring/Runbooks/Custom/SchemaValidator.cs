@@ -11,7 +11,6 @@ internal sealed record SchemaViolation(string Path, string Message, bool IsWarni
 /// <summary>Validates JSON against the subset of JSON Schema that the runbook schema and the tool schemas use.</summary>
 internal static class SchemaValidator
 {
-
     public static IEnumerable<SchemaViolation> Validate(JsonNode? value, JsonNode schema, string path)
     {
         if (schema["anyOf"] is JsonArray alternatives)
@@ -122,9 +121,7 @@ internal static class SchemaValidator
         }
 
         // In .NET, $ also matches before a final line break.
-        return
-            (string?)schema["pattern"] is { } pattern
-            && (text.EndsWith('\n') || !Regex.IsMatch(text, pattern))
+        return (string?)schema["pattern"] is { } pattern && (text.EndsWith('\n') || !Regex.IsMatch(text, pattern))
             ? $"is not valid. {schema["description"]}"
             : null;
     }
