@@ -107,6 +107,8 @@ public sealed class CallLifecycleTests : IDisposable
             Assert.IsType<ToolOutcome.Unknown>(_rig.Kernel.Invoker.Find(running.AuditId)).Why,
             StringComparison.Ordinal
         );
+        var stored = _rig.Kernel.Invoker.Find(running.AuditId)!;
+        Assert.Equal((CauseCode.Cancelled, "person:otto"), (stored.Cause, stored.CancelledBy));
         _rig.Cluster.Entered = new(TaskCreationOptions.RunContinuationsAsynchronously);
         var second = _rig.Approve(secondApproval);
         await _rig.Cluster.Entered.Task;

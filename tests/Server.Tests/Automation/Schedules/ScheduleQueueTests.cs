@@ -80,6 +80,21 @@ public sealed class ScheduleQueueTests
     }
 
     [Fact]
+    public async Task The_name_of_a_guest_does_not_make_a_final_refusal_temporary()
+    {
+        await using var rig = await StartAsync();
+        await rig.PutToProxmoxAsync("/nodes/pve3/qemu/104/config", ("name", "quorum"));
+        await rig.AdvanceOneMinuteAsync();
+        await rig.ScheduleAsync("start_vm", new { guest = 104 }, rig.InSeconds(60));
+
+        var run = Assert.Single(await rig.FinishRunsAsync(1));
+
+        Assert.Equal(ScheduleRunStatus.Refused, run.Status);
+        Assert.Contains("quorum (104)", run.Message, StringComparison.Ordinal);
+        Assert.InRange((run.FinishedAt - run.DueAt)!.Value.TotalMinutes, 0, 1);
+    }
+
+    [Fact]
     public async Task A_run_names_its_real_targets_and_a_shrunk_selection_is_notified_once()
     {
         await using var rig = await StartAsync();
