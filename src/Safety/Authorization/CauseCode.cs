@@ -68,6 +68,13 @@ public static class CauseCodeExtensions
                 or CauseCode.NoQuorum
                 or CauseCode.StorageUnavailable
                 or CauseCode.SshUnreachable;
+
+    /// <summary>The cause of refusing a call whose targets were all skipped. One target that can recover is worth a retry.</summary>
+    public static CauseCode? SelectCause(this IEnumerable<CauseCode?> causes) =>
+        causes
+            .Where(cause => cause is not null)
+            .OrderByDescending(cause => cause!.Value.IsTemporary())
+            .FirstOrDefault();
 }
 
 /// <summary>An exception that passes its cause on to the refusal or failure that it leads to.</summary>

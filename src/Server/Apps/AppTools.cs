@@ -240,7 +240,10 @@ internal sealed class AppTools(
             Summary = $"Restart {Describe(target)}.",
             Changes = [new(target.App.Name, target.Item.State.ToString().ToLowerInvariant(), "restarted")],
             Touches = [new(new(Kind.Guest, vmid, target.Cluster.Key), Effect.Changes)],
-            Warnings = [$"The app will be unavailable briefly. Jarvis runs this as root: {string.Join(' ', command)}"],
+            WarningDetails =
+            [
+                $"The app will be unavailable briefly. Jarvis runs this as root: {string.Join(' ', command)}",
+            ],
             Binds = [target.Item.Id],
         };
     }

@@ -368,7 +368,7 @@ internal sealed class HomeTools(
             Summary = DescribeThermostatChange(exposed.Name, changes),
             Changes = changes,
             Undo = "restore the previous setting",
-            Warnings =
+            WarningDetails =
                 temperature is not null && (mode ?? current.State) is "off"
                     ? ["The thermostat is off and will not heat until it is turned on."]
                     : [],
@@ -392,7 +392,7 @@ internal sealed class HomeTools(
         string door,
         string verb,
         string targetState,
-        IReadOnlyList<string> warnings,
+        IReadOnlyList<PlanWarning> warnings,
         string undo
     )
     {
@@ -403,7 +403,7 @@ internal sealed class HomeTools(
             {
                 Summary = $"{verb} {exposed.Name}.",
                 Changes = [new(exposed.Name, current.State, targetState)],
-                Warnings = warnings,
+                WarningDetails = warnings,
                 Duration = "a few seconds",
                 Undo = undo,
             };

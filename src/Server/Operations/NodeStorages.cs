@@ -40,7 +40,7 @@ internal static class NodeStorages
                 ?? throw new WrongStateException($"{node} has no available storage for {content}.", "storage");
 
     /// <summary>Returns a warning if the storage has less free space than a new disk may take.</summary>
-    public static IReadOnlyList<string> WarnOfLowSpace(StorageView storage, int sizeGib) =>
+    public static IReadOnlyList<PlanWarning> WarnOfLowSpace(StorageView storage, int sizeGib) =>
         storage.Total - storage.Used < sizeGib * (1L << 30)
             ? [$"{storage.Name} has only {Sizes.FormatGib(storage.Total - storage.Used)} free."]
             : [];

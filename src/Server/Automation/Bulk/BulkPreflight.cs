@@ -20,20 +20,13 @@ internal sealed record BulkCheck(GuestView Guest)
     /// <summary>Proxmox suspends the container during its backup.</summary>
     public bool IsSuspended { get; set; }
 
-    public List<string> Warnings { get; } = [];
+    public List<PlanWarning> Warnings { get; } = [];
 }
 
 /// <summary>Applies the checks of the single-guest tools to each guest of a bulk action.</summary>
 internal static class BulkPreflight
 {
     private const int MaxParallelChecks = 4;
-
-    /// <summary>The cause of refusing a call whose guests were all skipped. One guest that can recover is worth a retry.</summary>
-    public static CauseCode? SelectCause(IEnumerable<CauseCode?> causes) =>
-        causes
-            .Where(cause => cause is not null)
-            .OrderByDescending(cause => cause!.Value.IsTemporary())
-            .FirstOrDefault();
 
     /// <summary>Returns one result for each guest, in order. A guest that cannot be checked in time gets a warning.</summary>
     public static async Task<IReadOnlyList<BulkCheck>> CheckAsync(

@@ -229,7 +229,7 @@ internal sealed class BulkTools(
         {
             throw new WrongStateException(string.Join(' ', skipped.Take(20).Select(c => c.Refusal)))
             {
-                Cause = BulkPreflight.SelectCause(skipped.Select(c => c.RefusalCause)),
+                Cause = skipped.Select(c => c.RefusalCause).SelectCause(),
             };
         }
 
@@ -269,29 +269,38 @@ internal sealed class BulkTools(
                 .. skipped.Select(c => PlanWarning.Skip(c.Guest.Vmid, c.Guest.DisplayName, c.Refusal!, c.RefusalCause)),
                 .. checks.Where(c => c.Refusal is null).SelectMany(c => c.Warnings),
                 .. action is BulkAction.Stop
-                    ? (string[])["The guests will be powered off immediately. Unsaved data will be lost."]
+                    ? (PlanWarning[])
+                        [PlanWarning.DataLoss("The guests will be powered off immediately. Unsaved data will be lost.")]
                     : [],
                 .. action is BulkAction.Restart && containers.Count > 0
-                    ? (string[])
+                    ? (PlanWarning[])
                         [
-                            $"Proxmox kills containers that have not shut down after {ShutdownTimeout.TotalSeconds:0} s, and "
-                                + $"their unsaved data is lost: {FormatGuestList(containers, g => PlanText.FormatNumber(g.Vmid))}.",
+                            PlanWarning.DataLoss(
+                                $"Proxmox kills containers that have not shut down after {ShutdownTimeout.TotalSeconds:0} s, and "
+                                    + $"their unsaved data is lost: {FormatGuestList(containers, g => PlanText.FormatNumber(g.Vmid))}."
+                            ),
                         ]
                     : [],
                 .. haManaged.Count > 0
-                    ? (string[])
+                    ? (PlanWarning[])
                         [
-                            $"HA WILL FORCE STOP these guests if they have not shut down after {ShutdownTimeout.TotalSeconds:0} "
-                                + $"s, even though no force stop was requested: {FormatGuestList(haManaged, g => g.HaState!)}.",
+                            PlanWarning.DataLoss(
+                                $"HA WILL FORCE STOP these guests if they have not shut down after {ShutdownTimeout.TotalSeconds:0} "
+                                    + $"s, even though no force stop was requested: {FormatGuestList(haManaged, g => g.HaState!)}."
+                            ),
                         ]
                     : [],
                 .. excluded.Count > 0
-                    ? (string[])
-                        [$"Excluded because of their current state: {FormatGuestList(excluded, DescribeState)}."]
+                    ? (PlanWarning[])
+                        [
+                            PlanWarning.Note(
+                                $"Excluded because of their current state: {FormatGuestList(excluded, DescribeState)}."
+                            ),
+                        ]
                     : [],
                 stopAtFailure
-                    ? "If one guest fails, the remaining guests will be skipped."
-                    : "If one guest fails, the remaining guests will still be processed.",
+                    ? PlanWarning.Note("If one guest fails, the remaining guests will be skipped.")
+                    : PlanWarning.Note("If one guest fails, the remaining guests will still be processed."),
             ],
             Undo = action switch
             {

@@ -1,4 +1,4 @@
-using Jarvis.Server.Clusters.State;
+using Jarvis.Safety;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Packages;
 
@@ -10,8 +10,11 @@ internal sealed record NodeUpdatePlan(RollingUpdateNode Node)
     /// <summary>The packages to upgrade, or null if the upgrade is not requested or not possible.</summary>
     public PendingUpgrade? Packages { get; init; }
     public IReadOnlyList<PreparedMigration> Migrations { get; init; } = [];
-    public IReadOnlyList<(GuestView Guest, string Reason)> Unmovable { get; init; } = [];
-    public IReadOnlyList<string> Warnings { get; init; } = [];
+    public IReadOnlyList<UnmovableGuest> Unmovable { get; init; } = [];
+    public IReadOnlyList<PlanWarning> Warnings { get; init; } = [];
+
+    /// <summary>Why this plan skips the node. It is not stored with the update.</summary>
+    public CauseCode? SkipCause { get; init; }
 
     /// <summary>Whether the node will be drained and rebooted, as opposed to skipped, done or already rebooted.</summary>
     public bool IsDue =>

@@ -20,7 +20,7 @@ internal sealed class RollingUpdateChecks(
 
     /// <summary>Returns the warnings about Ceph.</summary>
     /// <exception cref="WrongStateException">Rebooting the node is not safe for quorum or for Ceph.</exception>
-    public async Task<IReadOnlyList<string>> RequireSafeToRebootAsync(
+    public async Task<IReadOnlyList<PlanWarning>> RequireSafeToRebootAsync(
         LiveCluster cluster,
         string node,
         CancellationToken cancellationToken
@@ -59,7 +59,7 @@ internal sealed class RollingUpdateChecks(
     /// </summary>
     public async Task<(
         IReadOnlyList<PreparedMigration> Migrations,
-        IReadOnlyList<(GuestView Guest, string Reason)> Unmovable
+        IReadOnlyList<UnmovableGuest> Unmovable
     )> AssignAsync(
         LiveCluster cluster,
         List<GuestView> guests,
@@ -83,14 +83,17 @@ internal sealed class RollingUpdateChecks(
         var reason = nextNode is null
             ? "No other node is online."
             : $"The only other online node, {nextNode}, is updated next.";
-        return ([], [.. guests.Select(g => (g, reason))]);
+        return ([], [.. guests.Select(g => new UnmovableGuest(g, reason))]);
     }
 
     /// <summary>
     /// Checks the return of the guests that an unfinished update left on other nodes, where they may have received a
     /// snapshot. An obstacle is only a warning, because the run retries.
     /// </summary>
-    public async Task<(IReadOnlyList<PreparedMigration> Migrations, IReadOnlyList<string> Warnings)> PlanReturnAsync(
+    public async Task<(
+        IReadOnlyList<PreparedMigration> Migrations,
+        IReadOnlyList<PlanWarning> Warnings
+    )> PlanReturnAsync(
         LiveCluster cluster,
         RollingUpdateNode? node,
         SnapshotDeletionPolicy policy,
@@ -107,20 +110,23 @@ internal sealed class RollingUpdateChecks(
             .OfType<GuestView>()
             .Where(g => g.Node != node.Name && !g.Missing)
             .ToList();
-        var results = new (PreparedMigration? Migration, string? Reason)[guests.Count];
+        var results = new (PreparedMigration? Migration, UnmovableGuest? Refusal)[guests.Count];
         await Parallel.ForAsync(
             0,
             guests.Count,
             new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
             async (i, token) => results[i] = await TryPrepareAsync(guests[i], token)
         );
-        var warnings = guests
-            .Zip(results, (guest, result) => (Guest: guest, result.Reason))
-            .Where(r => r.Reason is not null)
-            .Select(r => $"{r.Guest.DisplayName} cannot return to {node.Name} right now. {r.Reason}");
+        var warnings = results
+            .Select(r => r.Refusal)
+            .OfType<UnmovableGuest>()
+            .Select(r => new PlanWarning($"{r.Guest.DisplayName} cannot return to {node.Name} right now. {r.Reason}")
+            {
+                Cause = r.Cause,
+            });
         return ([.. results.Select(r => r.Migration).OfType<PreparedMigration>()], [.. warnings]);
 
-        async Task<(PreparedMigration?, string?)> TryPrepareAsync(GuestView guest, CancellationToken token)
+        async Task<(PreparedMigration?, UnmovableGuest?)> TryPrepareAsync(GuestView guest, CancellationToken token)
         {
             try
             {
@@ -128,13 +134,13 @@ internal sealed class RollingUpdateChecks(
             }
             catch (Proxmox.ProxmoxException e)
             {
-                return (null, e.Message);
+                return (null, new(guest, e.Message));
             }
         }
     }
 
     /// <summary>Warns of stopped guests with "Start at boot", which Proxmox starts when their node reboots.</summary>
-    public async Task<IReadOnlyList<string>> DescribeStartAtBootAsync(
+    public async Task<IReadOnlyList<PlanWarning>> DescribeStartAtBootAsync(
         LiveCluster cluster,
         IReadOnlyList<string> nodes,
         CancellationToken cancellationToken
@@ -161,7 +167,7 @@ internal sealed class RollingUpdateChecks(
             client.TimeoutClock,
             cancellationToken
         );
-        List<string> warnings =
+        List<PlanWarning> warnings =
         [
             .. starting
                 .OrderBy(g => g.Vmid)
@@ -203,6 +209,6 @@ internal sealed class RollingUpdateChecks(
                 .Select(n => n.Name),
         ];
 
-    public static string DescribeUnmovable(IEnumerable<(GuestView Guest, string Reason)> unmovable) =>
+    public static string DescribeUnmovable(IEnumerable<UnmovableGuest> unmovable) =>
         string.Join(' ', unmovable.Select(u => $"{u.Guest.DisplayName} cannot migrate. {u.Reason}"));
 }

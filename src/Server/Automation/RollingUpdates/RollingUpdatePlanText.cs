@@ -29,7 +29,7 @@ internal static class RollingUpdatePlanText
             SetupWarnings = [.. due.SelectMany(n => n.Packages?.SetupWarnings ?? [])],
         };
         var upgrade = due.Exists(n => n.Packages is not null) ? packages : null;
-        List<string> warnings =
+        List<PlanWarning> warnings =
         [
             .. nodes.SelectMany(GetWarnings),
             .. PackageUpgrader.GetWarnings(upgrade, update.Choices.GetUpgradeOptions()),
@@ -43,11 +43,20 @@ internal static class RollingUpdatePlanText
         ];
         if (clearsNoout)
         {
-            warnings.Insert(0, "This update left Ceph's noout flag set. Jarvis will clear it once Ceph has recovered.");
+            warnings.Insert(
+                0,
+                PlanWarning.Note(
+                    "This update left Ceph's noout flag set. Jarvis will clear it once Ceph has recovered."
+                )
+            );
             binds.Add(ClearNooutBinding);
         }
 
-        warnings.Add("The update stops at the first failure. It chooses the target nodes again before each drain.");
+        warnings.Add(
+            PlanWarning.Note(
+                "The update stops at the first failure. It chooses the target nodes again before each drain."
+            )
+        );
         var verb = update.AuditIds.Count == 0 ? "Update" : "Resume the update of";
         return new()
         {
@@ -60,7 +69,7 @@ internal static class RollingUpdatePlanText
                 .. PackageUpgrader.GetChanges(packages),
             ],
             Touches = [.. GetTargets(cluster, nodes, update.Choices.Reboot ? Effect.Interrupts : Effect.Changes)],
-            Warnings = [.. warnings.Distinct(StringComparer.Ordinal)],
+            WarningDetails = [.. warnings.Distinct()],
             Duration = update.Choices.Reboot
                 ? "minutes to hours for each node, depending on the time to migrate its guests twice"
                 : "a few minutes for each node",
@@ -132,29 +141,29 @@ internal static class RollingUpdatePlanText
             yield return new(Format(migration.Handle.Guest), name, $"{migration.Target} during the update");
         }
 
-        foreach (var (guest, _) in plan.Unmovable)
+        foreach (var (guest, _, _) in plan.Unmovable)
         {
             yield return new(Format(guest), "running", $"stopped during the reboot of {name}");
         }
     }
 
-    private static IEnumerable<string> GetWarnings(NodeUpdatePlan plan)
+    private static IEnumerable<PlanWarning> GetWarnings(NodeUpdatePlan plan)
     {
         var node = plan.Node;
         if (node.State is RollingUpdateNodeState.Skipped)
         {
-            yield return $"{node.Name} will be skipped. {node.Notes[0]}";
+            yield return new($"{node.Name} will be skipped. {node.Notes[0]}") { Cause = plan.SkipCause };
         }
 
         if (node.ManualSteps.Count > 0)
         {
             var steps = node.ManualSteps.Select((step, i) => $"({i + 1}) {step}");
-            yield return $"To update {node.Name} by hand: {string.Join(' ', steps)}";
+            yield return PlanWarning.Note($"To update {node.Name} by hand: {string.Join(' ', steps)}");
         }
 
-        foreach (var (guest, reason) in plan.Unmovable)
+        foreach (var (guest, reason, cause) in plan.Unmovable)
         {
-            yield return $"{Format(guest)} will shut down with {node.Name}. {reason}";
+            yield return new($"{Format(guest)} will shut down with {node.Name}. {reason}") { Cause = cause };
         }
 
         foreach (var warning in plan.Warnings.Concat(plan.Migrations.SelectMany(m => m.Warnings)))

@@ -36,7 +36,7 @@ internal sealed class RollingUpdatePlanner(
     public async Task<Plan> PlanAsync(
         LiveCluster cluster,
         RollingUpdate update,
-        IReadOnlyList<string> warnings,
+        IReadOnlyList<PlanWarning> warnings,
         CancellationToken cancellationToken
     )
     {
@@ -49,7 +49,10 @@ internal sealed class RollingUpdatePlanner(
             var skipped = nodes.Select(n => n.Node).Where(n => n.State is RollingUpdateNodeState.Skipped);
             throw new WrongStateException(
                 $"There is no node to update. {string.Join(' ', skipped.Select(n => $"{n.Name}: {n.Notes[0]}"))}"
-            );
+            )
+            {
+                Cause = nodes.Select(n => n.SkipCause).SelectCause(),
+            };
         }
 
         var clearsNoout = await reporter.FindNooutAsync(cluster, update, cancellationToken) is not null;
@@ -64,7 +67,7 @@ internal sealed class RollingUpdatePlanner(
         plan = await qdevice.AddToPlanAsync(
             plan with
             {
-                Warnings = [.. warnings, .. returns.Warnings, .. startAtBoot, .. plan.Warnings],
+                WarningDetails = [.. warnings, .. returns.Warnings, .. startAtBoot, .. plan.WarningDetails],
             },
             cluster,
             cancellationToken
@@ -117,7 +120,7 @@ internal sealed class RollingUpdatePlanner(
         var name = plan.Node.Name;
         if (cluster.Current.Node(name) is not { Missing: false, Status: NodeStatus.Online })
         {
-            return Skip(plan, "The node is not online.");
+            return Skip(plan, "The node is not online.", CauseCode.NodeOffline);
         }
 
         if (await protections.FindOnNodeAsync(cluster.Key, name, cancellationToken) is { } protection)
@@ -128,12 +131,18 @@ internal sealed class RollingUpdatePlanner(
         var blocker = update.Choices.Upgrade ? shellService.GetUpgradeBlocker(cluster, name) : null;
         if (blocker is not null && (update.Choices.OnlyIfNeeded || !update.Choices.Reboot))
         {
-            return Skip(plan, blocker.Reason);
+            return Skip(plan, blocker.Reason, blocker.Cause);
         }
 
         if (blocker is not null)
         {
-            plan = plan with { Warnings = [$"Packages will not be upgraded on {name}. {blocker.Reason}"] };
+            plan = plan with
+            {
+                Warnings =
+                [
+                    new($"Packages will not be upgraded on {name}. {blocker.Reason}") { Cause = blocker.Cause },
+                ],
+            };
         }
         else if (update.Choices.Upgrade)
         {
@@ -182,7 +191,8 @@ internal sealed class RollingUpdatePlanner(
         {
             nodes[blocked] = Skip(
                 nodes[blocked],
-                $"{RollingUpdateChecks.DescribeUnmovable(nodes[blocked].Unmovable)} Allow shutdowns to include the node."
+                $"{RollingUpdateChecks.DescribeUnmovable(nodes[blocked].Unmovable)} Allow shutdowns to include the node.",
+                nodes[blocked].Unmovable.Select(u => u.Cause).SelectCause()
             );
             if (Array.FindLastIndex(nodes, blocked, n => n.IsDue) is >= 0 and var previous)
             {
@@ -226,9 +236,12 @@ internal sealed class RollingUpdatePlanner(
             async (i, token) => nodes[i] = await planNode(i, token)
         );
 
-    private static NodeUpdatePlan Skip(NodeUpdatePlan plan, string reason) =>
+    private static NodeUpdatePlan Skip(NodeUpdatePlan plan, string reason, CauseCode? cause = null) =>
         plan.Node.State is RollingUpdateNodeState.InProgress
             ? throw new WrongStateException($"Cannot resume the rolling update on {plan.Node.Name}. {reason}")
+            {
+                Cause = cause,
+            }
             : new(
                 new RollingUpdateNode
                 {
@@ -237,5 +250,8 @@ internal sealed class RollingUpdatePlanner(
                     Notes = [reason],
                     ManualSteps = RollingUpdatePlanText.GetManualSteps(plan.Node.Name),
                 }
-            );
+            )
+            {
+                SkipCause = cause,
+            };
 }

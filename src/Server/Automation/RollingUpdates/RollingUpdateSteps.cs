@@ -87,7 +87,10 @@ internal sealed class RollingUpdateSteps(
         );
         if (unmovable.Count > 0)
         {
-            throw new WrongStateException(RollingUpdateChecks.DescribeUnmovable(unmovable));
+            throw new WrongStateException(RollingUpdateChecks.DescribeUnmovable(unmovable))
+            {
+                Cause = unmovable.Select(u => u.Cause).SelectCause(),
+            };
         }
 
         if (migrations.Count == 0)

@@ -186,7 +186,7 @@ internal sealed class RollingUpdateTools(
                     .Select(name => new RollingUpdateNode { Name = name, State = RollingUpdateNodeState.Pending }),
             ],
         };
-        List<string> warnings = [];
+        List<PlanWarning> warnings = [];
         if (await store.FindLatestAsync(liveCluster.Key, cancellationToken) is { } earlier && IsUnfinished(earlier))
         {
             warnings.Add(

@@ -32,13 +32,13 @@ internal sealed class ScheduleAdvisor(
     /// <summary>Leaves the rest of the time for a plan to the scheduled tool.</summary>
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(3);
 
-    public async Task<List<string>> GetWarningsAsync(
+    public async Task<List<PlanWarning>> GetWarningsAsync(
         ScheduledAction action,
         ScheduleTiming timing,
         CancellationToken cancellationToken
     )
     {
-        List<string> warnings = [];
+        List<PlanWarning> warnings = [];
         if (timing.IsRecurring && FindReasonForSingleSuccess(action) is { } reason)
         {
             warnings.Add($"Only the first run can succeed, because {reason}. Schedule a single run instead.");
@@ -75,8 +75,10 @@ internal sealed class ScheduleAdvisor(
         if (action.Tool is "safe_update_guest" && !action.IsTrue("scheduled_comparison"))
         {
             warnings.Add(
-                "A scheduled run only reports the comparison of services, containers and ports. It rolls back, and deletes "
-                    + "a snapshot, only because of a service check. To change that, turn on Scheduled comparison."
+                PlanWarning.Note(
+                    "A scheduled run only reports the comparison of services, containers and ports. It rolls back, and deletes "
+                        + "a snapshot, only because of a service check. To change that, turn on Scheduled comparison."
+                )
             );
         }
 
@@ -86,7 +88,7 @@ internal sealed class ScheduleAdvisor(
         }
 
         var runs = timing.GetRunsAfter(time.GetUtcNow()).Take(MaxComparedRuns).ToList();
-        Func<CancellationToken, Task<List<string>>>[] checks =
+        Func<CancellationToken, Task<List<PlanWarning>>>[] checks =
         [
             token => CheckPrivilegeAsync(action, found, token),
             token => CheckSnapshotsAsync(action, found, token),
@@ -108,13 +110,17 @@ internal sealed class ScheduleAdvisor(
         if (timing.IsRecurring && action.IsBackup && CanManageBackupJobs)
         {
             warnings.Add(
-                "A Proxmox backup job would also run while Jarvis is down. To use one instead, go to Backups → Jobs."
+                PlanWarning.Note(
+                    "A Proxmox backup job would also run while Jarvis is down. To use one instead, go to Backups → Jobs."
+                )
             );
         }
 
         warnings.Add(
-            $"A run waits up to {Plural.Format(action.MaxWait.TotalHours, "hour")} for other work "
-                + "on its guests, such as a backup."
+            PlanWarning.Note(
+                $"A run waits up to {Plural.Format(action.MaxWait.TotalHours, "hour")} for other work "
+                    + "on its guests, such as a backup."
+            )
         );
         return warnings;
     }
@@ -125,7 +131,7 @@ internal sealed class ScheduleAdvisor(
         action.Facts.SingleSuccessReason
         ?? (action.GetArgument("new_vmid") is null ? null : "the VMID is in use afterwards");
 
-    private async Task<List<string>> CheckPrivilegeAsync(
+    private async Task<List<PlanWarning>> CheckPrivilegeAsync(
         ScheduledAction action,
         ActionGuests found,
         CancellationToken cancellationToken
@@ -181,7 +187,7 @@ internal sealed class ScheduleAdvisor(
     }
 
     // The tool's own plan refuses a single guest that cannot have snapshots.
-    private async Task<List<string>> CheckSnapshotsAsync(
+    private async Task<List<PlanWarning>> CheckSnapshotsAsync(
         ScheduledAction action,
         ActionGuests found,
         CancellationToken cancellationToken
@@ -200,7 +206,7 @@ internal sealed class ScheduleAdvisor(
         ];
     }
 
-    private async Task<List<string>> CheckRetentionAsync(
+    private async Task<List<PlanWarning>> CheckRetentionAsync(
         ScheduledAction action,
         ScheduleTiming timing,
         ActionGuests found,
@@ -220,7 +226,7 @@ internal sealed class ScheduleAdvisor(
             (true, true) => "Create a Proxmox backup job, which prunes.",
             (true, false) => "Schedule each guest's backup with pruning.",
         };
-        List<string> warnings = [];
+        List<PlanWarning> warnings = [];
         foreach (var guest in found.Guests.DistinctBy(g => g.Node).Take(MaxCheckedGuests))
         {
             var handle = resolver.CreateHandle(found.Cluster, guest);
@@ -256,7 +262,7 @@ internal sealed class ScheduleAdvisor(
         }
     }
 
-    private async Task<List<string>> CheckBackupJobsAsync(
+    private async Task<List<PlanWarning>> CheckBackupJobsAsync(
         List<DateTimeOffset> runs,
         ActionGuests found,
         CancellationToken cancellationToken
@@ -270,7 +276,7 @@ internal sealed class ScheduleAdvisor(
                 + "guest that is locked. Consider another time.",
         ];
 
-    private async Task<List<string>> CheckSchedulesAsync(
+    private async Task<List<PlanWarning>> CheckSchedulesAsync(
         List<DateTimeOffset> runs,
         ActionGuests found,
         CancellationToken cancellationToken

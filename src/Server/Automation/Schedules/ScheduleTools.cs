@@ -162,11 +162,11 @@ internal sealed class ScheduleTools(
         {
             Summary = $"Run {timing.Describe()} ({timing.Zone.Id}):",
             Changes = timing.IsRecurring ? [.. RunLabels.Zip(runs, (label, at) => new Change(label, null, at))] : [],
-            Warnings =
+            WarningDetails =
             [
                 timing.IsRecurring
                     ? "This approval covers every run until the schedule is deleted."
-                    : "The run starts without asking again.",
+                    : PlanWarning.Note("The run starts without asking again."),
                 .. ScheduleReader.HasBothDayFields(schedule) ? (string[])[BothDayFieldsWarning] : [],
                 .. await advisor.GetWarningsAsync(action, timing, cancellationToken),
             ],
@@ -180,12 +180,17 @@ internal sealed class ScheduleTools(
         PlanChangeAsync(
             id,
             "Delete",
-            "Snapshots and backups that the schedule created will be kept.",
+            PlanWarning.Note("Snapshots and backups that the schedule created will be kept."),
             cancellationToken
         );
 
     private Task<Plan> PlanPauseAsync(string id, CancellationToken cancellationToken) =>
-        PlanChangeAsync(id, "Pause", "Runs are skipped until the schedule is resumed.", cancellationToken);
+        PlanChangeAsync(
+            id,
+            "Pause",
+            PlanWarning.Note("Runs are skipped until the schedule is resumed."),
+            cancellationToken
+        );
 
     private Task<Plan> PlanResumeAsync(string id, CancellationToken cancellationToken) =>
         PlanChangeAsync(id, "Resume", "The runs start without asking again.", cancellationToken);
@@ -193,11 +198,11 @@ internal sealed class ScheduleTools(
     private async Task<Plan> PlanChangeAsync(
         string id,
         string verb,
-        string warning,
+        PlanWarning warning,
         CancellationToken cancellationToken
     ) =>
         await schedules.DescribeInScopeAsync(id, cancellationToken) is { } description
-            ? new() { Summary = $"{verb} the schedule {description}.", Warnings = [warning] }
+            ? new() { Summary = $"{verb} the schedule {description}.", WarningDetails = [warning] }
             : throw new WrongStateException("The schedule was not found. List the schedules to find its ID.", "id");
 
     // Scheduled snapshots need a new name each time, and must wait for a guest's update.

@@ -198,11 +198,13 @@ internal sealed class SnapshotRetentionTools(
             [
                 .. handles.Select(h => ToTarget(h.Cluster.Key, h.Vmid, keep is null ? Effect.Adds : Effect.Changes)),
             ],
-            Warnings =
+            WarningDetails =
             [
                 keep is null
-                    ? "No snapshots will be deleted. Set keep to limit the space that they use."
-                    : "Older snapshots of this schedule will be deleted. Other snapshots are never deleted.",
+                    ? PlanWarning.Note("No snapshots will be deleted. Set keep to limit the space that they use.")
+                    : PlanWarning.DataLoss(
+                        "Older snapshots of this schedule will be deleted. Other snapshots are never deleted."
+                    ),
                 .. await MigrationRules.WarnOfSnapshotsAsync(handles, cancellationToken),
             ],
         };
@@ -228,7 +230,12 @@ internal sealed class SnapshotRetentionTools(
                 $"Delete the safety snapshots in {liveCluster.Entry.Name} that are older than {Plural.Format(olderThanDays, "day")}.",
             Changes = [.. expired.Select(e => new Change(e.Guest!.DisplayName, string.Join(", ", e.Names), null))],
             Touches = [.. expired.Select(e => ToTarget(liveCluster.Key, e.Guest!.Vmid, Effect.Changes))],
-            Warnings = ["Only snapshots that Jarvis recorded will be deleted. A deleted snapshot cannot be recovered."],
+            WarningDetails =
+            [
+                PlanWarning.DataLoss(
+                    "Only snapshots that Jarvis recorded will be deleted. A deleted snapshot cannot be recovered."
+                ),
+            ],
         };
     }
 

@@ -246,7 +246,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             );
         }
 
-        List<string> warnings = [];
+        List<PlanWarning> warnings = [];
         if (interrupts)
         {
             warnings.Add(
@@ -276,7 +276,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
                             Effect.Interrupts
                         ),
                     ],
-            Warnings = warnings,
+            WarningDetails = warnings,
             Undo = "delete the backup",
         };
         return await AddRetentionAsync(plan, handle, targetStorage, prune, cancellationToken);
@@ -307,7 +307,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         {
             return plan with
             {
-                Warnings = [.. plan.Warnings, $"Could not check the retention of {storage.Name}: {error}"],
+                WarningDetails = [.. plan.WarningDetails, $"Could not check the retention of {storage.Name}: {error}"],
             };
         }
 
@@ -335,7 +335,10 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
                     Effect.Removes
                 )),
             ],
-            Warnings = pruned.Count == 0 ? plan.Warnings : [.. plan.Warnings, "Pruned backups cannot be recovered."],
+            WarningDetails =
+                pruned.Count == 0
+                    ? plan.WarningDetails
+                    : [.. plan.WarningDetails, PlanWarning.DataLoss("Pruned backups cannot be recovered.")],
         };
     }
 
@@ -392,10 +395,11 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
                 + $"{node}{(targetStorage is null ? "" : $", with its disks on {targetStorage}")}.",
             Binds = targetStorage is null ? [] : [StorageBinding + targetStorage],
             Changes = [new($"{kind} {vmid.ToString(CultureInfo.InvariantCulture)}", null, "stopped")],
-            Warnings =
+            WarningDetails =
             [
                 .. newVmid is null
-                    ? (string[])["The VMID may differ: the next free one is used when the restore starts."]
+                    ? (PlanWarning[])
+                        [PlanWarning.Note("The VMID may differ: the next free one is used when the restore starts.")]
                     : [],
                 .. FindOriginalGuest(liveCluster, backup) is { } original
                     ? (string[])
@@ -496,7 +500,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         {
             Summary = $"Delete {DescribeBackup(liveCluster, backup)}.",
             Changes = [new(volume.Value, Sizes.FormatGib(backup.Bytes), null)],
-            Warnings = ["A deleted backup cannot be recovered."],
+            WarningDetails = [PlanWarning.DataLoss("A deleted backup cannot be recovered.")],
         };
     }
 

@@ -181,7 +181,10 @@ internal sealed class BackupCoverageTools(
         var handle = resolver.GetGuest(guest, cluster);
         var status = await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
         var config = await ReadConfigAsync(handle, disk, cancellationToken);
-        List<string> warnings = [$"Each backup grows by up to {config.Disks[disk]["size"] ?? "the disk's size"}."];
+        List<PlanWarning> warnings =
+        [
+            PlanWarning.Note($"Each backup grows by up to {config.Disks[disk]["size"] ?? "the disk's size"}."),
+        ];
         if (handle.Guest.Type is GuestType.Container && status.Status == "running")
         {
             warnings.Add("The change takes effect when the container restarts.");
@@ -191,7 +194,7 @@ internal sealed class BackupCoverageTools(
         {
             Summary = $"Include {disk} of {handle.Guest.DisplayName} in backups.",
             Changes = [new($"backup of {disk}", "no", "yes")],
-            Warnings = warnings,
+            WarningDetails = warnings,
             Undo = "clear the disk's Backup option in Proxmox",
         };
     }

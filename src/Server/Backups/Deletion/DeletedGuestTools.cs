@@ -170,7 +170,7 @@ internal sealed class DeletedGuestTools(
             Summary = $"Restore {restored} on {restore.Node}{disks}.",
             Changes = [new(restored, null, "stopped")],
             Touches = [new(new(Kind.Node, restore.Node, guest.Cluster), Effect.Adds)],
-            Warnings =
+            WarningDetails =
             [
                 .. restore.Warnings,
                 "Its backup jobs, replication, HA entry, permissions, schedules and service checks are not restored.",
@@ -201,7 +201,7 @@ internal sealed class DeletedGuestTools(
             Summary = $"Delete the final backup of {guest.GetDisplayName()} from {backup.Storage.Name}.",
             Changes = [new(volume, Sizes.FormatGib(backup.Bytes), "deleted")],
             Touches = [new(new(Kind.Volume, volume, guest.Cluster, backup.Storage.Node), Effect.Removes)],
-            Warnings = ["A deleted backup cannot be recovered."],
+            WarningDetails = [PlanWarning.DataLoss("A deleted backup cannot be recovered.")],
         };
     }
 
@@ -395,6 +395,6 @@ internal sealed class DeletedGuestTools(
         Dictionary<string, string> Settings
     )
     {
-        public List<string> Warnings { get; } = [];
+        public List<PlanWarning> Warnings { get; } = [];
     }
 }

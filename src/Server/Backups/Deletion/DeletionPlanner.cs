@@ -63,12 +63,12 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
                 ? $"Delete {name} without a final backup."
                 : $"Back up {name} to {backupStorage.Name}, then delete it.",
             Changes = NumberDuplicates(changes),
-            Warnings =
+            WarningDetails =
             [
                 .. backupStorage is null
-                    ? ["Without a final backup, the guest's current data cannot be recovered."]
+                    ? [PlanWarning.DataLoss("Without a final backup, the guest's current data cannot be recovered.")]
                     : DescribeBackupGaps(handle, guest, volumes, backupStorage),
-                .. unreadWarning is null ? [] : (string[])[unreadWarning],
+                .. unreadWarning is null ? [] : (PlanWarning[])[PlanWarning.DataLoss(unreadWarning)],
                 .. replication.Select(job =>
                     $"Proxmox leaves the replicated disks on {job.Target}. Remove them there."
                 ),
@@ -199,7 +199,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
         ];
     }
 
-    private static IEnumerable<string> DescribeBackupGaps(
+    private static IEnumerable<PlanWarning> DescribeBackupGaps(
         GuestHandle handle,
         DeletableGuest guest,
         List<GuestVolume> volumes,
@@ -219,14 +219,18 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
 
         if (lost.Count > 0)
         {
-            yield return $"Not in the final backup, and lost for good: {string.Join(", ", lost)}.";
+            yield return PlanWarning.DataLoss(
+                $"Not in the final backup, and lost for good: {string.Join(", ", lost)}."
+            );
         }
 
         var hostPaths = volumes.FindAll(volume => volume is { IsHostPath: true, IsBackedUp: false });
         if (hostPaths.Count > 0)
         {
-            yield return "Not in the final backup, but kept on the node: "
-                + $"{string.Join(", ", hostPaths.Select(volume => volume.Source))}.";
+            yield return PlanWarning.Note(
+                "Not in the final backup, but kept on the node: "
+                    + $"{string.Join(", ", hostPaths.Select(volume => volume.Source))}."
+            );
         }
 
         var isContainer = handle.Type is GuestType.Lxc;

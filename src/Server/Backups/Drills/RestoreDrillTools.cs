@@ -143,7 +143,7 @@ internal sealed class RestoreDrillTools(
         var source = resolver.GetGuest(guest, cluster);
         var spec = await planner.PlanAsync(source, volume?.Value, node?.Value, storage?.Value, cancellationToken);
         var check = CreateArguments(spec, command) is null ? "check that it comes up" : $"run the command {command}";
-        List<string> warnings = [];
+        List<PlanWarning> warnings = [];
         if (source.Type is GuestType.Qemu && !spec.Config.HasAgent)
         {
             warnings.Add("The VM has no guest agent, so the restore test can restore and start it, but cannot pass.");
@@ -171,7 +171,7 @@ internal sealed class RestoreDrillTools(
             ],
             Touches = [new(new(Kind.Node, spec.Node, source.Cluster.Key), Effect.Adds)],
             Binds = [spec.Backup.VolId, spec.Node, spec.Storage],
-            Warnings = warnings,
+            WarningDetails = warnings,
             Undo = "not needed: the temporary guest will be deleted",
         };
     }

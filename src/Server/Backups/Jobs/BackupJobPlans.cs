@@ -61,7 +61,9 @@ internal static class BackupJobPlans
         var dropped = (before.Enabled ? before.SelectGuests(view) : [])
             .ExceptBy(covered.Select(guest => guest.Vmid), guest => guest.Vmid)
             .ToList();
-        List<string> warnings = after.Enabled ? [.. DescribeEffects(after)] : ["The job is disabled and will not run."];
+        List<PlanWarning> warnings = after.Enabled
+            ? [.. DescribeEffects(after)]
+            : ["The job is disabled and will not run."];
         if (dropped.Count > 0)
         {
             warnings.Add($"The job will no longer back up {ListNames(dropped)}.");
@@ -77,7 +79,7 @@ internal static class BackupJobPlans
             Summary = summary,
             Changes = [.. NameJob(before), .. changed.Select(key => DescribeChange(key, before, after, view))],
             Touches = GetInterruptedGuests(after, covered, view),
-            Warnings = warnings,
+            WarningDetails = warnings,
             Undo = before.Values.IsEmpty ? "disable the job" : null,
             Binds = [GetFingerprint(before.Values)],
         };
@@ -97,7 +99,7 @@ internal static class BackupJobPlans
                 $"Run {job.Description} now: back up {Plural.Format(guests.Count, "guest")}, on all their nodes at once.",
             Changes = [.. NameJob(job), new("new backups", null, ListNames(guests))],
             Touches = GetInterruptedGuests(job, guests, view),
-            Warnings =
+            WarningDetails =
             [
                 .. DescribeEffects(job),
                 .. offline.Select(node => $"{node.Name} is not online, so its guests will not be backed up."),
@@ -110,13 +112,15 @@ internal static class BackupJobPlans
     private static Change[] NameJob(BackupJobSettings job) =>
         job.HasComment ? [new(ActionValues.JobLabel, null, job.Name)] : [];
 
-    private static IEnumerable<string> DescribeEffects(BackupJobSettings job)
+    private static IEnumerable<PlanWarning> DescribeEffects(BackupJobSettings job)
     {
         if (job["prune-backups"] != "keep-all=1")
         {
-            yield return job["prune-backups"] is { } retention
-                ? $"Keeps {new BackupRetention(retention)} of each guest, and deletes older ones."
-                : "Deletes older backups as the storage's retention specifies.";
+            yield return PlanWarning.DataLoss(
+                job["prune-backups"] is { } retention
+                    ? $"Keeps {new BackupRetention(retention)} of each guest, and deletes older ones."
+                    : "Deletes older backups as the storage's retention specifies."
+            );
         }
 
         if (job.Mode != "snapshot")

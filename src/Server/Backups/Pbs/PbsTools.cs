@@ -140,24 +140,36 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         try
         {
             var (connection, client) = await GetServerAsync(server, cancellationToken);
-            var view = await GetRunnableJobAsync(connection.State, client, type, job, cancellationToken);
+            var (view, row) = await GetRunnableJobAsync(connection.State, client, type, job, cancellationToken);
             var location = $"{view.Datastore}/{view.Namespace}".TrimEnd('/');
             return new()
             {
                 Summary = $"Start the {view.GetTitle()} on {connection.Settings.Name}.",
-                Warnings = type switch
+                WarningDetails = type switch
                 {
                     PbsJobType.Prune =>
                     [
-                        $"The job will delete the snapshots in {location} that exceed {view.Details}.",
-                        "Child namespaces will be pruned too, unless the job's max-depth excludes them.",
+                        PlanWarning.DataLoss(
+                            $"The job will delete the snapshots in {location} that exceed {view.Details}."
+                        ),
+                        PlanWarning.DataLoss(
+                            "Child namespaces will be pruned too, unless the job's max-depth excludes them."
+                        ),
                     ],
-                    PbsJobType.Sync => [$"The job will sync {location}: {view.Details}."],
+                    PbsJobType.Sync =>
+                    [
+                        new(
+                            $"The job will sync {location}: {view.Details}.",
+                            row.RemoveVanished ? WarningSeverity.DataLoss : WarningSeverity.Note
+                        ),
+                    ],
                     PbsJobType.Verify =>
                     [
-                        $"The job will read the snapshots in {location}, which loads the server's disks.",
+                        PlanWarning.Note(
+                            $"The job will read the snapshots in {location}, which loads the server's disks."
+                        ),
                     ],
-                    _ => ["The job will free the chunks that no snapshot uses."],
+                    _ => [PlanWarning.Note("The job will free the chunks that no snapshot uses.")],
                 },
                 Binds = [connection.Settings.Address.AbsoluteUri, location, view.Details ?? ""],
             };
@@ -168,7 +180,7 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         }
     }
 
-    private static async Task<PbsJobView> GetRunnableJobAsync(
+    private static async Task<(PbsJobView View, PbsJobRow Row)> GetRunnableJobAsync(
         PbsServerState server,
         PbsClient client,
         PbsJobType type,
@@ -223,7 +235,7 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
 
         var lacking = privileges.FindLacking(type, row).Select(p => $"{p.Privilege} on {p.Path}").ToList();
         return lacking.Count == 0
-            ? job
+            ? (job, row)
             : throw new WrongStateException(
                 $"Cannot start the {job.GetTitle()}: the API token lacks {string.Join(" and ", lacking)}."
             );

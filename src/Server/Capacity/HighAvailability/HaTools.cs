@@ -198,7 +198,7 @@ internal sealed class HaTools(TargetResolver resolver, TargetRefresher refresher
             Configs = new Dictionary<int, IReadOnlyDictionary<string, string>> { [handle.Vmid] = config.Settings },
         };
 
-        List<string> warnings = [.. FailoverWarnings.Find(input, handle.Guest, haGroup?.Group)];
+        List<PlanWarning> warnings = [.. FailoverWarnings.Find(input, handle.Guest, haGroup?.Group)];
         if (input.View.Nodes.Count > 1)
         {
             warnings.Add(
@@ -208,9 +208,11 @@ internal sealed class HaTools(TargetResolver resolver, TargetRefresher refresher
         }
 
         warnings.Add(
-            state == Started
-                ? "HA starts the guest again if it is shut down from inside. Shut it down in Jarvis or Proxmox instead."
-                : "HA keeps the guest stopped until you start it, and ignores Start at boot."
+            PlanWarning.Note(
+                state == Started
+                    ? "HA starts the guest again if it is shut down from inside. Shut it down in Jarvis or Proxmox instead."
+                    : "HA keeps the guest stopped until you start it, and ignores Start at boot."
+            )
         );
         var inGroup = haGroup is null ? "" : $", in the group {haGroup.Group}";
         return new()
@@ -218,7 +220,7 @@ internal sealed class HaTools(TargetResolver resolver, TargetRefresher refresher
             Summary =
                 $"Add {name} to HA{inGroup}. It {(state == Started ? "keeps running" : "stays stopped")} on {node}.",
             Changes = [new("HA state", "not managed", state)],
-            Warnings = warnings,
+            WarningDetails = warnings,
             Undo = "remove the guest from HA",
             Binds = [state],
         };
@@ -254,7 +256,7 @@ internal sealed class HaTools(TargetResolver resolver, TargetRefresher refresher
             throw new WrongStateException($"HA is moving {name} to another node. Try again when it has finished.");
         }
 
-        List<string> warnings = [$"{name} will no longer restart automatically after a crash or a node failure."];
+        List<PlanWarning> warnings = [$"{name} will no longer restart automatically after a crash or a node failure."];
         var config = await handle.ReadConfigAsync(cancellationToken);
         if (HaScheduler.IsStarted(resource) && config.Settings.GetValueOrDefault("onboot") is not "1")
         {
@@ -264,15 +266,17 @@ internal sealed class HaTools(TargetResolver resolver, TargetRefresher refresher
         var rules = await NodeLossReader.ReadRulesAsync(handle.Client);
         warnings.AddRange(
             from rule in HaPlacement.GetRules(handle.Sid, rules)
-            select rule.Resources == handle.Sid
-                ? $"Proxmox deletes the HA rule {rule.Rule}, which has no other guest."
-                : $"Proxmox also removes the guest from the HA rule {rule.Rule}."
+            select new PlanWarning(
+                rule.Resources == handle.Sid
+                    ? $"Proxmox deletes the HA rule {rule.Rule}, which has no other guest."
+                    : $"Proxmox also removes the guest from the HA rule {rule.Rule}."
+            )
         );
         return new()
         {
             Summary = $"Remove {name} from HA. It is not stopped or moved.",
             Changes = [new("HA state", resource.State ?? Started, "not managed")],
-            Warnings = warnings,
+            WarningDetails = warnings,
             Undo = resource.Group is { } group ? $"add the guest to HA, in the group {group}" : "add the guest to HA",
         };
     }

@@ -217,7 +217,10 @@ internal sealed class ReplicationTools(TargetResolver resolver, TargetRefresher 
         }
 
         var copied = ReplicationRules.GetReplicatedVolumes(view, handle.Guest, volumes);
-        List<string> warnings = [$"The first run starts within a minute and copies the disks to {targetNode} in full."];
+        List<PlanWarning> warnings =
+        [
+            PlanWarning.Note($"The first run starts within a minute and copies the disks to {targetNode} in full."),
+        ];
         if (volumes.Where(v => v.IsDisk && v.SkipsReplication).Select(v => v.Slot).ToList() is [_, ..] skipped)
         {
             warnings.Add($"Set to skip replication, and missing after a failover: {PlanText.FormatList(skipped)}.");
@@ -235,7 +238,7 @@ internal sealed class ReplicationTools(TargetResolver resolver, TargetRefresher 
                 $"Replicate {name} from {handle.Guest.Node} to {targetNode} "
                 + $"{ReplicationEvaluator.DescribeSchedule(schedule)}{limit}.",
             Changes = [.. copied.Select(v => new Change(v.Slot, null, $"replicated to {v.Storage} on {targetNode}"))],
-            Warnings = warnings,
+            WarningDetails = warnings,
             Undo = "remove the job in Proxmox, which also deletes the replica",
         };
     }

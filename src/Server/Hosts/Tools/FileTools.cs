@@ -557,7 +557,7 @@ internal sealed class FileTools(
                         "deleted"
                     ),
                 ],
-                Warnings = ["This cannot be undone."],
+                WarningDetails = [PlanWarning.DataLoss("This cannot be undone.")],
             };
     }
 

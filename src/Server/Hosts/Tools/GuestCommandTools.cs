@@ -146,7 +146,7 @@ internal sealed class GuestCommandTools(
             return new()
             {
                 Summary = $"Run in PowerShell inside {handle.DisplayName}, as SYSTEM: {command}",
-                Warnings = ["Jarvis does not recognize dangerous Windows commands. Review the command yourself."],
+                WarningDetails = ["Jarvis does not recognize dangerous Windows commands. Review the command yourself."],
                 Binds = [PowerShellBinding],
             };
         }
@@ -154,7 +154,7 @@ internal sealed class GuestCommandTools(
         return new()
         {
             Summary = $"Run in a shell inside {handle.DisplayName}, as root: {command}",
-            Warnings =
+            WarningDetails =
             [
                 "Jarvis cannot verify what this command does. Review it yourself.",
                 .. ShellTools.GetWarnings(CommandPolicy.Read(command, null, null)),

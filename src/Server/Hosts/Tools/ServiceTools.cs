@@ -152,7 +152,7 @@ internal sealed class ServiceTools(NodeShellService shellService)
         {
             Summary = $"Restart {service} on {current.Node}.",
             Changes = [new(service.Value, current.ActiveState, "restarted")],
-            Warnings = ["The service will be unavailable briefly."],
+            WarningDetails = ["The service will be unavailable briefly."],
         };
     }
 

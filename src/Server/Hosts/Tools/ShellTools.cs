@@ -115,7 +115,11 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
         {
             Summary = $"Run in a shell on {shell.Node}, as {shell.Host.User}: {command}",
             Touches = analysis.Touches,
-            Warnings = ["Jarvis cannot verify what this command does. Review it yourself.", .. GetWarnings(analysis)],
+            WarningDetails =
+            [
+                "Jarvis cannot verify what this command does. Review it yourself.",
+                .. GetWarnings(analysis),
+            ],
         };
     }
 

@@ -62,7 +62,7 @@ internal static class CdDriveChanges
         }
 
         var name = GetFileName(iso.Value);
-        List<string> warnings = drive is null ? [.. guest.WarnOfNextStart()] : [];
+        List<PlanWarning> warnings = drive is null ? [.. guest.WarnOfNextStart()] : [];
         if (BootOrder.StartsBeforeDisks(guest.Config, slot))
         {
             warnings.Add($"{slot} comes before the disks in the boot order, so the VM may boot from this image.");
@@ -82,7 +82,7 @@ internal static class CdDriveChanges
                     ? $"Add the CD drive {slot} with {name} to {guest.Name}."
                     : $"Insert {name} into {slot} of {guest.Name}.",
                 Changes = [new($"CD drive ({slot})", drive is null ? null : Describe(drive), name)],
-                Warnings = warnings,
+                WarningDetails = warnings,
                 Undo = drive?.Storage is null ? "eject the image" : $"insert {Describe(drive)} again",
                 Binds = [$"{slot}: {guest.Config[slot]}"],
             }
@@ -115,7 +115,7 @@ internal static class CdDriveChanges
             {
                 Summary = $"Eject {images} from {guest.Name}.",
                 Changes = [.. loaded.Select(drive => new Change($"CD drive ({drive.Slot})", Describe(drive), NoMedia))],
-                Warnings = guest.Volumes.Any(volume => volume.IsDataDisk)
+                WarningDetails = guest.Volumes.Any(volume => volume.IsDataDisk)
                     ? []
                     : ["The VM has no disk, so it may not boot without the image."],
                 Undo = $"insert {images} again",

@@ -39,10 +39,10 @@ internal static class DiskAttachments
         guest.RequireUnprotected($"detach {slot}");
         var isKept = IsKeptAsUnused(guest, disk);
         var options = disk.Options.Parts.Where(part => !VolumeKeys.Contains(part.Key, StringComparer.Ordinal)).ToList();
-        List<string> warnings = [.. WarnOfLoss(guest, disk)];
+        List<PlanWarning> warnings = [.. WarnOfLoss(guest, disk)];
         if (isKept)
         {
-            warnings.Add("An unused disk takes up space, and is not included in backups.");
+            warnings.Add(PlanWarning.Note("An unused disk takes up space, and is not included in backups."));
         }
 
         if (isKept && options.Count > 0)
@@ -60,7 +60,7 @@ internal static class DiskAttachments
                     ? $"Detach {slot} from {guest.Name}, and keep its data as an unused disk."
                     : $"Detach {slot} from {guest.Name}. Its data stays where it is.",
                 Changes = [new(slot, Describe(disk), isKept ? "unused disk" : "detached")],
-                Warnings = warnings,
+                WarningDetails = warnings,
                 Undo = isKept
                     ? $"attach the unused disk as {slot}"
                     : $"add it again as root@pam: {slot}: {guest.Config[slot]}",
@@ -110,7 +110,9 @@ internal static class DiskAttachments
 
         var warning = (guest.IsVm, isFirmwareDisk) switch
         {
-            (true, true) => $"Use only the former {slot}: the VM's firmware overwrites any other data on the disk.",
+            (true, true) => PlanWarning.DataLoss(
+                $"Use only the former {slot}: the VM's firmware overwrites any other data on the disk."
+            ),
             (true, false) => "If this is the source of a moved disk, the guest will see the same file systems twice.",
             _ => $"Existing files in {path} will be hidden by the volume.",
         };
@@ -121,7 +123,7 @@ internal static class DiskAttachments
             {
                 Summary = $"Attach {unused} of {guest.Name} as {slot}.",
                 Changes = changes,
-                Warnings = [warning, .. CanHotPlug(slot) || !guest.IsVm ? [] : guest.WarnOfNextStart()],
+                WarningDetails = [warning, .. CanHotPlug(slot) || !guest.IsVm ? [] : guest.WarnOfNextStart()],
                 Undo = $"detach {slot}",
                 Binds = [$"{unused}: {disk.Source}"],
             }
@@ -155,7 +157,7 @@ internal static class DiskAttachments
             || disk.Source.Contains($":{guest.Handle.Vmid}/", StringComparison.Ordinal)
         );
 
-    private static IEnumerable<string> WarnOfLoss(EditedGuest guest, GuestVolume disk)
+    private static IEnumerable<PlanWarning> WarnOfLoss(EditedGuest guest, GuestVolume disk)
     {
         var firstDisk = BootOrder.FindFirstDisk(guest.Config, BootOrder.Read(guest.Config) ?? []);
         if (disk.Slot == TpmState)
@@ -178,7 +180,9 @@ internal static class DiskAttachments
         if (guest.IsRunning)
         {
             yield return CanHotPlug(disk.Slot)
-                ? "The VM is running and loses the disk at once. Unmount the disk in the guest first."
+                ? PlanWarning.DataLoss(
+                    "The VM is running and loses the disk at once. Unmount the disk in the guest first."
+                )
                 : guest.WarnOfNextStart()[0];
         }
     }

@@ -65,9 +65,9 @@ internal static class DiskOptionChanges
             {
                 Summary = $"Change the options of {slot} of {guest.Name}.",
                 Changes = [.. rows.Select(row => new Change(row.Label, Format(row.Before), Format(row.After)))],
-                Warnings =
+                WarningDetails =
                 [
-                    .. rows.Select(row => FindWarning(disk, row)).OfType<string>(),
+                    .. rows.Select(row => FindWarning(disk, row)).OfType<PlanWarning>(),
                     .. guest.IsVm && rows is [{ Argument: "backup" }] ? [] : guest.WarnOfNextStart(),
                 ],
                 Undo = "restore the previous options",
@@ -107,11 +107,15 @@ internal static class DiskOptionChanges
         }
     }
 
-    private static string? FindWarning(GuestVolume disk, Row row) =>
+    private static PlanWarning? FindWarning(GuestVolume disk, Row row) =>
         (row.Option, row.Stored) switch
         {
-            ("discard", "on") => "To return the space that is already free, run fstrim -a in the guest afterwards.",
-            ("cache", "unsafe") => "The disk will ignore flushes, so a power failure can corrupt its file system.",
+            ("discard", "on") => PlanWarning.Note(
+                "To return the space that is already free, run fstrim -a in the guest afterwards."
+            ),
+            ("cache", "unsafe") => PlanWarning.DataLoss(
+                "The disk will ignore flushes, so a power failure can corrupt its file system."
+            ),
             ("backup", "0") => $"New backups will not contain the data on {disk.Slot}.",
             ("mp", _) => $"Programs in the container will no longer find this data in {row.Before}.",
             ("ro", "1") => $"Programs in the container can no longer write to {disk.Slot}.",

@@ -27,7 +27,7 @@ internal sealed record EditedGuest(GuestHandle Handle, GuestConfig Config, bool 
     }
 
     /// <summary>Returns the warning for a change that a running guest cannot apply.</summary>
-    public IReadOnlyList<string> WarnOfNextStart() =>
+    public IReadOnlyList<PlanWarning> WarnOfNextStart() =>
         IsRunning ? [$"{Name} is running, so the change takes effect at its next start."] : [];
 
     /// <param name="feature">What only a VM has, in the plural.</param>

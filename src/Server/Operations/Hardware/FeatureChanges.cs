@@ -40,7 +40,7 @@ internal static class FeatureChanges
 
         var after = changed.Aggregate(before, (text, feature) => With(text, feature.Name, feature.IsOn is true));
         JsonObject undo = new(changed.Select(f => KeyValuePair.Create(f.Name, (JsonNode?)(f.IsOn is false))));
-        string[] warnings = request.Nesting switch
+        PlanWarning[] warnings = request.Nesting switch
         {
             true => ["Nesting lets the container read more of the node's /proc and /sys."],
             false => ["Docker and current versions of systemd need nesting, so the container may not start properly."],
@@ -58,7 +58,7 @@ internal static class FeatureChanges
                 [
                     .. changed.Select(f => new Change(f.Label, Format(f.IsOn is false), Format(f.IsOn is true))),
                 ],
-                Warnings = [.. warnings, .. guest.WarnOfNextStart()],
+                WarningDetails = [.. warnings, .. guest.WarnOfNextStart()],
                 Undo = "restore the previous features",
                 Binds = [$"{Key}: {before}"],
             }

@@ -95,7 +95,7 @@ internal sealed class FirmwareTools(DeviceChangeRunner runner)
 
         Dictionary<string, string> settings = new(StringComparer.Ordinal);
         List<Change> changes = [];
-        List<string> warnings = [];
+        List<PlanWarning> warnings = [];
         List<string> undo = [];
         if (firmware is { } wanted && wanted != current)
         {
@@ -115,7 +115,9 @@ internal sealed class FirmwareTools(DeviceChangeRunner runner)
             settings[DiskAttachments.EfiDisk] =
                 $"{target.Name}:1,efitype=4m,pre-enrolled-keys={(hasKeys ? "1" : "0")}{format}";
             changes.Add(new("EFI disk", null, $"new, on {target.Name}, Secure Boot {(hasKeys ? "on" : "off")}"));
-            warnings.AddRange(hasKeys ? ["With Secure Boot, the VM starts only signed boot loaders."] : []);
+            warnings.AddRange(
+                hasKeys ? [PlanWarning.Note("With Secure Boot, the VM starts only signed boot loaders.")] : []
+            );
             undo.Add("detach the EFI disk");
         }
 
@@ -161,7 +163,7 @@ internal sealed class FirmwareTools(DeviceChangeRunner runner)
             {
                 Summary = $"Change the firmware settings of {guest.Name}.",
                 Changes = changes,
-                Warnings = [.. warnings, .. guest.WarnOfNextStart()],
+                WarningDetails = [.. warnings, .. guest.WarnOfNextStart()],
                 Undo = string.Join(", and ", undo),
                 Binds = [.. settings.Select(setting => $"{setting.Key}: {setting.Value}")],
             }

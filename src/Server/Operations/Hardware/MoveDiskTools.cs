@@ -112,11 +112,13 @@ internal sealed class MoveDiskTools(DeviceChangeRunner runner, ProxmoxTaskRunner
             );
         }
 
-        List<string> warnings =
+        List<PlanWarning> warnings =
         [
             deleteSource
                 ? $"The source on {volume.Storage} is deleted after the copy has succeeded."
-                : $"The source stays on {volume.Storage} as an unused disk, which takes up space and migrates with the guest.",
+                : PlanWarning.Note(
+                    $"The source stays on {volume.Storage} as an unused disk, which takes up space and migrates with the guest."
+                ),
             .. NodeStorages.WarnOfLowSpace(target, (int)Math.Ceiling(Sizes.ParseGib(volume.Size) ?? 0)),
             .. await WarnOfTargetAsync(edited, volume, target, cancellationToken),
         ];
@@ -129,7 +131,7 @@ internal sealed class MoveDiskTools(DeviceChangeRunner runner, ProxmoxTaskRunner
         {
             Summary = $"Move {disk} of {edited.Name} from {volume.Storage} to {target.Name}.",
             Changes = [new($"Storage of {disk}", volume.Storage, target.Name)],
-            Warnings = warnings,
+            WarningDetails = warnings,
             Undo = $"move it back to {volume.Storage}",
             Binds = [$"{disk}: {volume.Source}"],
         };
@@ -201,7 +203,7 @@ internal sealed class MoveDiskTools(DeviceChangeRunner runner, ProxmoxTaskRunner
         return names;
     }
 
-    private static async Task<List<string>> WarnOfTargetAsync(
+    private static async Task<List<PlanWarning>> WarnOfTargetAsync(
         EditedGuest guest,
         GuestVolume volume,
         StorageView target,
@@ -209,7 +211,7 @@ internal sealed class MoveDiskTools(DeviceChangeRunner runner, ProxmoxTaskRunner
     )
     {
         var handle = guest.Handle;
-        List<string> warnings = [];
+        List<PlanWarning> warnings = [];
         var supportsSnapshots =
             volume.Slot == DiskAttachments.TpmState
                 ? SnapshotRules.HasNativeSnapshots(target)

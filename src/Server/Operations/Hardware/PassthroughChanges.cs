@@ -72,7 +72,7 @@ internal static partial class PassthroughChanges
         }
 
         var name = request.Mapping ?? request.Host;
-        string[] warnings =
+        PlanWarning[] warnings =
             request.Type is PassthroughType.Pci
                 ?
                 [
@@ -88,7 +88,7 @@ internal static partial class PassthroughChanges
             {
                 Summary = $"Pass {name} through to {guest.Name} as {slot}.",
                 Changes = [new(slot, null, name)],
-                Warnings = guest.HasOtherNodes
+                WarningDetails = guest.HasOtherNodes
                     ? [.. warnings, "With this device, the VM cannot migrate while it runs."]
                     : warnings,
                 Undo = $"remove {slot}",
@@ -119,7 +119,7 @@ internal static partial class PassthroughChanges
         }
 
         var drive = drives.Find(d => d.Slot == device);
-        List<string> warnings = [];
+        List<PlanWarning> warnings = [];
         if (drive is not null)
         {
             guest.RequireUnprotected($"remove {device}");
@@ -142,7 +142,7 @@ internal static partial class PassthroughChanges
             {
                 Summary = $"Remove {device} from {guest.Name}.",
                 Changes = [new(device, drive is null ? mapping ?? value : CdDriveChanges.Describe(drive), "removed")],
-                Warnings =
+                WarningDetails =
                 [
                     .. warnings,
                     .. GuestDevice.GetKind(device) is "usb" or "scsi" ? [] : guest.WarnOfNextStart(),

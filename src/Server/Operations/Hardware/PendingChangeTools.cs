@@ -105,8 +105,10 @@ internal sealed class PendingChangeTools(DeviceChangeRunner runner)
                     Format(row.Key, row.Value?.ToString()) ?? "not set"
                 )),
             ],
-            Warnings =
-                addsDisk && edited.IsVm ? ["A disk that was only added as pending stays as an unused disk."] : [],
+            WarningDetails =
+                addsDisk && edited.IsVm
+                    ? [PlanWarning.Note("A disk that was only added as pending stays as an unused disk.")]
+                    : [],
             Undo = "make the changes again",
         };
     }

@@ -26,7 +26,7 @@ internal sealed partial record SystemSettings(
 
     /// <summary>Returns the warnings for the settings that differ from the guest's.</summary>
     /// <exception cref="WrongStateException">A value is unknown, or does not apply to a container.</exception>
-    public async Task<IReadOnlyList<string>> CheckAsync(EditedGuest guest, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<PlanWarning>> CheckAsync(EditedGuest guest, CancellationToken cancellationToken)
     {
         (string Argument, object? Value, string Label)[] vmOnly =
         [
@@ -84,7 +84,7 @@ internal sealed partial record SystemSettings(
         }
     }
 
-    private IEnumerable<string> GetWarnings(EditedGuest guest)
+    private IEnumerable<PlanWarning> GetWarnings(EditedGuest guest)
     {
         var config = guest.Config;
         if (CpuType is "host" && guest.HasOtherNodes)
@@ -104,7 +104,9 @@ internal sealed partial record SystemSettings(
 
         if (OsType is not null && OsType.StartsWith('w') != (config.OsType ?? "").StartsWith('w'))
         {
-            yield return "The OS type changes the VM's clock and virtual hardware. It does not change the installed system.";
+            yield return PlanWarning.Note(
+                "The OS type changes the VM's clock and virtual hardware. It does not change the installed system."
+            );
         }
 
         if (Agent is true && !config.HasAgent)

@@ -382,7 +382,10 @@ internal sealed class EvacuationTools(
         {
             throw new WrongStateException(
                 $"No guest on {node} can be migrated. {string.Join(' ', unmovable.Select(s => s.Reason))}"
-            );
+            )
+            {
+                Cause = unmovable.Select(s => s.Cause).SelectCause(),
+            };
         }
 
         var plan = new Plan
@@ -410,12 +413,12 @@ internal sealed class EvacuationTools(
                     .Order(StringComparer.Ordinal)
                     .Select(n => new PlannedTarget(new(Kind.Node, n, liveCluster.Key), Effect.Adds)),
             ],
-            Warnings =
+            WarningDetails =
             [
                 .. EvacuationWarnings.DescribeDowntime(migrations.Where(p => p.Interrupts).Select(p => p.Handle.Guest)),
                 .. EvacuationWarnings.DescribeRemaining(node.Value, unmovable),
                 .. migrations.SelectMany(p => p.Warnings),
-                "If one migration fails, the remaining guests will be skipped.",
+                PlanWarning.Note("If one migration fails, the remaining guests will be skipped."),
             ],
             Undo = $"migrate the guests back to {node}",
         };
@@ -477,10 +480,10 @@ internal sealed class EvacuationTools(
                     p.Interrupts ? Effect.Interrupts : Effect.Changes
                 )),
             ],
-            Warnings =
+            WarningDetails =
             [
                 .. migrations.SelectMany(p => p.Warnings),
-                "If one migration fails, the remaining guests will be skipped.",
+                PlanWarning.Note("If one migration fails, the remaining guests will be skipped."),
             ],
             Undo = "migrate each guest back to its previous node",
         };
@@ -499,7 +502,7 @@ internal sealed class EvacuationTools(
     /// </summary>
     internal async Task<(
         IReadOnlyList<PreparedMigration> Migrations,
-        IReadOnlyList<(GuestView Guest, string Reason)> Unmovable
+        IReadOnlyList<UnmovableGuest> Unmovable
     )> AssignTargetsAsync(
         LiveCluster liveCluster,
         List<GuestView> guests,
@@ -524,7 +527,7 @@ internal sealed class EvacuationTools(
                 ).Bytes
                     ?? 0
         );
-        var refusals = guests.ToDictionary(g => g, _ => new Dictionary<string, string>(StringComparer.Ordinal));
+        var refusals = guests.ToDictionary(g => g, _ => new Dictionary<string, UnmovableGuest>(StringComparer.Ordinal));
         Dictionary<GuestView, PreparedMigration> migrations = [];
         while (true)
         {
@@ -554,7 +557,8 @@ internal sealed class EvacuationTools(
                 break;
             }
 
-            var results = new ConcurrentDictionary<GuestView, (PreparedMigration? Migration, string? Reason)>();
+            var results =
+                new ConcurrentDictionary<GuestView, (PreparedMigration? Migration, UnmovableGuest? Refusal)>();
             await Parallel.ForEachAsync(
                 assignments,
                 new ParallelOptions
@@ -579,7 +583,7 @@ internal sealed class EvacuationTools(
                     continue;
                 }
 
-                refusals[guest][target] = results[guest].Reason!;
+                refusals[guest][target] = results[guest].Refusal!;
                 freeMemory[target] += RequiredMemory(guest);
             }
         }
@@ -611,7 +615,7 @@ internal sealed class EvacuationTools(
             [
                 .. guests
                     .Where(g => !migrations.ContainsKey(g))
-                    .Select(g => (g, refusals[g].Values.LastOrDefault() ?? EvacuationWarnings.DescribeNoMemory(g))),
+                    .Select(g => refusals[g].Values.LastOrDefault() ?? new(g, EvacuationWarnings.DescribeNoMemory(g))),
             ]
         );
 
@@ -619,7 +623,7 @@ internal sealed class EvacuationTools(
         static long RequiredMemory(GuestView guest) => IsActive(guest) ? guest.MaxMemory ?? 0 : 0;
     }
 
-    internal async Task<(PreparedMigration? Migration, string? Reason)> TryPrepareAsync(
+    internal async Task<(PreparedMigration? Migration, UnmovableGuest? Refusal)> TryPrepareAsync(
         LiveCluster liveCluster,
         GuestView guest,
         string target,
@@ -641,7 +645,7 @@ internal sealed class EvacuationTools(
         }
         catch (WrongStateException e)
         {
-            return (null, e.Message);
+            return (null, new(guest, e.Message, e.Cause));
         }
     }
 

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Operations.Migration;
@@ -14,16 +15,17 @@ internal static class EvacuationWarnings
     }
 
     /// <summary>Lists the guests that cannot move. Those that only lack memory share one warning.</summary>
-    public static IEnumerable<string> DescribeRemaining(
-        string node,
-        IEnumerable<(GuestView Guest, string Reason)> unmovable
-    ) =>
+    public static IEnumerable<PlanWarning> DescribeRemaining(string node, IEnumerable<UnmovableGuest> unmovable) =>
         unmovable
-            .GroupBy(
-                item => item.Reason == DescribeNoMemory(item.Guest) ? "No node has enough free memory." : item.Reason,
-                item => Format(item.Guest)
+            .GroupBy(item =>
+                item.Reason == DescribeNoMemory(item.Guest) ? "No node has enough free memory." : item.Reason
             )
-            .Select(guests => $"{string.Join(", ", guests)} will stay on {node}. {guests.Key}");
+            .Select(group => new PlanWarning(
+                $"{string.Join(", ", group.Select(item => Format(item.Guest)))} will stay on {node}. {group.Key}"
+            )
+            {
+                Cause = group.First().Cause,
+            });
 
     private static string Format(GuestView guest) => guest.DisplayName;
 }

@@ -16,7 +16,7 @@ internal sealed record PreparedMigration(
     GuestHandle Handle,
     string Target,
     bool IsRunning,
-    IReadOnlyList<string> Warnings
+    IReadOnlyList<PlanWarning> Warnings
 )
 {
     /// <summary>
@@ -84,7 +84,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
             policy,
             cancellationToken
         );
-        List<string> warnings = [.. ruleWarnings];
+        List<PlanWarning> warnings = [.. ruleWarnings];
         if (await HaMigrationRules.CheckAsync(handle, target, cancellationToken) is { } haWarning)
         {
             warnings.Add(haWarning);
@@ -161,15 +161,21 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
         if (local.Count > 0)
         {
             warnings.Add(
-                $"The local {(local.Count == 1 ? "disk" : "disks")} "
-                    + $"{string.Join(", ", local.Select(d => d.Volume.Slot))} of {handle.Guest.DisplayName} will be copied over "
-                    + $"the network, which can take a while."
+                PlanWarning.Note(
+                    $"The local {(local.Count == 1 ? "disk" : "disks")} "
+                        + $"{string.Join(", ", local.Select(d => d.Volume.Slot))} of {handle.Guest.DisplayName} will be copied over "
+                        + $"the network, which can take a while."
+                )
             );
         }
 
         if (handle.Guest.HaState is { } ha)
         {
-            warnings.Add($"{handle.Guest.DisplayName} is managed by HA ({ha}), so HA will perform the migration.");
+            warnings.Add(
+                PlanWarning.Note(
+                    $"{handle.Guest.DisplayName} is managed by HA ({ha}), so HA will perform the migration."
+                )
+            );
         }
 
         warnings.AddRange(dependents.Select(d => d.Warning));

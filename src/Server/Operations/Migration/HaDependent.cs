@@ -9,7 +9,7 @@ internal sealed record HaDependent(int Vmid, string Name, bool Restarts)
 {
     public string Label => ResourceRef.FormatGuest(Name, Vmid);
 
-    public string Warning =>
+    public PlanWarning Warning =>
         Restarts
             ? $"An HA affinity rule will also migrate {Label}, which restarts that container."
             : $"An HA affinity rule will also migrate {Label}.";

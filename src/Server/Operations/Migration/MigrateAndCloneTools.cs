@@ -172,7 +172,7 @@ internal sealed class MigrateAndCloneTools(
             Summary = $"Migrate {handle.Guest.DisplayName} from {handle.Guest.Node} to {destination}{downtime}.",
             Changes = [new("node", handle.Guest.Node, targetNode.Value), .. storageChanges],
             Touches = touches,
-            Warnings = migration.Warnings,
+            WarningDetails = migration.Warnings,
             Undo = $"migrate it back to {handle.Guest.Node}",
         };
         return policy.AddToPlan(plan, [migration]);

@@ -23,7 +23,7 @@ internal static class MigrationRules
         IReadOnlyList<LocalVolume> Local,
         IReadOnlyList<HaDependent> Dependents,
         IReadOnlyList<SnapshotDeletion> Deletions,
-        IReadOnlyList<string> Warnings
+        IReadOnlyList<PlanWarning> Warnings
     )> CheckAsync(
         GuestHandle handle,
         string target,
@@ -70,7 +70,7 @@ internal static class MigrationRules
 
         CheckSharedStorages(handle, target, config);
         var deletions = snapshots is null ? [] : await policy.ResolveAsync(handle, snapshots, cancellationToken);
-        List<string> warnings =
+        List<PlanWarning> warnings =
         [
             .. await MigrationVersionRules.CheckAsync(handle, target, status, config, cancellationToken),
             // Proxmox migrates a container without checking its devices.
@@ -90,7 +90,7 @@ internal static class MigrationRules
     }
 
     /// <summary>Warns of the snapshots of one guest by its disks, and of those of a selection in general.</summary>
-    public static async Task<IReadOnlyList<string>> WarnOfSnapshotsAsync(
+    public static async Task<IReadOnlyList<PlanWarning>> WarnOfSnapshotsAsync(
         IReadOnlyList<GuestHandle> handles,
         CancellationToken cancellationToken
     )
@@ -115,7 +115,7 @@ internal static class MigrationRules
     }
 
     /// <summary>Returns a warning if a snapshot of this running guest would block its migration.</summary>
-    public static IReadOnlyList<string> WarnOfSnapshot(GuestHandle handle, GuestConfig config)
+    public static IReadOnlyList<PlanWarning> WarnOfSnapshot(GuestHandle handle, GuestConfig config)
     {
         if (IsSingleNode(handle.Cluster))
         {

@@ -11,7 +11,7 @@ internal static partial class MigrationVersionRules
 {
     /// <summary>Returns the warnings for the plan.</summary>
     /// <exception cref="WrongStateException">The target cannot run the VM's current machine version.</exception>
-    public static async Task<IReadOnlyList<string>> CheckAsync(
+    public static async Task<IReadOnlyList<PlanWarning>> CheckAsync(
         GuestHandle handle,
         string target,
         GuestStatus status,
@@ -22,7 +22,7 @@ internal static partial class MigrationVersionRules
         var sourceRelease = await ReadReleaseAsync(handle, handle.Guest.Node, cancellationToken);
         var targetRelease = await ReadReleaseAsync(handle, target, cancellationToken);
         var name = handle.Guest.DisplayName;
-        List<string> warnings = [];
+        List<PlanWarning> warnings = [];
         if (targetRelease?.Major < sourceRelease?.Major)
         {
             warnings.Add(

@@ -101,11 +101,13 @@ internal sealed class SnapshotDeletionPolicy
                     : $"{plan.Summary} Delete {Plural.Format(deletions.Count, "snapshot")} that would block migration.",
             Changes = [.. deletions.Select(ToChange), .. plan.Changes],
             // Also without deletions, because each run of a schedule deletes the snapshots that block it at that time.
-            Warnings =
+            WarningDetails =
             [
-                "Safety snapshots and scheduled snapshots that Jarvis created are deleted if they block a migration, "
-                    + "and cannot be recovered. Other snapshots are never deleted.",
-                .. plan.Warnings,
+                PlanWarning.DataLoss(
+                    "Safety snapshots and scheduled snapshots that Jarvis created are deleted if they block a migration, "
+                        + "and cannot be recovered. Other snapshots are never deleted."
+                ),
+                .. plan.WarningDetails,
             ],
             Binds = [.. plan.Binds, .. deletions.Select(d => d.Binding)],
         };

@@ -21,7 +21,7 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
 
     /// <summary>Returns the plan's warnings about Ceph.</summary>
     /// <exception cref="WrongStateException">The reboot is not safe for Ceph.</exception>
-    public async Task<IReadOnlyList<string>> PlanAsync(
+    public async Task<IReadOnlyList<PlanWarning>> PlanAsync(
         LiveCluster cluster,
         string node,
         CancellationToken cancellationToken
@@ -253,7 +253,7 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
         }
     }
 
-    private async Task<(CephNodeState? State, IReadOnlyList<string> Warnings)> CheckAsync(
+    private async Task<(CephNodeState? State, IReadOnlyList<PlanWarning> Warnings)> CheckAsync(
         LiveCluster cluster,
         string node,
         CancellationToken cancellationToken
@@ -362,20 +362,22 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
         }
     }
 
-    private static IEnumerable<string> DescribePlan(string node, CephNodeState state)
+    private static IEnumerable<PlanWarning> DescribePlan(string node, CephNodeState state)
     {
         if (state.Status.Health?.Status is { } health and not "HEALTH_OK")
         {
             yield return $"Ceph reports {health}: {state.HealthChecks}.";
         }
 
-        yield return state switch
-        {
-            { UpOsds.Count: 0 } => $"{node} runs a Ceph monitor. Jarvis will wait for it to rejoin.",
-            { IsNooutSet: true } => $"{node} runs Ceph OSDs. The noout flag is already set and will stay set. "
-                + $"Jarvis will wait for Ceph to recover.",
-            _ =>
-                $"{node} runs Ceph OSDs. Jarvis will set noout, wait for Ceph to recover after the reboot, and clear noout.",
-        };
+        yield return PlanWarning.Note(
+            state switch
+            {
+                { UpOsds.Count: 0 } => $"{node} runs a Ceph monitor. Jarvis will wait for it to rejoin.",
+                { IsNooutSet: true } => $"{node} runs Ceph OSDs. The noout flag is already set and will stay set. "
+                    + $"Jarvis will wait for Ceph to recover.",
+                _ =>
+                    $"{node} runs Ceph OSDs. Jarvis will set noout, wait for Ceph to recover after the reboot, and clear noout.",
+            }
+        );
     }
 }

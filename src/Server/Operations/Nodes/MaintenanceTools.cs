@@ -225,7 +225,7 @@ internal sealed class MaintenanceTools(
         }
         catch (WrongStateException e) when (reboot.Changes.Count > 0)
         {
-            warnings.Add($"No guest will be migrated. {e.Message}");
+            warnings.Add(new($"No guest will be migrated. {e.Message}") { Cause = e.Cause });
         }
         catch (WrongStateException)
         {
@@ -269,7 +269,7 @@ internal sealed class MaintenanceTools(
             WarningDetails =
             [
                 .. warnings,
-                .. evacuation?.Warnings ?? [],
+                .. evacuation?.WarningDetails ?? [],
                 .. PackageUpgrader.GetWarnings(packages, options),
                 .. restart ? reboot.WarningDetails : [],
             ],

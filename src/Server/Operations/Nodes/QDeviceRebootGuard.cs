@@ -24,7 +24,11 @@ internal sealed class QDeviceRebootGuard(TargetResolver resolver, TimeProvider t
                 { IsConnected: true } => plan with { Binds = [.. plan.Binds, ConnectedBinding] },
                 var device => plan with
                 {
-                    Warnings = [.. plan.Warnings, $"The QDevice is not connected ({device.State ?? "unknown state"})."],
+                    WarningDetails =
+                    [
+                        .. plan.WarningDetails,
+                        $"The QDevice is not connected ({device.State ?? "unknown state"}).",
+                    ],
                 },
             };
         }
@@ -32,7 +36,11 @@ internal sealed class QDeviceRebootGuard(TargetResolver resolver, TimeProvider t
         {
             return plan with
             {
-                Warnings = [.. plan.Warnings, $"Could not check for a QDevice ({e.Reason ?? e.Kind.ToString()})."],
+                WarningDetails =
+                [
+                    .. plan.WarningDetails,
+                    $"Could not check for a QDevice ({e.Reason ?? e.Kind.ToString()}).",
+                ],
             };
         }
     }

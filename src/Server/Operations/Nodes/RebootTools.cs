@@ -308,7 +308,11 @@ internal sealed class RebootTools(
         var (liveCluster, _) = GetOnlineNode(node, cluster);
         plan = plan with
         {
-            Warnings = [.. plan.Warnings, .. await ceph.PlanAsync(liveCluster, node.Value, cancellationToken)],
+            WarningDetails =
+            [
+                .. plan.WarningDetails,
+                .. await ceph.PlanAsync(liveCluster, node.Value, cancellationToken),
+            ],
         };
         return await qdevice.AddToPlanAsync(plan, liveCluster, cancellationToken);
     }
@@ -346,13 +350,15 @@ internal sealed class RebootTools(
             [
                 .. running.Select(g => new Change(FormatGuest(g.Key), "running", DescribeBootBehavior(g.Value))),
             ],
-            Warnings =
+            WarningDetails =
             [
                 .. runningTasks.Select(t => $"This running task will be aborted: {t}."),
                 .. running.Any(g => g.Value is BootBehavior.HaManaged)
                     ? new[]
                     {
-                        "The HA shutdown policy decides where HA guests run during the reboot. By default they wait for the node.",
+                        PlanWarning.Note(
+                            "The HA shutdown policy decides where HA guests run during the reboot. By default they wait for the node."
+                        ),
                     }
                     : [],
             ],

@@ -126,7 +126,7 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
                 $"Upgrade {(pending.Steps.Count == 1 ? "1 package" : $"{pending.Steps.Count} packages")} on "
                 + $"{host.DisplayName}{(pending.SecurityCount > 0 ? $", including {pending.SecurityCount} for security" : "")}.",
             Changes = GetChanges(pending),
-            Warnings = GetWarnings(pending, options, host.IsContainer),
+            WarningDetails = GetWarnings(pending, options, host.IsContainer),
             Duration = "a few minutes",
             Binds = pending.Binds,
         };
@@ -139,7 +139,7 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
                 .Select(s => new Change(s.Package, s.Before, s.After ?? "removed")),
         ];
 
-    public static IReadOnlyList<string> GetWarnings(
+    public static IReadOnlyList<PlanWarning> GetWarnings(
         PendingUpgrade? pending,
         UpgradeOptions options,
         bool isContainer = false
@@ -150,7 +150,7 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
             return [];
         }
 
-        List<string> warnings = [.. pending.ReleaseWarnings, .. pending.SetupWarnings, .. options.Describe()];
+        List<PlanWarning> warnings = [.. pending.ReleaseWarnings, .. pending.SetupWarnings, .. options.Describe()];
         if (options.SecurityOnly && !isContainer)
         {
             warnings.Add("Proxmox does not mark security updates, so its own packages and its kernel are left out.");
@@ -169,20 +169,22 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
             return warnings;
         }
 
-        warnings.AddRange(pending.Removed.Select(s => $"{s.Package} will be removed."));
+        warnings.AddRange(pending.Removed.Select(s => new PlanWarning($"{s.Package} will be removed.")));
         if (pending.Steps.Count > MaxListedPackages)
         {
-            warnings.Add($"{pending.Steps.Count - MaxListedPackages} more packages are not listed here.");
+            warnings.Add(
+                PlanWarning.Note($"{pending.Steps.Count - MaxListedPackages} more packages are not listed here.")
+            );
         }
 
         if (pending.KeptBack.Count > 0)
         {
-            warnings.Add($"These packages will be kept back: {string.Join(", ", pending.KeptBack)}.");
+            warnings.Add(PlanWarning.Note($"These packages will be kept back: {string.Join(", ", pending.KeptBack)}."));
         }
 
         if (pending.IncludesKernel)
         {
-            warnings.Add("The new kernel will take effect after the next reboot.");
+            warnings.Add(PlanWarning.Note("The new kernel will take effect after the next reboot."));
         }
 
         warnings.Add(

@@ -1,3 +1,5 @@
+using Jarvis.Safety;
+
 namespace Jarvis.Server.Operations.Packages;
 
 /// <summary>Selects the packages of an upgrade.</summary>
@@ -18,16 +20,18 @@ internal sealed record UpgradeOptions(bool SecurityOnly = false, bool SkipFailed
     public bool AllowRemoval { get; init; } = true;
 
     /// <summary>The sentences that a plan needs about these options.</summary>
-    public IEnumerable<string> Describe()
+    public IEnumerable<PlanWarning> Describe()
     {
         if (SecurityOnly)
         {
-            yield return "Only security updates and their dependencies will be installed.";
+            yield return PlanWarning.Note("Only security updates and their dependencies will be installed.");
         }
 
         if (SkipFailedRepositories)
         {
-            yield return "A third-party repository that cannot be refreshed will be skipped, with its updates.";
+            yield return PlanWarning.Note(
+                "A third-party repository that cannot be refreshed will be skipped, with its updates."
+            );
         }
     }
 }

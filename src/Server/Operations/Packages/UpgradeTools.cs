@@ -234,7 +234,7 @@ internal sealed class UpgradeTools(
             Summary = $"{plan.Summary} If the upgrade requires it: {rebootPlan.Summary}",
             Changes = [.. plan.Changes, .. rebootPlan.Changes],
             Touches = [new(new(Kind.Node, shell.Node, shell.Cluster.Key), Effect.Interrupts)],
-            Warnings = [.. plan.Warnings, .. rebootPlan.Warnings],
+            WarningDetails = [.. plan.WarningDetails, .. rebootPlan.WarningDetails],
             Binds = [.. plan.Binds, .. rebootPlan.Binds],
         };
     }
@@ -263,10 +263,12 @@ internal sealed class UpgradeTools(
         return SnapshotRules.FindObstacle(handle, config) is null
             ? plan with
             {
-                Warnings =
+                WarningDetails =
                 [
-                    .. plan.Warnings,
-                    $"The snapshot is kept {await snapshots.DescribeRetentionAsync(handle.Cluster.Key, cancellationToken)}.",
+                    .. plan.WarningDetails,
+                    PlanWarning.Note(
+                        $"The snapshot is kept {await snapshots.DescribeRetentionAsync(handle.Cluster.Key, cancellationToken)}."
+                    ),
                     .. MigrationRules.WarnOfSnapshot(handle, config),
                 ],
             }

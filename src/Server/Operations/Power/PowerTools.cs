@@ -446,7 +446,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             && await HardStop.DescribeRunningTaskAsync(handle, cancellationToken) is { } warning
             ? plan with
             {
-                Warnings = [.. plan.Warnings, warning],
+                WarningDetails = [.. plan.WarningDetails, warning],
             }
             : plan;
     }

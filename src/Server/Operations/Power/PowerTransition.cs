@@ -9,7 +9,7 @@ namespace Jarvis.Server.Operations.Power;
 /// <summary>
 /// A change of a guest's power state: the state that it requires, the state that it produces, and its plan texts.
 /// </summary>
-internal sealed record PowerTransition(string Verb, string From, string To, string? Warning, string? Undo)
+internal sealed record PowerTransition(string Verb, string From, string To, PlanWarning? Warning, string? Undo)
 {
     private const string Running = "running";
     private const string Stopped = "stopped";
@@ -30,7 +30,7 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
             "Force stop",
             Running,
             Stopped,
-            "The guest will be powered off immediately. Unsaved data will be lost.",
+            PlanWarning.DataLoss("The guest will be powered off immediately. Unsaved data will be lost."),
             "start the guest"
         )
         {
@@ -49,9 +49,10 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
     public static PowerTransition RestartContainer(TimeSpan timeout) =>
         Restart with
         {
-            Warning =
+            Warning = PlanWarning.DataLoss(
                 $"The container will be unavailable briefly. If it has not shut down after "
-                + $"{timeout.TotalSeconds:0} s, Proxmox kills it and unsaved data is lost.",
+                    + $"{timeout.TotalSeconds:0} s, Proxmox kills it and unsaved data is lost."
+            ),
         };
 
     /// <summary>A shutdown that forces a stop, or fails, after the timeout. HA always forces the stop.</summary>
@@ -62,8 +63,9 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
             return ShutDown with
             {
                 Verb = "Shut down or force stop",
-                Warning =
-                    $"If the guest has not shut down after {seconds} s, it will be powered off and unsaved data will be lost.",
+                Warning = PlanWarning.DataLoss(
+                    $"If the guest has not shut down after {seconds} s, it will be powered off and unsaved data will be lost."
+                ),
                 AllowsPaused = true,
             };
         }
@@ -72,9 +74,10 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
         {
             return ShutDown with
             {
-                Warning =
+                Warning = PlanWarning.DataLoss(
                     $"HA WILL FORCE STOP the guest if it has not shut down after {seconds} s, even though no "
-                    + $"force stop was requested. HA always stops its guests this way. Unsaved data would be lost.",
+                        + $"force stop was requested. HA always stops its guests this way. Unsaved data would be lost."
+                ),
             };
         }
 
@@ -119,11 +122,13 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
             };
         }
 
-        List<string> warnings = [];
+        List<PlanWarning> warnings = [];
         if (paused && this != Stop)
         {
             warnings.Add(
-                "The VM is paused and cannot respond, so it will be powered off immediately. Unsaved data will be lost."
+                PlanWarning.DataLoss(
+                    "The VM is paused and cannot respond, so it will be powered off immediately. Unsaved data will be lost."
+                )
             );
         }
         else if (Warning is not null)
@@ -133,19 +138,21 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
 
         if (hibernated)
         {
-            warnings.Add("The VM is hibernated and will resume from its saved state.");
+            warnings.Add(PlanWarning.Note("The VM is hibernated and will resume from its saved state."));
         }
 
         if (handle.Guest.HaState is { } ha && To == Stopped)
         {
-            warnings.Add($"The guest is managed by HA ({ha}). Its requested state will be set to stopped.");
+            warnings.Add(
+                PlanWarning.Note($"The guest is managed by HA ({ha}). Its requested state will be set to stopped.")
+            );
         }
 
         return new()
         {
             Summary = $"{Verb} {handle.DisplayName}.",
             Changes = From == To ? [] : [new("status", state, To)],
-            Warnings = warnings,
+            WarningDetails = warnings,
             Undo = Undo,
         };
     }

@@ -88,13 +88,15 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
         {
             Summary = $"Remove the {lockName} lock from {handle.DisplayName}.",
             Changes = [new("lock", lockName, null)],
-            Warnings =
+            WarningDetails =
             [
-                DescribeLock(lockName),
+                new(DescribeLock(lockName), lockName is "migrate" ? WarningSeverity.DataLoss : WarningSeverity.Warning),
                 lastTask is null
                     ? "The age of the lock is unknown: the node lists no task for this guest."
-                    : $"The guest's last task: {DescribeTask(lastTask)}.",
-                $"Jarvis will run this over SSH on {handle.Guest.Node}: `{GetCliName(handle)} unlock {PlanText.FormatNumber(handle.Vmid)}`.",
+                    : PlanWarning.Note($"The guest's last task: {DescribeTask(lastTask)}."),
+                PlanWarning.Note(
+                    $"Jarvis will run this over SSH on {handle.Guest.Node}: `{GetCliName(handle)} unlock {PlanText.FormatNumber(handle.Vmid)}`."
+                ),
             ],
         };
     }

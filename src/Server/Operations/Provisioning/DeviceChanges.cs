@@ -63,7 +63,7 @@ internal static partial class DeviceChanges
             {
                 Summary = $"Add a disk to {handle.DisplayName}: {description}.",
                 Changes = [new(slot, null, request.Backup ? description : $"{description}, not in backups")],
-                Warnings =
+                WarningDetails =
                 [
                     isVm
                         ? "You will need to partition and format the disk inside the guest."
@@ -102,7 +102,7 @@ internal static partial class DeviceChanges
             new(before ?? CreateInterface(handle, config), config[ipKey])
         );
         Dictionary<string, string> settings = new(StringComparer.Ordinal);
-        List<string> warnings = [];
+        List<PlanWarning> warnings = [];
         if (handle.Type is GuestType.Qemu && request.Network.IpAddress is not null)
         {
             RequireCloudInit(handle, config);
@@ -143,7 +143,7 @@ internal static partial class DeviceChanges
         {
             Summary = $"Add the network interface {device} to {handle.DisplayName}: {after}.",
             Changes = [new(device, null, after), .. bootChanges],
-            Warnings = warnings,
+            WarningDetails = warnings,
             Undo = $"remove {device}",
             Binds = [$"{device}: {before}"],
         };
@@ -164,7 +164,7 @@ internal static partial class DeviceChanges
             {
                 Summary = $"Change {device} of {handle.Guest.DisplayName} to {after}.",
                 Changes = [new(device, current, after)],
-                Warnings = ["Connections through this interface may be interrupted.", .. warnings],
+                WarningDetails = ["Connections through this interface may be interrupted.", .. warnings],
                 Undo = undo is null ? $"set {device} back to {before} in Proxmox" : $"change it back to {current}",
                 // This can cut a guest off the network, so the rules for protected guests apply as for a stop.
                 Touches =
@@ -201,7 +201,7 @@ internal static partial class DeviceChanges
             {
                 Summary = $"Remove the network interface {device} from {handle.DisplayName}.",
                 Changes = [new(device, NetworkSettings.Describe(before, config[ipKey]), null)],
-                Warnings =
+                WarningDetails =
                 [
                     config.Networks.Count == 1
                         ? "This is the guest's only network interface."

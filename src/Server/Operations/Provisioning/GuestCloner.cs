@@ -179,12 +179,16 @@ internal static class GuestCloner
                 new($"{name} ({vmid.ToString(CultureInfo.InvariantCulture)})", null, "stopped"),
                 .. targetStorage is null ? [] : (Change[])[new("storage", null, targetStorage.Name)],
             ],
-            Warnings =
+            WarningDetails =
             [
                 .. newVmid is null
-                    ? (string[])["The VMID may differ: the next free one is used when cloning starts."]
+                    ? (PlanWarning[])
+                        [PlanWarning.Note("The VMID may differ: the next free one is used when cloning starts.")]
                     : [],
-                .. isFullClone ? [] : (string[])["A linked clone depends on its template for as long as it exists."],
+                .. isFullClone
+                    ? []
+                    : (PlanWarning[])
+                        [PlanWarning.Note("A linked clone depends on its template for as long as it exists.")],
                 .. status.Status == "running"
                     ? (string[])
                         [

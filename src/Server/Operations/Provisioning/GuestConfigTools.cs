@@ -329,7 +329,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         {
             Summary = $"Change the settings of {handle.DisplayName}: {settings.Summary}.",
             Changes = changes,
-            Warnings =
+            WarningDetails =
                 edited.IsRunning && edited.IsVm && settings.MayNeedRestart
                     ? [.. warnings, "The VM is running, so changes to its hardware may not apply until its next start."]
                     : warnings,
@@ -409,7 +409,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
                     after
                 ),
             ],
-            Warnings =
+            WarningDetails =
             [
                 "Disks cannot be shrunk.",
                 .. handle.Type is GuestType.Qemu

@@ -183,7 +183,7 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
             BootPosition = bootPosition,
         };
         var plan = DeviceChanges.SetInterface(edited.Handle, edited.Config, request).Plan;
-        return plan with { Warnings = [.. plan.Warnings, .. warnings] };
+        return plan with { WarningDetails = [.. plan.WarningDetails, .. warnings] };
     }
 
     private async Task<Plan> PlanRemoveNetworkInterfaceAsync(

@@ -80,7 +80,7 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
         {
             Summary = $"Delete {file} from {storage}.",
             Changes = [new(volume.VolId, Sizes.FormatGib(volume.Size), null)],
-            Warnings = volume.Content is "iso"
+            WarningDetails = volume.Content is "iso"
                 ? ["A VM with this ISO in its CD drive will not start until the ISO is detached."]
                 : [],
             Undo = "download it again, if it came from the internet",

@@ -180,9 +180,9 @@ internal sealed class MediaDownloadTools(
                     checksum is null ? "downloaded" : $"downloaded and verified ({request.ChecksumAlgorithm})"
                 ),
             ],
-            Warnings =
+            WarningDetails =
             [
-                $"{node} requests the URL itself and follows its redirects.",
+                PlanWarning.Note($"{node} requests the URL itself and follows its redirects."),
                 .. checksum is null ? (string[])["Without a checksum, the file cannot be verified."] : [],
             ],
             Undo = Undo,

@@ -33,7 +33,7 @@ internal sealed record NetworkSettings(string? Bridge, int? Vlan, string? IpAddr
 
     /// <summary>Validates the addresses and returns warnings about them.</summary>
     /// <exception cref="WrongStateException">An address is invalid.</exception>
-    public IReadOnlyList<string> ValidateAddresses()
+    public IReadOnlyList<PlanWarning> ValidateAddresses()
     {
         if (!IsStatic)
         {
@@ -63,7 +63,7 @@ internal sealed record NetworkSettings(string? Bridge, int? Vlan, string? IpAddr
 
     /// <summary>Validates the addresses and the bridge, and returns warnings about them.</summary>
     /// <exception cref="WrongStateException">An address is invalid, or the node does not have the bridge.</exception>
-    public async Task<IReadOnlyList<string>> ValidateAsync(
+    public async Task<IReadOnlyList<PlanWarning>> ValidateAsync(
         ProxmoxClient client,
         string node,
         CancellationToken cancellationToken

@@ -1,4 +1,5 @@
 using Jarvis.Proxmox;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Snapshots;
 using GuestType = Jarvis.Proxmox.GuestType;
@@ -52,7 +53,7 @@ internal static class NewDisks
     }
 
     /// <summary>Returns a warning if a new guest on this storage cannot have snapshots.</summary>
-    public static async Task<IReadOnlyList<string>> WarnOfNoSnapshotsAsync(
+    public static async Task<IReadOnlyList<PlanWarning>> WarnOfNoSnapshotsAsync(
         ProxmoxClient client,
         GuestType type,
         StorageView storage,

@@ -36,8 +36,8 @@ internal static class NewGuestPlanner
             login.RequireNoCloudInit(network, "Only a cloud image can be given this setting. Set it in the installer.");
         }
 
-        List<string> warnings = spec.NewVmid is null
-            ? ["The VMID may differ: the next free one is used when the guest is created."]
+        List<PlanWarning> warnings = spec.NewVmid is null
+            ? [PlanWarning.Note("The VMID may differ: the next free one is used when the guest is created.")]
             : [];
         warnings.AddRange(await network.ValidateAsync(client, node.Value, cancellationToken));
         await RequireSourceAsync(cluster, client, node, source, cancellationToken);
@@ -63,7 +63,9 @@ internal static class NewGuestPlanner
         if (isInstalledManually)
         {
             warnings.Add(
-                "After the installation, eject the ISO image on the Hardware tab. On a local storage, it blocks migration."
+                PlanWarning.Note(
+                    "After the installation, eject the ISO image on the Hardware tab. On a local storage, it blocks migration."
+                )
             );
         }
 
@@ -85,7 +87,7 @@ internal static class NewGuestPlanner
                 .. login.Describe(),
                 .. spec.OnBoot ? (Change[])[new("start at boot", null, "yes")] : [],
             ],
-            Warnings = warnings,
+            WarningDetails = warnings,
             Undo = "delete the guest",
         };
     }
@@ -93,7 +95,7 @@ internal static class NewGuestPlanner
     private static string FormatMemory(int mib) =>
         mib % 1024 == 0 ? $"{PlanText.FormatNumber(mib / 1024)} GiB" : $"{PlanText.FormatNumber(mib)} MiB";
 
-    private static IReadOnlyList<string> GetLoginWarnings(GuestSpec spec) =>
+    private static IReadOnlyList<PlanWarning> GetLoginWarnings(GuestSpec spec) =>
         spec switch
         {
             { Login.HasCredentials: true } => [],
@@ -102,7 +104,7 @@ internal static class NewGuestPlanner
             _ => [],
         };
 
-    private static IEnumerable<string> GetNodeWarnings(NodeView node, GuestSpec spec)
+    private static IEnumerable<PlanWarning> GetNodeWarnings(NodeView node, GuestSpec spec)
     {
         if (spec.Type is GuestType.Qemu && node.MaxCpu is { } cpus && spec.Size.Cores > cpus)
         {

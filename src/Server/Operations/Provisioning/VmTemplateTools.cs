@@ -158,7 +158,7 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
                 .. DescribeDisk(config, diskGib),
                 .. login.Describe(),
             ],
-            Warnings = [.. plan.Warnings, .. warnings],
+            WarningDetails = [.. plan.WarningDetails, .. warnings],
         };
     }
 

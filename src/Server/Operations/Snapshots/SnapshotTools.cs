@@ -199,9 +199,9 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         return new()
         {
             Summary = $"Roll back {handle.Guest.DisplayName} to snapshot {name} from {createdAt}.",
-            Warnings =
+            WarningDetails =
             [
-                "All data written to the guest's disks since then will be lost.",
+                PlanWarning.DataLoss("All data written to the guest's disks since then will be lost."),
                 .. handle.Guest.Status is GuestStatus.Running or GuestStatus.Paused
                     ? (string[])["The guest will be stopped, and started again after the rollback."]
                     : [],
@@ -225,7 +225,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         {
             Summary = $"Delete snapshot {name} of {handle.DisplayName}.",
             Changes = [new("snapshots", $"{snapshots.Count}", $"{snapshots.Count - 1}")],
-            Warnings = ["A deleted snapshot cannot be recovered."],
+            WarningDetails = [PlanWarning.DataLoss("A deleted snapshot cannot be recovered.")],
         };
     }
 

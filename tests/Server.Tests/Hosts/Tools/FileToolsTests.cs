@@ -295,10 +295,11 @@ public sealed class FileToolsTests
             )
         );
 
-        var (_, deleted) = await rig.ApproveAsync("delete_file", new { node = "pve1", path = file }, () =>
+        var (deletion, deleted) = await rig.ApproveAsync("delete_file", new { node = "pve1", path = file }, () =>
             Assert.True(File.Exists(file))
         );
         Assert.True(deleted.GetProperty("outcome").GetString() == "completed", deleted.ToString());
+        Assert.Equal("dataLoss", deletion.GetSeverity("cannot be undone"));
         Assert.Equal(["notes.txt.bak"], Directory.GetFileSystemEntries(folder).Select(Path.GetFileName));
 
         var (_, nonEmpty) = await rig.ApproveAsync("delete_file", new { node = "pve1", path = folder });

@@ -19,7 +19,7 @@ internal sealed class GuestUpdateCandidate(GuestHandle handle)
     public List<string> Uncovered { get; } = [];
 
     /// <summary>Sentences about its snapshot or backup.</summary>
-    public List<string> RestorePointWarnings { get; } = [];
+    public List<PlanWarning> RestorePointWarnings { get; } = [];
 
     /// <summary>Null if it gets a snapshot.</summary>
     public string? BackupStorage { get; set; }

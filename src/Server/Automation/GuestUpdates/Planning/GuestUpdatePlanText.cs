@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Automation.GuestUpdates.Comparison;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
@@ -44,11 +45,14 @@ internal static class GuestUpdatePlanText
     }
 
     public static string DescribeChange(GuestUpdateRequest request, GuestUpdateCandidate candidate) =>
-        request.Rollback && candidate.RestoreObstacle is null
+        CanRollBack(request, candidate)
             ? "updated, or rolled back if something stops working"
             : "updated and verified, without automatic rollback";
 
-    public static IEnumerable<string> DescribeRollback(GuestUpdateRequest request, List<GuestUpdateCandidate> planned)
+    public static IEnumerable<PlanWarning> DescribeRollback(
+        GuestUpdateRequest request,
+        List<GuestUpdateCandidate> planned
+    )
     {
         if (!request.Rollback)
         {
@@ -62,21 +66,28 @@ internal static class GuestUpdatePlanText
         }
 
         var restorePoint = planned.TrueForAll(c => c.BackupStorage is null) ? "snapshot" : "snapshot or backup";
-        yield return "If a service, container, port or service check that worked before keeps failing afterwards, Jarvis "
-            + "rolls the guest back without asking again. A rollback stops the guest and discards everything written to "
-            + $"its disks since the {restorePoint}.";
-        yield return $"The services have {Plural.Format((int)request.CheckTimeout.TotalSeconds, "second")} to start. "
-            + "Allow more time if an app migrates its database, because a longer start counts as a failure.";
+        yield return PlanWarning.DataLoss(
+            "If a service, container, port or service check that worked before keeps failing afterwards, Jarvis "
+                + "rolls the guest back without asking again. A rollback stops the guest and discards everything written to "
+                + $"its disks since the {restorePoint}."
+        );
+        yield return PlanWarning.Note(
+            $"The services have {Plural.Format((int)request.CheckTimeout.TotalSeconds, "second")} to start. "
+                + "Allow more time if an app migrates its database, because a longer start counts as a failure."
+        );
         if (request.ScheduledRollback.Count > 0)
         {
             var cluster = planned[0].Handle.Cluster.Current;
             var names = request.ScheduledRollback.Select(id => ResourceRef.Guest(id.Value).Describe(cluster));
-            yield return $"A scheduled run rolls back only these guests: {string.Join(", ", names)}.";
+            yield return PlanWarning.Note($"A scheduled run rolls back only these guests: {string.Join(", ", names)}.");
         }
     }
 
     /// <summary>What the package managers, Compose and the community scripts will do.</summary>
-    public static IEnumerable<string> DescribePrograms(GuestUpdateRequest request, List<GuestUpdateCandidate> planned)
+    public static IEnumerable<PlanWarning> DescribePrograms(
+        GuestUpdateRequest request,
+        List<GuestUpdateCandidate> planned
+    )
     {
         var namesScript = planned.Exists(c => c.Selection?.Script is not null);
         // The run selects the apps again, and a schedule can later match other guests.
@@ -88,7 +99,7 @@ internal static class GuestUpdatePlanText
 
         if (namesScript && !request.CommunityScript)
         {
-            yield return "A scheduled run starts the script only if Community script is turned on.";
+            yield return PlanWarning.Note("A scheduled run starts the script only if Community script is turned on.");
         }
 
         if (
@@ -114,13 +125,13 @@ internal static class GuestUpdatePlanText
         }
     }
 
-    public static IEnumerable<string> DescribeGuest(GuestUpdateCandidate candidate)
+    public static IEnumerable<PlanWarning> DescribeGuest(GuestUpdateRequest request, GuestUpdateCandidate candidate)
     {
         var name = candidate.Name;
         foreach (var project in candidate.Selection?.Projects ?? [])
         {
             var services = NameList.Format(ComposeProject.GetServices(project.Pullable), MaxListedNames);
-            yield return $"In {name}, Jarvis updates {services} of {project.Describe()}.";
+            yield return PlanWarning.Note($"In {name}, Jarvis updates {services} of {project.Describe()}.");
         }
 
         foreach (var refusal in candidate.Selection?.Refusals ?? [])
@@ -134,8 +145,11 @@ internal static class GuestUpdatePlanText
             .Select(c => UpdateText.ShowName(c.Name));
         if (containers?.ToList() is { Count: > 0 } names)
         {
-            yield return $"A rollback of {name} also discards the new data of all its containers: "
-                + $"{NameList.Format(names, MaxListedNames)}.";
+            yield return new(
+                $"A rollback of {name} also discards the new data of all its containers: "
+                    + $"{NameList.Format(names, MaxListedNames)}.",
+                CanRollBack(request, candidate) ? WarningSeverity.DataLoss : WarningSeverity.Warning
+            );
         }
 
         List<string> uncovered = [.. candidate.Uncovered, .. candidate.System?.SharedMounts ?? []];
@@ -151,7 +165,7 @@ internal static class GuestUpdatePlanText
         }
     }
 
-    public static IEnumerable<string> DescribeRetention(
+    public static IEnumerable<PlanWarning> DescribeRetention(
         GuestUpdateRequest request,
         List<GuestUpdateCandidate> planned,
         string retention
@@ -159,24 +173,31 @@ internal static class GuestUpdatePlanText
     {
         if (planned.Exists(c => c.BackupStorage is null))
         {
-            yield return request.DeleteSnapshot
-                ? $"The snapshot is deleted once the update is verified. After any other result, it is kept {retention}."
-                : $"The snapshot is kept {retention}.";
+            yield return PlanWarning.Note(
+                request.DeleteSnapshot
+                    ? $"The snapshot is deleted once the update is verified. After any other result, it is kept {retention}."
+                    : $"The snapshot is kept {retention}."
+            );
         }
 
         if (planned.Exists(c => c.BackupStorage is not null))
         {
-            yield return "The backup is protected: it prunes no other backup, and no retention removes it. "
-                + (
-                    request.DeleteSnapshot
-                        ? "It is deleted once the update is verified."
-                        : "It is kept until you delete it."
-                )
-                + $" A guest that has {GuestUpdateBackups.MaxKeptBackups} of these backups on the storage is not updated.";
+            yield return PlanWarning.Note(
+                "The backup is protected: it prunes no other backup, and no retention removes it. "
+                    + (
+                        request.DeleteSnapshot
+                            ? "It is deleted once the update is verified."
+                            : "It is kept until you delete it."
+                    )
+                    + $" A guest that has {GuestUpdateBackups.MaxKeptBackups} of these backups on the storage is not updated."
+            );
         }
     }
 
-    private static string DescribeComparison(GuestUpdateCandidate candidate)
+    private static bool CanRollBack(GuestUpdateRequest request, GuestUpdateCandidate candidate) =>
+        request.Rollback && candidate.RestoreObstacle is null;
+
+    private static PlanWarning DescribeComparison(GuestUpdateCandidate candidate)
     {
         var checks =
             candidate.Checks == 0
@@ -184,8 +205,10 @@ internal static class GuestUpdatePlanText
                 : $" Its {Plural.Format(candidate.Checks, "service check")} must pass before and after.";
         if (candidate.Report is not { } report)
         {
-            return $"Jarvis compares the running services, containers and listening ports of {candidate.Name} before and "
-                + $"after the update.{checks}";
+            return PlanWarning.Note(
+                $"Jarvis compares the running services, containers and listening ports of {candidate.Name} before and "
+                    + $"after the update.{checks}"
+            );
         }
 
         var baseline = GuestBaseline.Create(report, report);
@@ -194,10 +217,11 @@ internal static class GuestUpdatePlanText
                 ? $"Jarvis compares these in {candidate.Name} before and after the update: {GuestBaseline.Describe(baseline.Items)}."
                 : $"No service, container or port was found to compare in {candidate.Name}.";
         var cannotVerify = candidate.Checks == 0 && (baseline.Items.Count == 0 || baseline.Gaps.Count > 0);
-        return UpdateText.JoinSentences([
+        var text = UpdateText.JoinSentences([
             compared + checks,
             .. baseline.Gaps,
             cannotVerify ? "The update will be reported as not verified." : null,
         ]);
+        return new(text, cannotVerify || baseline.Gaps.Count > 0 ? WarningSeverity.Warning : WarningSeverity.Note);
     }
 }

@@ -83,7 +83,7 @@ internal sealed class GuestUpdatePlanner(
                 string.Join(' ', skipped.Take(20).Select(c => $"Cannot update {c.Name}. {c.SkipReason}"))
             )
             {
-                Cause = BulkPreflight.SelectCause(skipped.Select(c => c.SkipCause)),
+                Cause = skipped.Select(c => c.SkipCause).SelectCause(),
             };
         }
 
@@ -115,7 +115,9 @@ internal sealed class GuestUpdatePlanner(
                 .. GuestUpdatePlanText.DescribeRollback(request, planned),
                 .. GuestUpdatePlanText.DescribePrograms(request, planned),
                 .. request.Packages ? request.Options.Describe() : [],
-                .. planned.SelectMany(c => GuestUpdatePlanText.DescribeGuest(c).Concat(c.RestorePointWarnings)),
+                .. planned.SelectMany(c =>
+                    GuestUpdatePlanText.DescribeGuest(request, c).Concat(c.RestorePointWarnings)
+                ),
                 .. GuestUpdatePlanText.DescribeRetention(request, planned, retention),
                 .. skipped.Select(c =>
                     PlanWarning.Skip(c.Handle.Vmid, c.Handle.Guest.DisplayName, c.SkipReason!, c.SkipCause)
@@ -203,7 +205,9 @@ internal sealed class GuestUpdatePlanner(
             candidate.RestoreObstacle is { } obstacle
                 ? $"Jarvis never rolls {name} back automatically, because {obstacle}. "
                     + "If the update breaks it, the result has the command that restores the backup."
-                : $"A rollback of {name} first tests the backup in a temporary guest, and restores it only if it boots."
+                : PlanWarning.Note(
+                    $"A rollback of {name} first tests the backup in a temporary guest, and restores it only if it boots."
+                )
         );
         if (await BackupPreflight.FindSuspendReasonAsync(handle, cancellationToken) is not null)
         {
@@ -213,7 +217,7 @@ internal sealed class GuestUpdatePlanner(
         warnings.AddRange(
             from volume in GuestVolume.From(config)
             where volume is { IsHostPath: true, IsBackedUp: true }
-            select $"The backup of {name} includes all of {volume.Source}, which can take hours."
+            select new PlanWarning($"The backup of {name} includes all of {volume.Source}, which can take hours.")
         );
         if (BackupPreflight.DescribeLowSpace(storage, handle.Guest.MaxDisk) is { } lowSpace)
         {

@@ -183,13 +183,13 @@ internal sealed class PowerPlanTools(
         {
             Summary = $"In a power cut at {ups.Name}:",
             Changes = [.. PowerPlanText.GetChanges(settings, early), .. shutdown.Changes],
-            Warnings =
+            WarningDetails =
             [
                 isArmed
                     ? "This approval covers every power cut until the plan is deleted. The plan stays armed."
                     : "This approval covers every power cut until the plan is deleted. The plan only reports what it would do until an administrator arms it.",
                 .. PowerPlanText.GetWarnings(settings, ups, survey, expectedSeconds),
-                .. shutdown.Warnings,
+                .. shutdown.WarningDetails,
             ],
             Undo = "delete the power plan on the Power page",
             Schedules = new(

@@ -45,7 +45,7 @@ internal static class ShutdownPlanText
         }
     }
 
-    public static IEnumerable<string> GetShutdownWarnings(
+    public static IEnumerable<PlanWarning> GetShutdownWarnings(
         LiveCluster cluster,
         ShutdownSurvey survey,
         bool isWholeCluster
@@ -53,7 +53,9 @@ internal static class ShutdownPlanText
     {
         if (survey.Guests.Any(guest => guest.WasRunning))
         {
-            yield return "A guest that does not shut down within its timeout will be forced off, and can lose unsaved data.";
+            yield return PlanWarning.DataLoss(
+                "A guest that does not shut down within its timeout will be forced off, and can lose unsaved data."
+            );
         }
 
         var held = survey.Guests.Count(g =>
@@ -62,8 +64,10 @@ internal static class ShutdownPlanText
         if (held > 0)
         {
             var subject = isWholeCluster ? "cluster" : "node";
-            yield return $"\"Start at boot\" will be off for {Plural.Format(held, "guest")} "
-                + $"until Jarvis has started the {subject} again.";
+            yield return PlanWarning.Note(
+                $"\"Start at boot\" will be off for {Plural.Format(held, "guest")} "
+                    + $"until Jarvis has started the {subject} again."
+            );
         }
 
         foreach (var warning in GetSetupWarnings(cluster, survey))
@@ -123,7 +127,7 @@ internal static class ShutdownPlanText
                 .. stages.Select(stage => new Change($"Stage {stage[0].Stage}", null, $"start {FormatGuests(stage)}")),
                 .. restored.OfType<Change>(),
             ],
-            Warnings =
+            WarningDetails =
                 hasHa && nodes.Count > 0
                     ?
                     [

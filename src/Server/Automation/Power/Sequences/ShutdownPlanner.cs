@@ -102,7 +102,7 @@ internal sealed class ShutdownPlanner(
                 : $"Shut down {node} and its {guestCount}.",
             Changes = [.. ShutdownPlanText.GetShutdownChanges(survey, hasHa)],
             Touches = GetTargets(cluster, nodes),
-            Warnings =
+            WarningDetails =
             [
                 .. (await protection.ListAsync(cluster, nodes, cancellationToken))
                     .Where(target => target.IsRunning)

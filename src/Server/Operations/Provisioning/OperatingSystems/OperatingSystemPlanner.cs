@@ -24,7 +24,7 @@ internal static class OperatingSystemPlanner
         }
     }
 
-    public static IEnumerable<string> GetWarnings(GuestSpec spec, StorageView storage, Version? release)
+    public static IEnumerable<PlanWarning> GetWarnings(GuestSpec spec, StorageView storage, Version? release)
     {
         var system = spec.System;
         if (GetNameWarning(spec) is { } mismatch)
@@ -50,8 +50,10 @@ internal static class OperatingSystemPlanner
 
         if (spec.DriverCd is not null)
         {
-            yield return "If Windows Setup lists no disk, choose Load driver and select vioscsi on the driver CD. "
-                + "After the installation, run virtio-win-guest-tools from that CD.";
+            yield return PlanWarning.Note(
+                "If Windows Setup lists no disk, choose Load driver and select vioscsi on the driver CD. "
+                    + "After the installation, run virtio-win-guest-tools from that CD."
+            );
         }
         else if (system.HasDriverCdByDefault && !spec.Source.IsCloudImage)
         {

@@ -90,7 +90,7 @@ internal sealed class TemplateConversionTools(
             );
         }
 
-        List<string> warnings =
+        List<PlanWarning> warnings =
         [
             $"This cannot be undone. {name} can no longer be started or have snapshots. To run it again, clone the template.",
             .. CheckHa(handle.Guest),
@@ -105,12 +105,14 @@ internal sealed class TemplateConversionTools(
             );
         }
 
-        warnings.Add("Schedules for a tag, pool or node skip templates. Backup jobs still include them.");
+        warnings.Add(
+            PlanWarning.Note("Schedules for a tag, pool or node skip templates. Backup jobs still include them.")
+        );
         return new()
         {
             Summary = $"Convert {name} to a template.",
             Changes = [new(name, handle.Guest.Type is GuestType.Vm ? "VM" : "container", "template")],
-            Warnings = warnings,
+            WarningDetails = warnings,
         };
     }
 

@@ -108,7 +108,7 @@ internal sealed class IsoUploadTools(TargetResolver resolver, IsoUploader upload
         {
             Summary = $"Upload {fileName} ({Sizes.Format(size)}) to {storage} on {node}.",
             Changes = [new("ISO image", null, algorithm is null ? "uploaded" : $"uploaded and verified ({algorithm})")],
-            Warnings =
+            WarningDetails =
             [
                 .. CheckTemporarySpace(liveCluster.Current.Node(node.Value), size),
                 .. status is { Type: "dir", Shared: not true } && status.Avail < 2 * size
