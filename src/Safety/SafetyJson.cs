@@ -10,6 +10,7 @@ namespace Jarvis.Safety;
 [JsonSerializable(typeof(Caller))]
 [JsonSerializable(typeof(AccessScope))]
 [JsonSerializable(typeof(List<Target>))]
+[JsonSerializable(typeof(List<NamedTarget>))]
 [JsonSerializable(typeof(List<TargetRule>))]
 [JsonSerializable(typeof(Policy))]
 [JsonSerializable(typeof(Verification))]

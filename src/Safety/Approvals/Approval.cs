@@ -31,6 +31,13 @@ public sealed record Approval
     /// <summary>The reason why the call needs approval.</summary>
     public required string Why { get; init; }
 
+    /// <inheritdoc cref="Safety.Verdict.BareReason"/>
+    public string BareReason
+    {
+        get => field ?? Why;
+        init;
+    }
+
     /// <summary>
     /// Whether the two-person rule applies: the user who requested or edited the call cannot approve it.
     /// </summary>
@@ -52,6 +59,9 @@ public sealed record Approval
     /// </summary>
     public string? DecidedBy { get; init; }
     public string? Reason { get; init; }
+
+    /// <summary>Whether the requester took the request back. Its state is then <see cref="ApprovalState.Denied"/>.</summary>
+    public bool IsWithdrawn { get; init; }
 
     /// <summary>The audit ID of the call that requested approval.</summary>
     public required string AuditId { get; init; }

@@ -221,6 +221,7 @@ public sealed class Approvals
                 WithdrawnReason,
                 _context.Clock.Now
             );
+            transaction.Approvals.MarkWithdrawn(id);
             AppendAudit(
                 transaction,
                 _context.AuditEntries.NewId(),
@@ -466,7 +467,11 @@ public sealed class Approvals
     }
 
     private static ToolOutcome.Waiting ToWaitingOutcome(Approval approval) =>
-        new(approval) { AuditId = approval.AuditId, Verdict = new Verdict(approval.Verdict, approval.Why) };
+        new(approval)
+        {
+            AuditId = approval.AuditId,
+            Verdict = new Verdict(approval.Verdict, approval.Why) { BareReason = approval.BareReason },
+        };
 
     private static Verdict Success(string message) => new(VerdictCode.AllowLogged, message);
 

@@ -1,9 +1,14 @@
+using System.Text.Json.Serialization;
+
 namespace Jarvis.Safety;
 
 /// <summary>Describes what a call will do, before it runs.</summary>
 public sealed record Plan
 {
     public required string Summary { get; init; }
+
+    /// <summary>What the call is about, if neither its targets nor its arguments name it.</summary>
+    public PlanSubject? Subject { get; init; }
     public IReadOnlyList<Change> Changes { get; init; } = [];
 
     /// <summary>Targets in addition to those in the arguments, such as the guests that a selector matches.</summary>
@@ -45,7 +50,25 @@ public sealed record ScheduledCall(string Tool, string Arguments)
     public string? Title { get; init; }
 }
 
-public sealed record Change(string What, string? Before, string? After);
+/// <summary>A guest, which need not exist anymore, or another item such as a backup job.</summary>
+/// <param name="Name">The name, which can be untrusted text.</param>
+/// <param name="Vmid">Null unless it is a guest.</param>
+public sealed record PlanSubject(string Name, int? Vmid = null);
+
+public sealed record Change(string What, string? Before, string? After)
+{
+    /// <summary>Whether the row quotes untrusted text, such as a guest's notes. A model must receive it wrapped.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUntrusted { get; init; }
+
+    /// <summary>Whether the row only shows the name of the plan's subject, so that a model does not need it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool NamesSubject { get; init; }
+
+    /// <summary>The guest that the row is about. Set only where another plan is built from this one.</summary>
+    [JsonIgnore]
+    public int? Vmid { get; init; }
+}
 
 public sealed record PlannedTarget(TargetQuery Query, Effect Effect);
 
@@ -59,6 +82,12 @@ public sealed record ShownPlan
     public required Tier Tier { get; init; }
     public required string? RaisedBecause { get; init; }
     public required string Summary { get; init; }
+
+    /// <summary>False for a call without a plan, whose summary is the tool's name and its description for models.</summary>
+    public bool HasOwnSummary { get; init; } = true;
+
+    /// <summary>What the call is about, if neither its targets nor its arguments name it.</summary>
+    public PlanSubject? Subject { get; init; }
     public required IReadOnlyList<Change> Changes { get; init; }
     public required IReadOnlyList<ShownTarget> Targets { get; init; }
     public required IReadOnlyList<string> Warnings { get; init; }
@@ -79,4 +108,15 @@ public sealed record ShownPlan
     public required string? ModelSays { get; init; }
 }
 
-public sealed record ShownTarget(string Text, Effect Effect, IReadOnlyList<string> Holds);
+public sealed record ShownTarget(string Text, Effect Effect, IReadOnlyList<string> Holds)
+{
+    /// <summary>The target that the text describes. Null if the text of an earlier release cannot be read.</summary>
+    public NamedTarget? Target { get; init; }
+
+    /// <summary>The dependents that stop with the target.</summary>
+    public IReadOnlyList<NamedTarget> Dependents
+    {
+        get => field ?? [];
+        init;
+    }
+}

@@ -31,22 +31,20 @@ internal sealed class PlanRenderer(OutputPolicy output)
             Tier = call.Tier,
             RaisedBecause = Sanitize(call.EscalationReason),
             Summary = Sanitize(GetSummary(call), call.Tier is Tier.Orange ? MaxOrangeSummaryLength : MaxTextLength),
+            HasOwnSummary = call.Plan is not null,
+            Subject = call.Plan?.Subject is { } subject ? subject with { Name = Sanitize(subject.Name)! } : null,
             Changes =
             [
-                .. (call.Plan?.Changes ?? []).Select(c => new Change(
-                    Sanitize(c.What)!,
-                    Sanitize(c.Before),
-                    Sanitize(c.After)
-                )),
+                .. (call.Plan?.Changes ?? []).Select(c =>
+                    c with
+                    {
+                        What = Sanitize(c.What)!,
+                        Before = Sanitize(c.Before),
+                        After = Sanitize(c.After),
+                    }
+                ),
             ],
-            Targets =
-            [
-                .. call.Targets.Select(t => new ShownTarget(
-                    ProtectedTargets.Describe(t.State),
-                    t.Effect,
-                    t.Effect >= Effect.Interrupts ? [.. t.State.Holds.Select(ProtectedTargets.Describe)] : []
-                )),
-            ],
+            Targets = [.. call.Targets.Select(RenderTarget)],
             Warnings = [.. warnings.Select(warning => warning.Text)],
             WarningDetails = warnings,
             Duration = Sanitize(call.Plan?.Duration),
@@ -63,6 +61,20 @@ internal sealed class PlanRenderer(OutputPolicy output)
     /// <summary>Returns whether the plan of an ORANGE call cannot show all of this summary.</summary>
     public static bool IsTooLong(string summary) =>
         PlainText.Shown(summary, MaxOrangeSummaryLength).Length > MaxOrangeSummaryLength;
+
+    private static ShownTarget RenderTarget(Touched touched)
+    {
+        var dependents = touched.Effect >= Effect.Interrupts ? touched.State.Holds : [];
+        return new(
+            ProtectedTargets.Describe(touched.State),
+            touched.Effect,
+            [.. dependents.Select(ProtectedTargets.Describe)]
+        )
+        {
+            Target = NamedTarget.FromState(touched.State),
+            Dependents = [.. dependents.Select(NamedTarget.FromState)],
+        };
+    }
 
     private IEnumerable<PlanWarning> ListWarnings(PreparedToolCall call)
     {

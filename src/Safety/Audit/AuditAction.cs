@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Jarvis.Safety;
 
 public enum AuditActionResult
@@ -37,6 +39,10 @@ public sealed record AuditAction
 
     /// <summary>Empty if the call has no targets, or if its payload was deleted.</summary>
     public required IReadOnlyList<string> Targets { get; init; }
+
+    /// <summary>The targets that <see cref="Targets"/> describes.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<NamedTarget> TargetDetails { get; init; } = [];
     public required AuditActionResult Result { get; init; }
 
     /// <summary>The error, or the reason for a refusal or denial.</summary>
@@ -57,6 +63,9 @@ public sealed record AuditActionFilter
 {
     /// <summary>Applies to the row that began the action.</summary>
     public AuditFilter Row { get; init; } = new();
+
+    /// <summary>One of the call's targets. It can also match a row of an earlier release that only mentions the target.</summary>
+    public Target? Target { get; init; }
     public string? Channel { get; init; }
     public AuditActionResult? Result { get; init; }
 

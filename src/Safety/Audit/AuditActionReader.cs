@@ -62,7 +62,12 @@ internal static class AuditActionReader
                 AND ($10 OR a.tier <> {(int)Tier.Green} OR a.part <> {(int)AuditPart.Intent})
                 AND ($2 IS NULL OR instr(lower(a.actor), lower($2)) > 0) AND ($3 IS NULL OR a.tool = $3) AND ($4 IS NULL OR a.verdict = $4)
                 AND ($5 IS NULL OR a.at >= $5) AND ($6 IS NULL OR a.at < $6) AND ($7 IS NULL OR instr(lower(payload.text), lower($7)) > 0)
-                AND ($8 IS NULL OR a.channel = $8))
+                AND ($8 IS NULL OR a.channel = $8)
+                AND ($12 IS NULL OR CASE WHEN json_type(payload.text, '$.{AuditTargets.DetailsField}') IS NULL THEN instr(payload.text, $15) > 0
+                    ELSE EXISTS (
+                        SELECT 1 FROM json_each(payload.text, '$.{AuditTargets.DetailsField}') target
+                        WHERE json_extract(target.value, '$.kind') = $12 AND json_extract(target.value, '$.id') = $13
+                            AND COALESCE(json_extract(target.value, '$.cluster'), '') = $14) END))
         WHERE $9 IS NULL OR result = $9
         ORDER BY seq DESC LIMIT $1
         """
@@ -92,7 +97,11 @@ internal static class AuditActionReader
                 filter.Channel,
                 (int?)filter.Result,
                 filter.IncludeReads,
-                now.ToUnixTimeMilliseconds()
+                now.ToUnixTimeMilliseconds(),
+                filter.Target?.Kind.ToString(),
+                filter.Target?.Id,
+                filter.Target?.Cluster,
+                filter.Target is { } target ? OldTargetLabel.GetPrefix(target) : null
             );
         });
 
@@ -111,7 +120,8 @@ internal static class AuditActionReader
             Tool = row.GetString(5),
             Tier = (Tier)row.GetInt32(6),
             Verdict = row.GetString(7),
-            Targets = [.. (payload?["targets"] as JsonArray ?? []).Select(target => $"{target}")],
+            Targets = AuditTargets.ReadLabels(payload),
+            TargetDetails = AuditTargets.Read(payload),
             Result = result,
             Detail = result switch
             {

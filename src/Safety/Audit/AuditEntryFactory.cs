@@ -67,7 +67,7 @@ internal sealed class AuditEntryFactory(SafetyRules rules, TimeProvider time)
         }
 
         payload["arguments"] = JsonNode.Parse(rules.Output.RedactArguments(call.CanonicalArguments));
-        payload["targets"] = new JsonArray([.. call.Targets.Select(t => (JsonNode)ProtectedTargets.Label(t.State))]);
+        AuditTargets.Write(payload, call.Targets);
         return payload;
     }
 }

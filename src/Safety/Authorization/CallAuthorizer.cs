@@ -281,6 +281,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             Tier = call.Tier,
             Verdict = verdict.Code,
             Why = verdict.Why,
+            BareReason = verdict.BareReason,
             TwoPersons = RequiresTwoPersons(call),
             Actor = caller.Actor,
             Person = caller.Person,

@@ -125,6 +125,9 @@ public abstract record Caller
         /// <summary>The user who created the schedule.</summary>
         public required string Owner { get; init; }
         public required ScheduleApproval Approval { get; init; }
+
+        /// <summary>Differs for a power plan that is checked as a schedule.</summary>
+        internal ScheduleTerms Terms { get; init; } = ScheduleTerms.Schedule;
         public override string Actor => $"schedule:{Id}";
         public override string Person => Owner;
         internal override Tier Ceiling => Tier.Green;

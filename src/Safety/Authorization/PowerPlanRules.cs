@@ -40,6 +40,7 @@ internal static class PowerPlanRules
             Owner = plan.Owner,
             Role = plan.Role,
             Access = plan.Access,
+            Terms = ScheduleTerms.PowerPlan,
             Approval = plan.Approval with { Arguments = arguments.ToJsonString() },
         };
     }

@@ -179,12 +179,12 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
 
         if (call.Caller is Caller.PowerPlan plan)
         {
-            return call.ScheduleRefusal ?? EvaluateScheduledRun(call, plan.Approval);
+            return call.ScheduleRefusal ?? EvaluateScheduledRun(call, plan.Approval, ScheduleTerms.PowerPlan);
         }
 
         if (call.Caller is Caller.Schedule schedule)
         {
-            return call.ScheduleRefusal ?? EvaluateScheduledRun(call, schedule.Approval);
+            return call.ScheduleRefusal ?? EvaluateScheduledRun(call, schedule.Approval, ScheduleTerms.Schedule);
         }
 
         if (call.ScheduledTool is not { } scheduledTool)
@@ -212,20 +212,26 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
         };
 
     // No user is present, so a run that its approval does not cover is refused instead of waiting.
-    private static Verdict EvaluateScheduledRun(GateInput call, ScheduleApproval approval) =>
+    private static Verdict EvaluateScheduledRun(GateInput call, ScheduleApproval approval, ScheduleTerms terms) =>
         call switch
         {
-            { ScheduledTool: not null } => new(VerdictCode.DenyRole, "A schedule cannot create schedules."),
-            { Tainted: true } => new(VerdictCode.DenyTaint, "A schedule cannot run after untrusted text was read."),
+            { ScheduledTool: not null } => new(VerdictCode.DenyRole, $"A {terms.Noun} cannot create schedules."),
+            { Tainted: true } => new(
+                VerdictCode.DenyTaint,
+                $"A {terms.Noun} cannot run after untrusted text was read."
+            ),
             { Tier: > Tier.Yellow, RequiresTwoPersons: true } when !approval.ApprovedBySecondPerson => new(
                 VerdictCode.DenyRole,
-                "The two-person rule now applies to a target. Create the schedule again."
+                $"The two-person rule now applies to a target. {terms.Renewal}"
             ),
             { Tier: Tier.Orange, KeywordSet: false } => new(
                 VerdictCode.DenyState,
                 "The approval passphrase was removed, which turns off ORANGE calls."
             ),
-            _ => PreApproved(Consent.Standing, $"{PlainText.Shown(approval.ApprovedBy, 100)} approved this schedule"),
+            _ => PreApproved(
+                Consent.Standing,
+                $"{PlainText.Shown(approval.ApprovedBy, 100)} approved this {terms.Noun}"
+            ),
         };
 
     private static Verdict EvaluateTier(GateInput call) =>
@@ -348,7 +354,10 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
     private static Verdict RequireApproval(GateInput call, string? reason) =>
         call.RequestsLeft < 1
             ? TooManyRequests
-            : new(VerdictCode.NeedsHuman, $"This action requires approval{(reason is null ? "" : $": {reason}")}.");
+            : new(VerdictCode.NeedsHuman, $"This action requires approval{(reason is null ? "" : $": {reason}")}.")
+            {
+                BareReason = reason is null ? "" : $"{reason}.",
+            };
 
     private static string DescribeCeiling(Caller caller) =>
         caller is Caller.Runbook ? "Jarvis asks first for this fix" : "the requester can only read on its own";

@@ -25,23 +25,23 @@ internal static class ScheduleRules
         call = await WithIdentitiesAsync(call, approval, host, cancellationToken);
         return call with
         {
-            ScheduleRefusal = CheckCall(call, approval)
-                ?? CheckGuests(call, approval)
-                ?? await CheckUserAsync(schedule.Owner, schedule.Role, schedule.Access, host, cancellationToken)
-                ?? await CheckUserAsync(approval.ApprovedBy, Role.Operator, schedule.Access, host, cancellationToken),
+            ScheduleRefusal = CheckCall(call, approval, schedule.Terms)
+                ?? CheckGuests(call, approval, schedule.Terms)
+                ?? await CheckUserAsync(schedule.Owner, schedule.Role, schedule, host, cancellationToken)
+                ?? await CheckUserAsync(approval.ApprovedBy, Role.Operator, schedule, host, cancellationToken),
         };
     }
 
-    private static Verdict? CheckCall(PreparedToolCall call, ScheduleApproval approval)
+    private static Verdict? CheckCall(PreparedToolCall call, ScheduleApproval approval, ScheduleTerms terms)
     {
         if (call.Tool.Name != approval.Tool || call.CanonicalArguments != Canonicalize(call.Tool, approval.Arguments))
         {
-            return new(VerdictCode.DenyRole, "The schedule's approval does not cover this call.");
+            return new(VerdictCode.DenyRole, $"The {terms.Noun}'s approval does not cover this call.");
         }
 
         return call.Tier == approval.Tier || call.Tier is Tier.Yellow
             ? null
-            : new(VerdictCode.DenyRole, "The tier of this action has changed. Create the schedule again.");
+            : new(VerdictCode.DenyRole, $"The tier of this action has changed. {terms.Renewal}");
     }
 
     // Binding again fills in the defaults of parameters that a later version has added.
@@ -51,7 +51,7 @@ internal static class ScheduleRules
         return Encoding.UTF8.GetString(CanonicalJson.Serialize(tool.Parameters, values));
     }
 
-    private static Verdict? CheckGuests(PreparedToolCall call, ScheduleApproval approval)
+    private static Verdict? CheckGuests(PreparedToolCall call, ScheduleApproval approval, ScheduleTerms terms)
     {
         var replaced = call.Targets.FirstOrDefault(t =>
             approval.Guests.Any(g => g.Target == t.State.Target && g.Identity != t.State.Identity)
@@ -60,7 +60,7 @@ internal static class ScheduleRules
             ? null
             : new(
                 VerdictCode.DenyState,
-                $"The {replaced.State.Target} was replaced after the schedule was approved. Create the schedule again."
+                $"The {replaced.State.Target} was replaced after the {terms.Noun} was approved. {terms.Renewal}"
             );
     }
 
@@ -93,7 +93,7 @@ internal static class ScheduleRules
     private static async Task<Verdict?> CheckUserAsync(
         string user,
         Role role,
-        AccessScope? access,
+        Caller.Schedule schedule,
         HostDelegates host,
         CancellationToken cancellationToken
     )
@@ -101,11 +101,14 @@ internal static class ScheduleRules
         var name = PlainText.Shown(user, 100);
         if (await host.RoleOf(user, cancellationToken) is not { } currentRole || currentRole < role)
         {
-            return new(VerdictCode.DenyRole, $"The user {name} no longer has the role that this schedule needs.");
+            return new(
+                VerdictCode.DenyRole,
+                $"The user {name} no longer has the role that this {schedule.Terms.Noun} needs."
+            );
         }
 
-        return await host.ScopeOf(user, cancellationToken) is { } scope && !scope.Contains(access)
-            ? new(VerdictCode.DenyRole, $"The scope of {name} no longer covers this schedule.")
+        return await host.ScopeOf(user, cancellationToken) is { } scope && !scope.Contains(schedule.Access)
+            ? new(VerdictCode.DenyRole, $"The scope of {name} no longer covers this {schedule.Terms.Noun}.")
             : null;
     }
 }

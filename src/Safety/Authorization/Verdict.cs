@@ -36,11 +36,20 @@ public enum Consent
 /// <summary>The gate's decision and its reason (<c>Why</c>), which is safe to show to the caller.</summary>
 public sealed record Verdict(VerdictCode Code, string Why, Consent Consent = Consent.None)
 {
-    /// <summary>The top-level argument that caused a refusal, in snake_case. Null if no single argument did.</summary>
+    /// <summary>The top-level argument that caused a refusal, in snake_case, or the field of a policy. Null if no single one did.</summary>
     public string? Argument { get; init; }
 
     /// <summary>The reason for a refusal, if programs can do more with it than with its <see cref="Code"/>.</summary>
     public CauseCode? Cause { get; init; }
+
+    /// <summary>
+    /// The reason for a page on which the need for approval is evident. Empty if the call's tier is the only reason.
+    /// </summary>
+    public string BareReason
+    {
+        get => field ?? Why;
+        init;
+    }
 
     public bool Allows => Code is VerdictCode.Allow or VerdictCode.AllowLogged;
 

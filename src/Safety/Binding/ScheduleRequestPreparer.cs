@@ -194,6 +194,7 @@ internal sealed class ScheduleRequestPreparer(
         return request with
         {
             Summary = $"{request.Summary} {action}",
+            Subject = call.Plan?.Subject,
             Changes = [.. request.Changes, .. call.Plan?.Changes ?? []],
             WarningDetails =
             [

@@ -126,6 +126,9 @@ public sealed class WrongStateException(string message) : Exception(message), IH
 
     /// <summary>Set it if the state can end by itself, so that a schedule tries again, or if a client offers a fix.</summary>
     public CauseCode? Cause { get; init; }
+
+    /// <summary>The message without a lead-in such as "Cannot delete web (101): ", for use in another sentence.</summary>
+    public string? Obstacle { get; init; }
 }
 
 /// <summary>Thrown by a tool that cannot determine whether its request took effect.</summary>

@@ -52,18 +52,32 @@ public sealed record Policy
             ApprovalLives = TimeSpan.FromMinutes(ApprovalMinutes),
         };
 
-    /// <summary>Returns a validation error, or null if the policy is valid.</summary>
-    internal string? Validate() =>
+    /// <summary>Returns the refusal, or null if the policy is valid.</summary>
+    internal Verdict? Validate() =>
         this switch
         {
-            { WritesPerHour: < 1 or > 10_000 } => "writesPerHour must be 1 to 10000.",
-            { WritesPerIncident: < 1 or > 100 } => "writesPerIncident must be 1 to 100.",
-            { RequestsPerMinute: < 1 or > 1_000 } => "requestsPerMinute must be 1 to 1000.",
-            { ApprovalMinutes: < 1 or > 60 } => "approvalMinutes must be 1 to 60.",
-            { Protected: null or { Count: > MaxRules } } => $"protected can have at most {MaxRules} rules.",
-            { TwoPersons: null or { Count: > MaxRules } } => $"twoPersons can have at most {MaxRules} rules.",
-            _ => Protected.Concat(TwoPersons).Select(Validate).FirstOrDefault(error => error is not null),
+            { WritesPerHour: < 1 or > 10_000 } => RefuseField("writesPerHour", "must be 1 to 10000."),
+            { WritesPerIncident: < 1 or > 100 } => RefuseField("writesPerIncident", "must be 1 to 100."),
+            { RequestsPerMinute: < 1 or > 1_000 } => RefuseField("requestsPerMinute", "must be 1 to 1000."),
+            { ApprovalMinutes: < 1 or > 60 } => RefuseField("approvalMinutes", "must be 1 to 60."),
+            { Protected: null or { Count: > MaxRules } } => RefuseField(
+                "protected",
+                $"can have at most {MaxRules} rules."
+            ),
+            { TwoPersons: null or { Count: > MaxRules } } => RefuseField(
+                "twoPersons",
+                $"can have at most {MaxRules} rules."
+            ),
+            _ => Protected
+                .Concat(TwoPersons)
+                .Select(Validate)
+                .OfType<string>()
+                .Select(error => new Verdict(VerdictCode.DenyArgs, error))
+                .FirstOrDefault(),
         };
+
+    private static Verdict RefuseField(string name, string requirement) =>
+        new(VerdictCode.DenyArgs, $"{name} {requirement}") { Argument = name };
 
     private static string? Validate(TargetRule? rule)
     {

@@ -32,9 +32,9 @@ public sealed class PolicyDesk
             return new(VerdictCode.DenyRole, "Only a signed-in administrator can change the policy.");
         }
 
-        if (policy.Validate() is { } error)
+        if (policy.Validate() is { } refusal)
         {
-            return new(VerdictCode.DenyArgs, error);
+            return refusal;
         }
 
         var stored = new StoredPolicy(

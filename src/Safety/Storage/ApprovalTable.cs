@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Safety;
@@ -31,7 +30,7 @@ internal sealed class ApprovalTable(StatementCache sql)
             approval.Channel,
             approval.Conversation,
             approval.Targets,
-            JsonSerializer.Serialize(approval.Plan, SafetyJson.Default.ShownPlan),
+            StoredPlan.Serialize(approval),
             approval.Seen,
             ToUnixMilliseconds(approval.AskedAt),
             ToUnixMilliseconds(approval.ExpiresAt),
@@ -58,7 +57,7 @@ internal sealed class ApprovalTable(StatementCache sql)
             approval.Why,
             approval.TwoPersons,
             approval.Targets,
-            JsonSerializer.Serialize(approval.Plan, SafetyJson.Default.ShownPlan),
+            StoredPlan.Serialize(approval),
             approval.Seen,
             ToUnixMilliseconds(approval.ExpiresAt),
             by
@@ -86,6 +85,12 @@ internal sealed class ApprovalTable(StatementCache sql)
             reason,
             ToUnixMilliseconds(at),
             (int)ApprovalState.Denied
+        );
+
+    public void MarkWithdrawn(string id) =>
+        sql.Execute(
+            $"UPDATE approvals SET plan = json_set(plan, '$.{StoredPlan.WithdrawnField}', json('true')) WHERE id = $0",
+            id
         );
 
     public void Extend(string id, DateTimeOffset until) =>
@@ -160,8 +165,12 @@ internal sealed class ApprovalTable(StatementCache sql)
 
     private static long? ToUnixMilliseconds(DateTimeOffset? at) => at?.ToUnixTimeMilliseconds();
 
-    private static Approval MapRow(SqliteDataReader row) =>
-        new()
+    private static Approval MapRow(SqliteDataReader row)
+    {
+        var why = row.GetString(10);
+        var reason = row.IsDBNull(24) ? null : row.GetString(24);
+        var stored = StoredPlan.Read(row.GetString(18), why, reason);
+        return new()
         {
             Id = row.GetString(0),
             State = (ApprovalState)row.GetInt32(1),
@@ -173,7 +182,8 @@ internal sealed class ApprovalTable(StatementCache sql)
             Fingerprint = row.GetString(7),
             Tier = (Tier)row.GetInt32(8),
             Verdict = (VerdictCode)row.GetInt32(9),
-            Why = row.GetString(10),
+            Why = why,
+            BareReason = stored.BareReason!,
             TwoPersons = row.GetInt32(11) == 1,
             Caller = row.GetString(12),
             Actor = row.GetString(13),
@@ -181,14 +191,16 @@ internal sealed class ApprovalTable(StatementCache sql)
             Channel = row.GetString(15),
             Conversation = row.GetString(16),
             Targets = row.GetString(17),
-            Plan = JsonSerializer.Deserialize(row.GetString(18), SafetyJson.Default.ShownPlan)!,
+            Plan = stored.Plan,
             Seen = row.GetString(19),
             AskedAt = DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(20)),
             ExpiresAt = DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(21)),
             DecidedAt = row.IsDBNull(22) ? null : DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(22)),
             DecidedBy = row.IsDBNull(23) ? null : row.GetString(23),
-            Reason = row.IsDBNull(24) ? null : row.GetString(24),
+            Reason = reason,
+            IsWithdrawn = stored.IsWithdrawn,
             AuditId = row.GetString(25),
             Run = row.IsDBNull(26) ? null : row.GetString(26),
         };
+    }
 }

@@ -61,6 +61,7 @@ internal sealed class FixApprovals(
             fix.Plan with
             {
                 Summary = Sanitize($"{fix.Description.TrimEnd('.')}."),
+                HasOwnSummary = true,
             },
             ComputeDigest(fix.Plan),
             fix.ProposedAt,
@@ -70,7 +71,10 @@ internal sealed class FixApprovals(
             Reason: null,
             AuditId: "",
             Run: null
-        );
+        )
+        {
+            BareReason = fix.Verdict.BareReason,
+        };
 
     /// <summary>Creates the real request, and binds an approval to the plan that the user has read.</summary>
     public async Task<ApiResult<BoundDecision>> BindDecisionAsync(

@@ -95,6 +95,24 @@ public sealed class PowerPlanPropertyTests
             );
 
     [Fact]
+    public async Task A_refusal_does_not_call_a_power_plan_a_schedule()
+    {
+        var tools = new PowerPlanTools();
+        using var rig = new Rig(extraTools: [tools]);
+        var plan = await SetUpAsync(rig, tools);
+
+        var uncovered = await rig.Invoke(Run, Calls[CoveredCount].Args, plan);
+        await Revocations[^1](rig);
+        var needsTwoPersons = await rig.Invoke(Run, Calls[1].Args, plan);
+        rig.Cluster.Roles["anna"] = Role.Operator;
+        var demoted = await rig.Invoke(Run, Calls[1].Args, plan);
+
+        Assert.Equal("The power plan's approval does not cover this call.", uncovered.Verdict.Why);
+        Assert.EndsWith("Set up the power plan again.", needsTwoPersons.Verdict.Why, StringComparison.Ordinal);
+        Assert.EndsWith("that this power plan needs.", demoted.Verdict.Why, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task H01_no_other_caller_can_run_a_step_or_pass_as_a_power_plan()
     {
         var tools = new PowerPlanTools();

@@ -18,6 +18,7 @@ public sealed class WithdrawalTests : IDisposable
         Assert.Equal(ApprovalState.Requested, approvals.Find(waiting.Id)!.State);
 
         Assert.True(approvals.WithdrawOwn(waiting.Id, Rig.Model));
+        Assert.True(approvals.Find(waiting.Id)!.IsWithdrawn);
         var entry = _rig.Kernel.Audit.Read(limit: 1)[0];
         Assert.Equal(("DENIED", waiting.Id), (entry.Verdict, entry.Approval));
         Assert.Contains(_rig.Cluster.Notices, n => n.Kind == NoticeKind.ApprovalDecided && n.Id == waiting.Id);
@@ -25,5 +26,15 @@ public sealed class WithdrawalTests : IDisposable
         Assert.IsType<ToolOutcome.Refused>(await _rig.Approve(waiting));
 
         Assert.NotEqual(waiting.Id, (await _rig.RequestApproval("stop_vm", Arguments, Rig.Model)).Id);
+    }
+
+    [Fact]
+    public async Task A_denial_with_the_words_of_a_withdrawal_is_not_one()
+    {
+        var waiting = await _rig.RequestApproval("stop_vm", Arguments, Rig.Model);
+
+        await _rig.Deny(waiting, Safety.Approvals.WithdrawnReason);
+
+        Assert.False(_rig.Kernel.Approvals.Find(waiting.Id)!.IsWithdrawn);
     }
 }

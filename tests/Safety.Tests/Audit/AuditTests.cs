@@ -36,7 +36,7 @@ public sealed class AuditTests : IDisposable
             )
         );
         Assert.Equal(
-            """{"why":"The call is not destructive.","person":"otto","arguments":{"cluster":"lab","guest":101},"targets":["guest 101 (web) in lab"]}""",
+            """{"why":"The call is not destructive.","person":"otto","arguments":{"cluster":"lab","guest":101},"targets":["guest 101 (web) in lab"],"targetDetails":[{"cluster":"lab","kind":"Guest","id":"101","name":"web","node":"pve1"}]}""",
             rows[0].Text
         );
         var read = await _rig.Invoke("get_status", "{}", Rig.Model);

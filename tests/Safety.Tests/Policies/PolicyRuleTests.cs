@@ -38,7 +38,9 @@ public sealed class PolicyRuleTests : IDisposable
         var message = $"{name} must be {min} to {max}.";
         foreach (var invalid in new[] { min - 1, max + 1 })
         {
-            Assert.Equal(("DENY_ARGS", message), Summarize(await SetAsync(With(name, invalid))));
+            var verdict = await SetAsync(With(name, invalid));
+            Assert.Equal(("DENY_ARGS", message), Summarize(verdict));
+            Assert.Equal(name, verdict.Argument);
         }
 
         Assert.Equal(max, GetLimit(_rig.Kernel.Policy.Current, name));

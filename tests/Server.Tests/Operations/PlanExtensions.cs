@@ -5,6 +5,13 @@ namespace Jarvis.Server.Tests.Operations;
 /// <summary>Reads a plan as the API returns it.</summary>
 internal static class PlanExtensions
 {
+    public static async Task<JsonElement> PreviewPlanAsync(this ToolRig rig, string tool, object args)
+    {
+        var (_, answer) = await rig.CallAsync(tool, args, dryRun: true);
+        Assert.True(answer.TryGetProperty("plan", out var plan), answer.ToString());
+        return plan;
+    }
+
     public static JsonElement GetWarning(this JsonElement plan, string text) =>
         Assert.Single(plan.GetProperty("warningDetails").EnumerateArray(), warning =>
             warning.GetProperty("text").GetString()!.Contains(text, StringComparison.Ordinal)

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Jarvis.Server.Tests.Backups.Deletion;
 
 namespace Jarvis.Server.Tests.Operations;
@@ -10,9 +9,9 @@ public sealed class PlanWarningTests
     {
         await using var rig = await ToolRig.StartAsync();
 
-        var stop = await PlanAsync(rig, "stop_vm", new { guest = 104 });
-        var reboot = await PlanAsync(rig, "restart_vm", new { guest = 104 });
-        var bulk = await PlanAsync(rig, "bulk_guests", new { action = "stop", selector = new { node = "pve1" } });
+        var stop = await rig.PreviewPlanAsync("stop_vm", new { guest = 104 });
+        var reboot = await rig.PreviewPlanAsync("restart_vm", new { guest = 104 });
+        var bulk = await rig.PreviewPlanAsync("bulk_guests", new { action = "stop", selector = new { node = "pve1" } });
 
         Assert.Equal("dataLoss", stop.GetSeverity("Unsaved data will be lost"));
         Assert.Equal("warning", reboot.GetSeverity("unavailable briefly"));
@@ -27,8 +26,8 @@ public sealed class PlanWarningTests
         var snapshot = new { guest = 104, name = "good" };
         await rig.RunAsync("create_snapshot", snapshot);
 
-        var rollback = await PlanAsync(rig, "rollback_snapshot", snapshot);
-        var deletion = await PlanAsync(rig, "delete_snapshot", snapshot);
+        var rollback = await rig.PreviewPlanAsync("rollback_snapshot", snapshot);
+        var deletion = await rig.PreviewPlanAsync("delete_snapshot", snapshot);
 
         Assert.Equal("dataLoss", rollback.GetSeverity("since then will be lost"));
         Assert.Equal("warning", rollback.GetSeverity("will be stopped"));
@@ -42,13 +41,11 @@ public sealed class PlanWarningTests
         await rig.PutToProxmoxAsync("/storage/nfs", ("prune-backups", "keep-last=1"));
         var backups = await rig.GetFromProxmoxAsync("/nodes/pve1/storage/nfs/content?content=backup&vmid=101");
 
-        var deletion = await PlanAsync(
-            rig,
+        var deletion = await rig.PreviewPlanAsync(
             "delete_backup",
             new { volume = backups[0].GetProperty("volid").GetString() }
         );
-        var pruning = await PlanAsync(
-            rig,
+        var pruning = await rig.PreviewPlanAsync(
             "backup_guest",
             new
             {
@@ -67,8 +64,7 @@ public sealed class PlanWarningTests
     {
         await using var rig = await DeletionRig.StartAsync();
 
-        var plan = await PlanAsync(
-            rig,
+        var plan = await rig.PreviewPlanAsync(
             "delete_guest",
             new
             {
@@ -87,17 +83,10 @@ public sealed class PlanWarningTests
         await using var rig = await HostRig.StartAsync();
         string[] nodes = ["pve3"];
 
-        var plan = await PlanAsync(rig.Tools, "rolling_update", new { nodes, allow_shutdown = true });
+        var plan = await rig.Tools.PreviewPlanAsync("rolling_update", new { nodes, allow_shutdown = true });
         var (_, refusal) = await rig.Tools.CallAsync("rolling_update", new { nodes, reboot = false });
 
         Assert.Equal("sshNotSetUp", plan.GetWarning("will not be upgraded").GetProperty("cause").GetString());
         Assert.Equal("sshNotSetUp", refusal.GetProperty("cause").GetString());
-    }
-
-    private static async Task<JsonElement> PlanAsync(ToolRig rig, string tool, object args)
-    {
-        var (_, answer) = await rig.CallAsync(tool, args, dryRun: true);
-        Assert.True(answer.TryGetProperty("plan", out var plan), answer.ToString());
-        return plan;
     }
 }

@@ -17,7 +17,7 @@ export interface ProblemDetails {
   readonly traceId?: string
   /** Validation errors by field. */
   readonly errors?: Readonly<Record<string, readonly string[]>>
-  /** The tool argument that the error concerns. */
+  /** The tool argument or policy field that the error concerns. */
   readonly argument?: string
   /** The reason for a refusal of the safety gate. */
   readonly cause?: CauseCode

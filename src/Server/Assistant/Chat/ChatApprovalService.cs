@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
@@ -93,21 +94,39 @@ internal sealed class ChatApprovalService(
         var withdrawn = new List<string>();
         foreach (var approval in ListOpen(conversation).Where(approval => includesEarlier || isRecent(approval)))
         {
-            var action = Describe(approval);
-            var isTargeted =
-                retraction.Names.Count == 0 || MentionsAny($"{action} {approval.Plan.Summary}", retraction.Names);
+            var isTargeted = retraction.Names.Count == 0 || ConcernsAny(approval.Plan, retraction.Names);
             if (isTargeted && kernel.Approvals.WithdrawOwn(approval.Id, caller))
             {
-                withdrawn.Add(action);
+                withdrawn.Add(Describe(approval));
             }
         }
 
         return withdrawn;
     }
 
-    /// <summary>Whether one of the names is a whole word of the text, which may end a sentence or a label.</summary>
-    internal static bool MentionsAny(string text, IReadOnlyList<string> names) =>
-        text.Split(' ', '(', ')', ',').Any(word => names.Contains(word) || names.Contains(word.TrimEnd('.', ':')));
+    /// <summary>Whether one of the names is that of a target, of its node or of the subject, or the value of an argument.</summary>
+    internal static bool ConcernsAny(ShownPlan plan, IReadOnlyList<string> names)
+    {
+        string?[] known =
+        [
+            plan.Subject?.Name,
+            .. plan
+                .Targets.Select(shown => shown.Target)
+                .OfType<NamedTarget>()
+                .SelectMany(target => new[] { target.Name ?? target.Id, target.Node }),
+            .. ListTexts(ActionHistoryRecorder.ParseArguments(plan.Arguments)),
+        ];
+        return known.Intersect(names, StringComparer.Ordinal).Any();
+    }
+
+    private static IEnumerable<string> ListTexts(JsonElement value) =>
+        value.ValueKind switch
+        {
+            JsonValueKind.String => [value.GetString()!],
+            JsonValueKind.Array => value.EnumerateArray().SelectMany(ListTexts),
+            JsonValueKind.Object => value.EnumerateObject().SelectMany(property => ListTexts(property.Value)),
+            _ => [],
+        };
 
     /// <summary>Replies to an earlier "yes" do not count: the next queued step asks after such a reply.</summary>
     private static ChatLine? FindLatestAnswer(IReadOnlyList<ChatLine> lines)

@@ -212,7 +212,7 @@ internal sealed partial class ChatOutcomeReporter(
             approval = kernel.Approvals.Find(approval.Id) ?? approval;
         }
 
-        if (approval is { State: ApprovalState.Denied, Reason: Approvals.WithdrawnReason })
+        if (approval.IsWithdrawn)
         {
             await PostOutcomeAsync(
                 destination,

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.LanguageModels.ToolResults;
 
 namespace Jarvis.Server.Assistant.Prompting;
@@ -15,15 +14,12 @@ internal static class PlanFormatter
 
     private const string ScheduleTool = "create_schedule";
 
-    /// <summary>Settings whose current value is free text: a guest's notes and a backup job's comment.</summary>
-    private static readonly string[] FreeTextSettings = ["description", "comment"];
-
     public static ResultText Format(Approval approval, Tool? tool, Turn turn)
     {
         var plan = approval.Plan;
         var source = $"the plan of {plan.Tool}";
-        // This row only repeats the job's comment. The summary identifies the job without it.
-        var changes = plan.Changes.Where(change => change.What != ActionValues.JobLabel).ToLookup(QuotesFreeText);
+        // The summary identifies the subject without its name, which can be untrusted.
+        var changes = plan.Changes.Where(change => !change.NamesSubject).ToLookup(change => change.IsUntrusted);
         string[] risks =
         [
             .. List("Warnings", plan.Warnings),
@@ -64,8 +60,7 @@ internal static class PlanFormatter
 
     /// <summary>Whether the whole plan, as an MCP client receives it, can quote outside text.</summary>
     public static bool HasUntrustedText(ShownPlan plan, Tool? tool) =>
-        QuotesCommandOutput(plan, tool)
-        || plan.Changes.Any(change => QuotesFreeText(change) || change.What == ActionValues.JobLabel);
+        QuotesCommandOutput(plan, tool) || plan.Changes.Any(change => change.IsUntrusted);
 
     /// <summary>
     /// ORANGE tools work through a shell, and their plans quote what it printed, such as packages and errors. A
@@ -75,9 +70,6 @@ internal static class PlanFormatter
         plan.Tier is Tier.Orange
         && tool is null or { Outside: true } or { Name: ScheduleTool }
         && plan.Warnings.Count + plan.Changes.Count > 0;
-
-    private static bool QuotesFreeText(Change change) =>
-        change.Before is not null && FreeTextSettings.Contains(change.What, StringComparer.OrdinalIgnoreCase);
 
     private static string Describe(Change change) =>
         change.Before is null

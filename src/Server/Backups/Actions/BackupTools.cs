@@ -393,6 +393,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             Summary =
                 $"Restore {DescribeBackup(liveCluster, backup)} as {kind} {vmid.ToString(CultureInfo.InvariantCulture)} on "
                 + $"{node}{(targetStorage is null ? "" : $", with its disks on {targetStorage}")}.",
+            Subject = GetSubject(liveCluster, backup),
             Binds = targetStorage is null ? [] : [StorageBinding + targetStorage],
             Changes = [new($"{kind} {vmid.ToString(CultureInfo.InvariantCulture)}", null, "stopped")],
             WarningDetails =
@@ -499,6 +500,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         return new()
         {
             Summary = $"Delete {DescribeBackup(liveCluster, backup)}.",
+            Subject = GetSubject(liveCluster, backup),
             Changes = [new(volume.Value, Sizes.FormatGib(backup.Bytes), null)],
             WarningDetails = [PlanWarning.DataLoss("A deleted backup cannot be recovered.")],
         };
@@ -542,6 +544,12 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
 
     private static GuestView? FindOriginalGuest(LiveCluster liveCluster, BackupVolume backup) =>
         backup.Vmid is { } vmid && liveCluster.Current.Guest(vmid) is { Missing: false } guest ? guest : null;
+
+    /// <summary>Returns null if the backup's guest is gone, also if another guest has its VMID now.</summary>
+    private static PlanSubject? GetSubject(LiveCluster liveCluster, BackupVolume backup) =>
+        !backup.IsOfDeletedGuest && FindOriginalGuest(liveCluster, backup) is { } guest
+            ? new(guest.Name, guest.Vmid)
+            : null;
 
     internal static string DescribeBackup(LiveCluster liveCluster, BackupVolume backup)
     {

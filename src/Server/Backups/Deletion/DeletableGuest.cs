@@ -59,10 +59,11 @@ internal sealed record DeletableGuest(GuestConfig Config, IReadOnlyList<string> 
         var config = await handle.ReadConfigAsync(cancellationToken);
         if (FindObstacle(config, status, ha, tasks) is { } obstacle)
         {
-            throw new WrongStateException($"Cannot delete {handle.Guest.DisplayName}: {obstacle}")
-            {
-                Cause = config.Protection ? null : GuestLock.GetCause(config.Lock ?? status.Lock),
-            };
+            throw CreateRefusal(
+                handle,
+                obstacle,
+                config.Protection ? null : GuestLock.GetCause(config.Lock ?? status.Lock)
+            );
         }
 
         string[] facts =
@@ -114,12 +115,16 @@ internal sealed record DeletableGuest(GuestConfig Config, IReadOnlyList<string> 
         if (clones.Count > 0)
         {
             var names = clones.Select(vmid => handle.Cluster.Current.Guest(vmid)?.DisplayName ?? "another guest");
-            throw new WrongStateException(
-                $"Cannot delete {handle.Guest.DisplayName}: its disks are used by the linked clones "
+            throw CreateRefusal(
+                handle,
+                "its disks are used by the linked clones "
                     + $"{NameList.Format([.. names.Distinct()], MaxNamedClones)}. Delete those first."
             );
         }
     }
+
+    public static WrongStateException CreateRefusal(GuestHandle handle, string obstacle, CauseCode? cause = null) =>
+        new($"Cannot delete {handle.Guest.DisplayName}: {obstacle}") { Obstacle = obstacle, Cause = cause };
 
     private static bool IsBasedOn(StorageVolume volume, string disk) =>
         volume.Parent == disk || volume.VolId.StartsWith($"{disk}/", StringComparison.Ordinal);

@@ -168,6 +168,7 @@ internal sealed class DeletedGuestTools(
         return new()
         {
             Summary = $"Restore {restored} on {restore.Node}{disks}.",
+            Subject = new(guest.Name, restore.Vmid),
             Changes = [new(restored, null, "stopped")],
             Touches = [new(new(Kind.Node, restore.Node, guest.Cluster), Effect.Adds)],
             WarningDetails =
@@ -193,12 +194,14 @@ internal sealed class DeletedGuestTools(
             {
                 Summary =
                     $"Remove {guest.GetDisplayName()} from Recently deleted. Its final backup {DescribeAbsence(liveCluster, guest, volume)}.",
+                Subject = new(guest.Name, guest.Vmid),
             };
         }
 
         return new()
         {
             Summary = $"Delete the final backup of {guest.GetDisplayName()} from {backup.Storage.Name}.",
+            Subject = new(guest.Name, guest.Vmid),
             Changes = [new(volume, Sizes.FormatGib(backup.Bytes), "deleted")],
             Touches = [new(new(Kind.Volume, volume, guest.Cluster, backup.Storage.Node), Effect.Removes)],
             WarningDetails = [PlanWarning.DataLoss("A deleted backup cannot be recovered.")],

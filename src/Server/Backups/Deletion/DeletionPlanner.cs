@@ -148,15 +148,16 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
         {
             var label =
                 $"Backup job “{ScheduledBackup.GetName(job.Comment, job.Schedule ?? job.StartTime, job.Storage)}”";
+            var hasComment = !string.IsNullOrWhiteSpace(job.Comment);
             var listed = BackupSelection.ParseIds(job.VmId);
             if (listed.Contains(handle.Vmid))
             {
                 var outcome = listed.Count == 1 ? "deleted: it has no other guest" : "continues without this guest";
-                changes.Add(new(label, null, outcome));
+                changes.Add(new(label, null, outcome) { IsUntrusted = hasComment });
             }
             else if (BackupSelection.ParseIds(job.Exclude).Contains(handle.Vmid))
             {
-                changes.Add(new(label, null, "no longer excludes this ID"));
+                changes.Add(new(label, null, "no longer excludes this ID") { IsUntrusted = hasComment });
             }
         }
 

@@ -70,7 +70,12 @@ internal sealed class DeletionRunner(
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            var reason = e is DbException ? $"The deletion cannot be recorded: {e.Message}" : e.Message;
+            var reason = e switch
+            {
+                DbException => $"The deletion cannot be recorded: {e.Message}",
+                WrongStateException { Obstacle: { } obstacle } => $"Now {obstacle}",
+                _ => e.Message,
+            };
             throw new TaskFailedException(DescribeAbort(handle, backup, reason));
         }
 
@@ -155,12 +160,8 @@ internal sealed class DeletionRunner(
         return guest;
     }
 
-    private static string DescribeAbort(GuestHandle handle, StorageVolume? backup, string reason)
-    {
-        var name = handle.Guest.DisplayName;
-        var kept = DescribeKeptBackup(backup?.VolId);
-        return $"{name} was not deleted. {reason.Replace($"Cannot delete {name}: ", "Now ", StringComparison.Ordinal)}{kept}";
-    }
+    private static string DescribeAbort(GuestHandle handle, StorageVolume? backup, string reason) =>
+        $"{handle.Guest.DisplayName} was not deleted. {reason}{DescribeKeptBackup(backup?.VolId)}";
 
     private async Task DestroyAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
     {

@@ -44,8 +44,9 @@ internal sealed class SharedVolumeCheck(TimeProvider time)
             .ToList();
         if (uses.Count > 0)
         {
-            throw new WrongStateException(
-                $"Cannot delete {handle.Guest.DisplayName}: {NameList.Format(uses, MaxNames)}, which Proxmox would "
+            throw DeletableGuest.CreateRefusal(
+                handle,
+                $"{NameList.Format(uses, MaxNames)}, which Proxmox would "
                     + "delete too. Remove the disk from the other guest, or reassign it to that guest in Proxmox."
             );
         }

@@ -4,7 +4,6 @@ using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Actions;
-using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
@@ -77,6 +76,7 @@ internal static class BackupJobPlans
         return new()
         {
             Summary = summary,
+            Subject = before.Values.IsEmpty ? null : new(before.Name),
             Changes = [.. NameJob(before), .. changed.Select(key => DescribeChange(key, before, after, view))],
             Touches = GetInterruptedGuests(after, covered, view),
             WarningDetails = warnings,
@@ -97,6 +97,7 @@ internal static class BackupJobPlans
         {
             Summary =
                 $"Run {job.Description} now: back up {Plural.Format(guests.Count, "guest")}, on all their nodes at once.",
+            Subject = new(job.Name),
             Changes = [.. NameJob(job), new("new backups", null, ListNames(guests))],
             Touches = GetInterruptedGuests(job, guests, view),
             WarningDetails =
@@ -110,7 +111,7 @@ internal static class BackupJobPlans
 
     /// <summary>This row is not passed to a model, so it can quote the job's comment.</summary>
     private static Change[] NameJob(BackupJobSettings job) =>
-        job.HasComment ? [new(ActionValues.JobLabel, null, job.Name)] : [];
+        job.HasComment ? [new("backup job", null, job.Name) { IsUntrusted = true, NamesSubject = true }] : [];
 
     private static IEnumerable<PlanWarning> DescribeEffects(BackupJobSettings job)
     {
@@ -154,7 +155,10 @@ internal static class BackupJobPlans
         var label = Labels.GetValueOrDefault(key, key);
         if (key is not ("vmid" or "exclude"))
         {
-            return new(label, FormatValue(key, before[key]), FormatValue(key, after[key]));
+            return new(label, FormatValue(key, before[key]), FormatValue(key, after[key]))
+            {
+                IsUntrusted = key is "comment" && before[key] is not null,
+            };
         }
 
         var (oldIds, newIds) = key is "vmid" ? (before.Guests, after.Guests) : (before.Exclude, after.Exclude);

@@ -54,14 +54,10 @@ internal sealed class ActionRecordReader(IServiceProvider services, RunTasks run
         var payload = JsonNode.Parse(intent.Text!)!;
         var outcome = JsonNode.Parse(outcomes.LastOrDefault()?.Text ?? "{}")!;
         var arguments = payload["arguments"] as JsonObject ?? [];
-        var targets = (payload["targets"] as JsonArray ?? [])
-            .Select(label => ActionTarget.Parse($"{label}"))
-            .OfType<ActionTarget>()
-            .ToList();
+        var targets = AuditTargets.Read(payload).Select(ActionTarget.FromTarget).ToList();
         var values = new ActionValues(arguments, targets)
         {
-            GetPlanSummary = () => Kernel.Approvals.Find(intent.Approval)?.Plan.Summary,
-            GetPlanChanges = () => Kernel.Approvals.Find(intent.Approval)?.Plan.Changes,
+            GetSubject = () => Kernel.Approvals.Find(intent.Approval)?.Plan.Subject,
             ResultVmid = outcomes.Count > 0 ? FindResultVmid(intent.Id) : null,
         };
         var lastTask = outcomes.Select(row => (string?)JsonNode.Parse(row.Text ?? "{}")!["upid"]).OfType<string>();

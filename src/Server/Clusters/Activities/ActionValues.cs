@@ -10,11 +10,8 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Clusters.Activities;
 
 /// <summary>A target of a call, as the audit log lists it.</summary>
-internal sealed partial record ActionTarget(string Kind, string Id, string? Name, string? Cluster)
+internal sealed record ActionTarget(string Kind, string Id, string? Name, string? Cluster)
 {
-    [GeneratedRegex(@"^(?<kind>[a-z]+) (?<id>\S+)(?: \((?<name>.*)\))?(?: (?:in|of) (?<cluster>\S+))?$")]
-    private static partial Regex Label { get; }
-
     public string DisplayName =>
         (Kind, Name) switch
         {
@@ -26,22 +23,13 @@ internal sealed partial record ActionTarget(string Kind, string Id, string? Name
     public static ActionTarget FromGuest(GuestView guest) =>
         new("guest", guest.Vmid.ToString(CultureInfo.InvariantCulture), guest.Name, null);
 
-    /// <summary>Parses "guest 111 (immich) in lab" or "node pve1 of lab".</summary>
-    public static ActionTarget? Parse(string label)
-    {
-        var match = Label.Match(label);
-        return match.Success ? new(Get("kind")!, Get("id")!, Get("name"), Get("cluster")) : null;
-
-        string? Get(string group) => match.Groups[group].Success ? match.Groups[group].Value : null;
-    }
+    public static ActionTarget FromTarget(NamedTarget target) =>
+        new(target.Kind.ToString().ToLowerInvariant(), target.Id, target.Name, target.Cluster);
 }
 
 /// <summary>The values for the placeholders of a <see cref="PhraseAttribute"/>.</summary>
 internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<ActionTarget> Targets)
 {
-    /// <summary>The row of a plan's changes that names a backup job.</summary>
-    public const string JobLabel = "backup job";
-
     private const int MaxNames = 3;
     private const int MaxValueLength = 100;
 
@@ -68,20 +56,11 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
     /// <summary>Describes the new settings of a guest with their values, which can be free text.</summary>
     public Func<string?> GetChanges { get; init; } = static () => null;
 
-    /// <summary>Reads the summary of the call's plan, if it was stored.</summary>
-    public Func<string?> GetPlanSummary { get; init; } = static () => null;
-
-    /// <summary>Reads the changes of the call's plan, if it was stored.</summary>
-    public Func<IReadOnlyList<Change>?> GetPlanChanges { get; init; } = static () => null;
+    /// <summary>Reads the subject of the call's plan, if it was stored.</summary>
+    public Func<PlanSubject?> GetSubject { get; init; } = static () => null;
 
     /// <summary>The VMID in the call's result.</summary>
     public string? ResultVmid { get; init; }
-
-    [GeneratedRegex("[\"“](?<name>[^\"”]+)[\"”]")]
-    private static partial Regex QuotedName { get; }
-
-    [GeneratedRegex(@"[\w.-]+ \([0-9]+\)")]
-    private static partial Regex GuestName { get; }
 
     /// <summary>A plain name, or the name in an app's ID.</summary>
     [GeneratedRegex(@"\A(?:[a-z0-9-]+~[0-9]+~[a-z]+~)?(?<name>[A-Za-z0-9_.@-]+)(?:~[0-9a-f]+)?\z")]
@@ -101,8 +80,8 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
                 ? ActionPhrases.TryCreate(tool, this with { Arguments = arguments })
                 : null,
             "guest" => FindGuest()?.DisplayName ?? GetArgument("guest"),
-            // The first guest that the plan names, for a guest that need not exist anymore.
-            "planned_guest" => GuestName.Match(GetPlanSummary() ?? "") is { Success: true } name ? name.Value : null,
+            // The guest that the plan is about, which need not exist anymore.
+            "planned_guest" => GetSubject() is { Vmid: { } id } guest ? ResourceRef.FormatGuest(guest.Name, id) : null,
             "guests" => ListTargets("guest") ?? GetArgument("guest") ?? DescribeSelector(),
             "nodes" => ListTargets("node"),
             "entity" => ListTargets("entity"),
@@ -113,7 +92,7 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
                 : GetArgument("name"),
             "settings" => Join(ListSettings(), "settings") ?? "settings",
             "one_setting" => ListSettings().Count == 1 ? "" : null,
-            "job_name" => FindJobName() is { } job ? $"“{PlainText.Shown(job, MaxValueLength)}”" : null,
+            "job_name" => GetSubject() is { Vmid: null } job ? $"“{PlainText.Shown(job.Name, MaxValueLength)}”" : null,
             _ when placeholder.Split('=') is [var argument, var expected] => GetArgument(argument) == expected
                 ? ""
                 : null,
@@ -180,11 +159,6 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
             _ => "guests",
         };
     }
-
-    /// <summary>The argument is an ID. The summary quotes the name only if it is not the job's comment.</summary>
-    private string? FindJobName() =>
-        GetPlanChanges()?.FirstOrDefault(change => change.What == JobLabel)?.After
-        ?? (QuotedName.Match(GetPlanSummary() ?? "") is { Success: true } match ? match.Groups["name"].Value : null);
 
     private ActionTarget? FindGuest()
     {

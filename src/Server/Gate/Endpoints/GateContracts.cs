@@ -201,6 +201,9 @@ public sealed record ApprovalView(
     /// <summary>Whether the plan deletes or discards data.</summary>
     public bool Destructive => DestructiveActions.Includes(Plan);
 
+    /// <summary>The text of <c>why</c> without saying that approval is needed. Empty if the tier is the only reason.</summary>
+    public required string BareReason { get; init; }
+
     internal static ApprovalView From(Approval approval) =>
         new(
             approval.Id,
@@ -222,7 +225,10 @@ public sealed record ApprovalView(
             approval.Reason,
             approval.AuditId,
             approval.Run
-        );
+        )
+        {
+            BareReason = approval.BareReason,
+        };
 }
 
 /// <summary>A decision on an approval request. <c>args</c> replaces the requested arguments.</summary>

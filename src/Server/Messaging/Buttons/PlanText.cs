@@ -12,7 +12,7 @@ internal static class PlanText
 
     /// <summary>Returns the action without a final period.</summary>
     public static string GetTitle(Approval approval) =>
-        CanShow(approval) && HasSummary(approval.Plan)
+        CanShow(approval) && approval.Plan.HasOwnSummary
             ? approval.Plan.Summary.TrimEnd('.')
             : ToolTitles.Describe(approval.Tool);
 
@@ -28,7 +28,7 @@ internal static class PlanText
 
         return MessengerText.JoinLines([
             heading,
-            HasSummary(plan) ? null : $"Arguments: {plan.Arguments}",
+            plan.HasOwnSummary ? null : $"Arguments: {plan.Arguments}",
             .. plan.Changes.Select(change =>
                 $"{change.What}: {change.Before ?? "not set"} → {change.After ?? "not set"}"
             ),
@@ -77,10 +77,6 @@ internal static class PlanText
         var title = ToolTitles.Describe(parts[0]);
         return parts.Length == 1 ? title : $"{title} ({parts[1]})";
     }
-
-    // For a tool without a plan, the gate's summary is the tool's name and description.
-    private static bool HasSummary(ShownPlan plan) =>
-        !plan.Summary.StartsWith($"{plan.Tool}: ", StringComparison.Ordinal);
 
     private static string DescribeTarget(ShownTarget target)
     {

@@ -30,10 +30,7 @@ internal abstract record RemediationPlan
 
         /// <summary>Returns the description, which is the tool's own sentence if there is a <see cref="Position"/>.</summary>
         public string Describe(ShownPlan? plan) =>
-            // The summary of a tool without a plan is its name and its description for models.
-            Position is null
-            || plan is null
-            || plan.Summary.StartsWith($"{plan.Tool}:", StringComparison.Ordinal)
+            Position is null || plan is not { HasOwnSummary: true }
                 ? Description
                 : $"{PlainText.Shown(plan.Summary.TrimEnd('.'), MaxSummaryLength)} ({Position})";
     }

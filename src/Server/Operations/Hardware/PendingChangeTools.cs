@@ -103,7 +103,10 @@ internal sealed class PendingChangeTools(DeviceChangeRunner runner)
                     row.Key,
                     $"{Format(row.Key, row.Pending?.ToString()) ?? "removal"} (pending)",
                     Format(row.Key, row.Value?.ToString()) ?? "not set"
-                )),
+                )
+                {
+                    IsUntrusted = row.Key is "description",
+                }),
             ],
             WarningDetails =
                 addsDisk && edited.IsVm

@@ -399,7 +399,10 @@ internal sealed class EvacuationTools(
                     ResourceRef.FormatGuest(p.Handle.Guest.Name, p.Handle.Vmid),
                     node.Value,
                     p.Target
-                )),
+                )
+                {
+                    Vmid = p.Handle.Vmid,
+                }),
             ],
             Touches =
             [

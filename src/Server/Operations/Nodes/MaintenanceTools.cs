@@ -79,18 +79,18 @@ internal sealed class MaintenanceTools(
         }
 
         List<GuestView> interrupted = [];
-        (string Event, Func<Task<string>> Do)[] steps =
+        (string Event, Func<Task<StepResult>> Do)[] steps =
         [
             ("Migrate guests away", async () =>
-                migratingGuests.Count == 0 ? "No guest could be migrated." : await DrainAsync()
+                new(migratingGuests.Count == 0 ? "No guest could be migrated." : await DrainAsync())
             ),
             ("Upgrade packages", async () =>
                 upgrade
                     ? await UpgradeAsync(liveCluster, node.Value, options, restart, run, cancellationToken)
-                    : "Not requested."
+                    : new("Not requested.")
             ),
-            ("Reboot", async () => restart ? await RebootAsync() : "Not requested."),
-            ("Bring guests back", ReturnGuestsAsync),
+            ("Reboot", async () => new(restart ? await RebootAsync() : "Not requested.")),
+            ("Bring guests back", async () => new(await ReturnGuestsAsync())),
         ];
         List<MaintenanceStep> completed = [];
         foreach (var (i, (stepName, step)) in steps.Index())
@@ -99,7 +99,8 @@ internal sealed class MaintenanceTools(
             run.Progress("");
             try
             {
-                completed.Add(new(stepName, await step()));
+                var result = await step();
+                completed.Add(new(stepName, result.Detail) { Skipped = result.Skipped });
             }
             catch (Exception e)
             {
@@ -252,7 +253,7 @@ internal sealed class MaintenanceTools(
         // afterwards.
         var interrupted = restart
             ? reboot
-                .Changes.Where(c => migrations.All(m => m.What != c.What))
+                .Changes.Where(c => migrations.All(m => m.Vmid != c.Vmid))
                 .Select(c => c with { After = "stopped during the reboot" })
                 .ToList()
             : [];
@@ -307,7 +308,7 @@ internal sealed class MaintenanceTools(
         }
     }
 
-    private async Task<string> UpgradeAsync(
+    private async Task<StepResult> UpgradeAsync(
         LiveCluster liveCluster,
         string node,
         UpgradeOptions options,
@@ -318,13 +319,13 @@ internal sealed class MaintenanceTools(
     {
         if (shellService.GetUpgradeBlocker(liveCluster, node) is { } blocker)
         {
-            return $"Skipped. {blocker.Reason}";
+            return new($"Skipped. {blocker.Reason}", Skipped: true);
         }
 
         var host = upgrader.GetHost(shellService.GetShell(liveCluster, node));
         var report = await upgrader.RunAsync(host, options, run, cancellationToken);
         var pendingReboot = !willReboot && report.NeedsRestart is true ? " A reboot is pending." : "";
-        return report.Describe(willReboot) + pendingReboot;
+        return new(report.Describe(willReboot) + pendingReboot);
     }
 
     private static string DescribeFailure(
@@ -359,6 +360,8 @@ internal sealed class MaintenanceTools(
         guests == 1 ? "Migrated 1 guest." : $"Migrated {guests} guests.";
 
     private static string FormatGuest(GuestView guest) => guest.DisplayName;
+
+    private sealed record StepResult(string Detail, bool Skipped = false);
 }
 
 /// <summary>The steps of a node's maintenance, in order.</summary>
@@ -368,4 +371,9 @@ public sealed record MaintenanceReport(string Cluster, string Node, IReadOnlyLis
 public sealed record MaintenanceStep(
     [property: JsonPropertyName("what")] string Description,
     [property: JsonPropertyName("told")] string Detail
-);
+)
+{
+    /// <summary>Whether the step was requested, but could not run.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Skipped { get; init; }
+}

@@ -348,7 +348,10 @@ internal sealed class RebootTools(
             Summary = $"Reboot {node}{(delayS > 0 ? $" in {delayS} s" : "")}. {impact}.",
             Changes =
             [
-                .. running.Select(g => new Change(FormatGuest(g.Key), "running", DescribeBootBehavior(g.Value))),
+                .. running.Select(g => new Change(FormatGuest(g.Key), "running", DescribeBootBehavior(g.Value))
+                {
+                    Vmid = g.Key.Vmid,
+                }),
             ],
             WarningDetails =
             [

@@ -392,23 +392,19 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         }
 
         var storage = NodeStorages.Find(handle.Cluster, handle.Guest.Node, volume.Storage ?? "");
-        var after = Sizes.ParseGib(volume.Options["size"]) is { } size
-            ? Sizes.FormatExactGib(size + addGib)
-            : $"{volume.Options["size"]} + {addGib} GiB";
+        var sizeText = volume.Options["size"];
+        Change change = Sizes.ParseGib(sizeText) is { } size
+            ? new(
+                disk,
+                size.ToString("0.##", CultureInfo.InvariantCulture),
+                Sizes.FormatExactGib(size + addGib)
+            )
+            : new(disk, sizeText, $"{sizeText} + {addGib} GiB");
         var free = storage?.Total - storage?.Used;
         return new()
         {
             Summary = $"Grow {disk} of {handle.DisplayName} by {addGib} GiB.",
-            Changes =
-            [
-                SettingText.CreateSizeChange(
-                    disk,
-                    Sizes.ParseGib(volume.Options["size"]) is { } before
-                        ? Sizes.FormatExactGib(before)
-                        : volume.Options["size"],
-                    after
-                ),
-            ],
+            Changes = [change],
             WarningDetails =
             [
                 "Disks cannot be shrunk.",

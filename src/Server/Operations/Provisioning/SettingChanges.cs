@@ -245,9 +245,15 @@ internal sealed class SettingChanges
     private static Change ToChange(Row row)
     {
         var label = char.ToUpperInvariant(row.Label[0]) + row.Label[1..];
-        var before = Redact(row.Format(row.Before));
-        var after = row.Format(row.After) ?? "default";
-        return row.IsSize ? SettingText.CreateSizeChange(label, before, after) : new(label, before, after);
+        if (row is { IsSize: true, Before: { } beforeMib, After: { } afterMib })
+        {
+            return SettingText.CreateSizeChange(label, beforeMib.GetValue<int>(), afterMib.GetValue<int>());
+        }
+
+        return new(label, Redact(row.Format(row.Before)), row.Format(row.After) ?? "default")
+        {
+            IsUntrusted = row.Setting is GuestSetting.Description,
+        };
     }
 
     private static bool? ParseFlag(string? text) => text is null ? null : text is "1" or "on" or "yes" or "true";

@@ -11,10 +11,11 @@ internal static class ToolTitles
 
     /// <summary>A call without a plan of its own, such as a refused one, has the tool's name and description as its summary.</summary>
     public static ShownPlan? ReplaceToolName(ShownPlan? plan) =>
-        plan is not null && plan.Summary.StartsWith($"{plan.Tool}: ", StringComparison.Ordinal)
+        plan is { HasOwnSummary: false }
             ? plan with
             {
                 Summary = $"{Describe(plan.Tool)}.",
+                HasOwnSummary = true,
             }
             : plan;
 

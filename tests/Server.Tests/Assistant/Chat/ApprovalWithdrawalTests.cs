@@ -1,16 +1,36 @@
+using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class ApprovalWithdrawalTests
 {
+    private static readonly ShownPlan Migration = new()
+    {
+        Tool = "migrate_guest",
+        Arguments = """{"guest":101,"target":"pve2","selector":{"names":["mail"]}}""",
+        Tier = Tier.Red,
+        RaisedBecause = null,
+        Summary = "A summary that mentions nas.",
+        Subject = new("old", 107),
+        Changes = [],
+        Targets = [new("", Effect.Changes, []) { Target = new("lab", Kind.Guest, "101", "db.lan", "pve10") }],
+        Warnings = [],
+        Duration = null,
+        Undo = null,
+        AskedAfterReading = [],
+        ModelSays = null,
+    };
+
     [Theory]
-    [InlineData("Stop VM 101 (web) on pve1.", "pve1", true)]
-    [InlineData("Upgrade pve1: 3 packages.", "pve1", true)]
-    [InlineData("Stop VM 101 (web) on pve1.", "web", true)]
-    [InlineData("Stop db.lan.", "db.lan", true)]
-    [InlineData("Stop db.lan.", "db", false)]
-    [InlineData("Stop VM 101 (web) on pve10.", "pve1", false)]
-    public void A_name_matches_a_whole_word_of_the_plan_summary(string summary, string name, bool expected) =>
-        Assert.Equal(expected, ChatApprovalService.MentionsAny(summary, [name]));
+    [InlineData("db.lan", true)]
+    [InlineData("pve10", true)]
+    [InlineData("pve2", true)]
+    [InlineData("mail", true)]
+    [InlineData("old", true)]
+    [InlineData("db", false)]
+    [InlineData("pve1", false)]
+    [InlineData("nas", false)]
+    public void A_name_matches_a_target_or_an_argument_and_not_the_summary(string name, bool expected) =>
+        Assert.Equal(expected, ChatApprovalService.ConcernsAny(Migration, [name]));
 }

@@ -80,12 +80,9 @@ public sealed class ActionPhraseTests
     [InlineData("tool_of_another_release", "{}", "ran “Tool of another release” for db (102)")]
     public void A_call_becomes_a_sentence(string tool, string arguments, string expected)
     {
-        var values = new ActionValues(
-            JsonNode.Parse(arguments)!.AsObject(),
-            [ActionTarget.Parse("guest 102 (db) in lab")!]
-        )
+        var values = new ActionValues(JsonNode.Parse(arguments)!.AsObject(), [new("guest", "102", "db", "lab")])
         {
-            GetPlanSummary = () => "Run backup job \"nightly\" for old (107) now.",
+            GetSubject = () => tool is "run_backup_job" ? new("nightly") : new("old", 107),
         };
 
         var sentence = ActionPhrases.CreateSentence("ann", ActionPhrases.Create(tool, values), ActivityStatus.Done);

@@ -22,14 +22,14 @@ public sealed class EvacuationWarningsTests
         Assert.Equal(
             [
                 "web (100), nas (102) will stay on pve1. No node has enough free memory.",
-                "db (101) will stay on pve1. It is locked.",
+                new("db (101) will stay on pve1. It is locked.") { Cause = Safety.CauseCode.GuestLocked },
             ],
             EvacuationWarnings.DescribeRemaining(
                 "pve1",
                 [
-                    (Web, EvacuationWarnings.DescribeNoMemory(Web)),
-                    (Db, "It is locked."),
-                    (Nas, EvacuationWarnings.DescribeNoMemory(Nas)),
+                    new(Web, EvacuationWarnings.DescribeNoMemory(Web)),
+                    new(Db, "It is locked.", Safety.CauseCode.GuestLocked),
+                    new(Nas, EvacuationWarnings.DescribeNoMemory(Nas)),
                 ]
             )
         );

@@ -61,6 +61,14 @@ public sealed class MaintenanceToolsTests
                 .StartsWith("Packages will not be upgraded. SSH is not set up for the node", StringComparison.Ordinal)
         );
         Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
+        Assert.Equal(
+            [false, true, false, false],
+            answer
+                .GetProperty("result")
+                .GetProperty("steps")
+                .EnumerateArray()
+                .Select(step => step.TryGetProperty("skipped", out _))
+        );
         Assert.StartsWith(
             "Skipped. SSH is not set up for the node",
             GetStepResults(answer)[1],

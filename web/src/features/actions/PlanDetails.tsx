@@ -2,7 +2,7 @@ import { TriangleAlert } from 'lucide-react'
 import type { ShownPlan } from '../../contract/rest.gen.ts'
 import { capitalize } from '../../lib/format.ts'
 import { useClusterStore } from '../clusters/store.ts'
-import { formatPlanTargets, formatUntrustedSource, parsePlanTarget } from './planTargets.ts'
+import { formatDependents, formatPlanTargets, formatUntrustedSource } from './planTargets.ts'
 import './plan.css'
 
 interface Props {
@@ -15,7 +15,7 @@ interface Props {
 export function PlanDetails({ plan, title }: Props) {
   const { changes, targets, warnings, undo } = plan
   const clusterNames = useClusterStore(({ clusters }) => {
-    const keys = new Set(targets.flatMap(({ text }) => parsePlanTarget(text).cluster ?? []))
+    const keys = new Set(targets.flatMap(({ target }) => target?.cluster ?? []))
     const isAmbiguous = Object.keys(clusters).length > 1
     return isAmbiguous ? [...keys].map((key) => clusters[key]?.header.name ?? key).join(', ') : null
   })
@@ -49,9 +49,9 @@ export function PlanDetails({ plan, title }: Props) {
         </p>
       ))}
       <dl className="plan-facts">
-        <Fact name="Affects" text={formatPlanTargets(targets.map(({ text }) => text))} />
+        <Fact name="Affects" text={formatPlanTargets(targets)} />
         <Fact name="Cluster" text={clusterNames} />
-        <Fact name="Dependent guests" text={formatPlanTargets(targets.flatMap(({ holds }) => holds))} />
+        <Fact name="Dependent guests" text={formatDependents(targets)} />
         <Fact name="Duration" text={plan.duration} />
         <Fact name="How to undo" text={undo && capitalize(undo)} />
         <Fact name="Needs approval because" text={plan.raisedBecause} />

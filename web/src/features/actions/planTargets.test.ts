@@ -1,20 +1,25 @@
 import { expect, it } from 'vitest'
-import { formatUntrustedSource, parsePlanTarget } from './planTargets.ts'
+import type { Kind, ShownTarget } from '../../contract/rest.gen.ts'
+import { formatDependents, formatPlanTargets, formatUntrustedSource } from './planTargets.ts'
 
-it.each([
-  ['unbound (102) in lab', 'unbound (102)', 'lab'],
-  ['storage (102) in lab', 'storage (102)', 'lab'],
-  ['guest 102 (unbound) in lab', 'unbound (102)', 'lab'],
-  ['guest 102 of lab (unbound)', 'unbound (102)', 'lab'],
-  ['guest 102 of lab', 'guest 102', 'lab'],
-  ['node pve1 of lab', 'pve1', 'lab'],
-  ['storage pve1/local (local) in lab', 'local on pve1', 'lab'],
-  ['storage nas of lab', 'nas', 'lab'],
-  ['volume local:backup/a.zst (on pve1) in lab', 'local:backup/a.zst (on pve1)', 'lab'],
-  ['entity lock.front (Front door)', 'Front door', null],
-  ['something else', 'something else', null],
-])('names the target "%s"', (label, name, cluster) => {
-  expect(parsePlanTarget(label)).toEqual({ name, cluster })
+const unread: ShownTarget = { text: 'a label', effect: 'changes', holds: [], target: null, dependents: [] }
+
+it.each<[Kind, string, string | null, string]>([
+  ['guest', '102', 'unbound', 'unbound (102)'],
+  ['guest', '102', null, 'guest 102'],
+  ['node', 'pve1', null, 'pve1'],
+  ['storage', 'pve1/local', 'local', 'local on pve1'],
+  ['storage', 'nas', null, 'nas'],
+  ['volume', 'local:backup/a.zst', 'on pve1', 'local:backup/a.zst (on pve1)'],
+  ['entity', 'lock.front', 'Front door', 'Front door'],
+])('names the %s %s', (kind, id, name, expected) => {
+  const target = { cluster: 'lab', kind, id, name, node: null }
+  expect(formatPlanTargets([{ ...unread, target }])).toBe(expected)
+  expect(formatDependents([{ ...unread, dependents: [target, target] }])).toBe(expected)
+})
+
+it('shows the label of a target that the server could not read', () => {
+  expect(formatPlanTargets([unread])).toBe('a label')
 })
 
 it.each([

@@ -1,17 +1,8 @@
+import type { NamedTarget, ShownTarget } from '../../contract/rest.gen.ts'
 import { formatToolName } from './formatTool.ts'
 
-interface PlanTarget {
-  readonly name: string
-  /** Null for a target outside the clusters, such as a door. */
-  readonly cluster: string | null
-}
-
-/** "node pve1 of lab" or "storage pve1/local (local) in lab". Stored plans also name guests in these forms. */
-const LABEL =
-  /^(guest|node|service|storage|volume|path|entity) (?!\()(.+?)(?: \((.*)\))?(?: (?:in|of) ([a-z0-9-]+))?(?: \((.*)\))?$/
-const GUEST_LABEL = /^(.+ \(\d+\)) in (\S+)$/
-
-function getName(kind: string, id: string, name: string | undefined): string {
+/** The name that the rest of the dashboard uses for the target. */
+function formatTarget(kind: string, id: string, name: string | null): string {
   const [node, localName] = id.split('/')
   switch (kind) {
     case 'guest':
@@ -26,18 +17,24 @@ function getName(kind: string, id: string, name: string | undefined): string {
   }
 }
 
-/** Splits the gate's label of a target into the name that the rest of the dashboard uses, and the cluster. */
-export function parsePlanTarget(label: string): PlanTarget {
-  const [, kind, id, name, cluster, laterName] = LABEL.exec(label) ?? []
-  if (kind && id) {
-    return { name: getName(kind, id, name ?? laterName), cluster: cluster ?? null }
-  }
-  const [, guest, guestCluster] = GUEST_LABEL.exec(label) ?? []
-  return { name: guest ?? label, cluster: guestCluster ?? null }
-}
+const formatNamedTarget = ({ kind, id, name }: NamedTarget): string => formatTarget(kind, id, name)
 
-export const formatPlanTargets = (labels: readonly string[]): string =>
-  [...new Set(labels.map((label) => parsePlanTarget(label).name))].join(', ')
+const formatList = (names: readonly string[]): string => [...new Set(names)].join(', ')
+
+export const formatPlanTargets = (targets: readonly ShownTarget[]): string =>
+  formatList(targets.map(({ target, text }) => (target ? formatNamedTarget(target) : text)))
+
+export const formatDependents = (targets: readonly ShownTarget[]): string =>
+  formatList(targets.flatMap(({ dependents }) => dependents.map(formatNamedTarget)))
+
+/** A target in a source of untrusted text: "node pve1 of lab" or "storage pve1/local (local) in lab". */
+const SOURCE_TARGET =
+  /^(guest|node|service|storage|volume|path|entity) (?!\()(.+?)(?: \((.*)\))?(?: (?:in|of) [a-z0-9-]+)?(?: \((.*)\))?$/
+
+function formatSourceTarget(label: string): string {
+  const [, kind, id, name, laterName] = SOURCE_TARGET.exec(label) ?? []
+  return kind && id ? formatTarget(kind, id, name ?? laterName ?? null) : label
+}
 
 /** Formats the source of untrusted text, "get_journal of node pve1 of lab", as "Get journal: pve1". */
 export function formatUntrustedSource(source: string): string {
@@ -45,5 +42,6 @@ export function formatUntrustedSource(source: string): string {
   if (!tool) {
     return source
   }
-  return targets ? `${formatToolName(tool)}: ${formatPlanTargets(targets.split(', '))}` : formatToolName(tool)
+  const names = targets?.split(', ').map(formatSourceTarget)
+  return names ? `${formatToolName(tool)}: ${formatList(names)}` : formatToolName(tool)
 }

@@ -73,7 +73,7 @@ it.each([
   [false, 'btn btn-strong'],
   [true, 'btn btn-danger'],
 ])('makes Approve red only for a destructive request: %s', async (destructive, className) => {
-  await open(buildApproval({ destructive, why: 'This action requires approval.' }))
+  await open(buildApproval({ destructive, why: 'This action requires approval.', bareReason: '' }))
   expect(screen.getByRole('button', { name: 'Approve' }).className).toBe(className)
   expect(screen.getByRole('dialog').textContent).toContain('Expires in 5 min')
   expect(screen.getByRole('dialog').textContent).not.toContain('requires approval')

@@ -3,6 +3,5 @@ import { capitalize } from '../../lib/format.ts'
 
 /** Why the request needs approval. That it does is evident here, so those words are left out. */
 export function ApprovalReason({ approval }: { readonly approval: ApprovalView }) {
-  const reason = approval.why.replace(/^This action requires approval(: |\.$)/, '')
-  return reason !== '' && <p>{capitalize(reason)}</p>
+  return approval.bareReason !== '' && <p>{capitalize(approval.bareReason)}</p>
 }

@@ -7,9 +7,13 @@ it.each([
   ['Update nextcloud (120): create a snapshot, then upgrade all packages.', 'Update nextcloud (120)?'],
   ['Reboot pve1.example in 5 s. 2 guests stop.', 'Reboot pve1.example in 5 s?'],
   [`Stop ${'web, '.repeat(30)}db.`, 'Stop VM?'],
-  ['stop_vm: Stops a VM.', 'Stop VM?'],
 ])('asks about "%s"', (summary, title) => {
   expect(formatApprovalTitle({ tool: 'stop_vm', plan: buildPlan({ summary }) })).toBe(title)
+})
+
+it('asks with the title of a tool that has no plan', () => {
+  const plan = buildPlan({ summary: 'stop_vm: Stops a VM.', hasOwnSummary: false })
+  expect(formatApprovalTitle({ tool: 'stop_vm', plan })).toBe('Stop VM?')
 })
 
 it.each([

@@ -6,7 +6,7 @@ const MAX_HEADLINE_LENGTH = 90
 /** The request as a question, from the first clause of its plan: "Update nextcloud (120)?" */
 export function formatApprovalTitle({ tool, plan }: Pick<ApprovalView, 'tool' | 'plan'>): string {
   const [headline = ''] = plan.summary.split(/[.:](?: |$)/)
-  const isReadable = headline !== '' && headline.length <= MAX_HEADLINE_LENGTH && !headline.includes(tool)
+  const isReadable = plan.hasOwnSummary && headline !== '' && headline.length <= MAX_HEADLINE_LENGTH
   return `${isReadable ? headline : formatToolName(tool)}?`
 }
 

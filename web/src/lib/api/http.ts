@@ -8,7 +8,7 @@ export const DEFAULT_TIMEOUT_MS = 15_000
 export class ApiError extends Error {
   readonly status: number
   readonly code: string
-  /** The tool argument that the error concerns. */
+  /** The tool argument or policy field that the error concerns. */
   readonly argument: string | null
   readonly causeCode: CauseCode | null
   readonly traceId: string | null
@@ -31,7 +31,8 @@ export class ApiError extends Error {
 }
 
 /** The reason why the safety gate refused a call or why the call failed, if it has a code. */
-export const getCause = (error: unknown): CauseCode | null => (error instanceof ApiError ? error.causeCode : null)
+export const getCause = (error: unknown): CauseCode | null =>
+  error instanceof ApiError ? error.causeCode : null
 
 /** Throws an `ApiError` unless the response is a success. */
 export async function sendRequest(request: Request): Promise<Response> {

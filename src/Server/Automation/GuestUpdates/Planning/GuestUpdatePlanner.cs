@@ -2,7 +2,6 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Apps.Commands;
 using Jarvis.Server.Apps.Discovery;
-using Jarvis.Server.Automation.Bulk;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 using Jarvis.Server.Backups.Actions;

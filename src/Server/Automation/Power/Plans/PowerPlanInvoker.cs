@@ -30,7 +30,7 @@ internal sealed class PowerPlanInvoker(SafetyKernel kernel)
         );
         if (!verdict.Allows)
         {
-            return Describe(verdict);
+            return verdict.Why;
         }
 
         // A dry run assumes that the passphrase is set.
@@ -57,17 +57,11 @@ internal sealed class PowerPlanInvoker(SafetyKernel kernel)
             new(Channel, cluster) { AnswerAtOnce = true },
             cancellationToken
         );
-        return outcome is ToolOutcome.Refused ? (null, Describe(outcome.Verdict)) : (outcome.AuditId, null);
+        return outcome is ToolOutcome.Refused ? (null, outcome.Verdict.Why) : (outcome.AuditId, null);
     }
 
     public ToolOutcome? FindOutcome(string auditId) => kernel.Invoker.Find(auditId);
 
     private static byte[] GetArguments(StoredPowerPlan plan, PowerPlanStep step) =>
         Encoding.UTF8.GetBytes((plan.GetArguments() with { Step = step }).ToJson());
-
-    // The gate checks a power plan as a schedule, and calls it one.
-    private static string Describe(Verdict verdict) =>
-        verdict
-            .Why.Replace("Create the schedule again", "Set up the power plan again", StringComparison.Ordinal)
-            .Replace(" schedule", " power plan", StringComparison.Ordinal);
 }

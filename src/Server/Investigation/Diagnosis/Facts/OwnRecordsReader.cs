@@ -32,16 +32,10 @@ internal sealed class OwnRecordsReader(ProblemService problems, Lazy<AuditTrail>
     )
     {
         const string source = "actions of Jarvis";
-        var resource = ResourceRef.Parse(target);
-        var name = resource.Kind switch
-        {
-            ResourceKind.Cluster => "",
-            ResourceKind.Storage => $"storage {resource.StorageParts?.Name} ",
-            _ => $"{resource.Describe()} ",
-        };
+        var gateTarget = ToGateTarget(reader.Cluster.Key, ResourceRef.Parse(target));
         try
         {
-            var filter = new AuditActionFilter { Row = new(From: from, Text: name.Length == 0 ? null : name) };
+            var filter = new AuditActionFilter { Row = new(From: from), Target = gateTarget };
             var actions = audit.Value.ReadActions(limit: MaxRecords, filter: filter);
             var rollbacks = actions.Any(action => action.Tool is "safe_update_guest")
                 ? await ReadRollbacksAsync(reader, target, cancellationToken)
@@ -51,7 +45,9 @@ internal sealed class OwnRecordsReader(ProblemService problems, Lazy<AuditTrail>
             [
                 .. from action in actions
                 let outcome = ToOutcome(action)
-                where outcome is not null && action.Targets.Any(label => IsTarget(label, name, reader.Cluster.Key))
+                where
+                    outcome is not null
+                    && action.TargetDetails.Any(named => IsTarget(named, reader.Cluster.Key, gateTarget))
                 select new ActionFacts(action.Tool, action.At, outcome.Value, action.Detail)
                 {
                     RolledBackAt = rollbacks.FirstOrDefault(row => row.Event.Correlation == action.Id)?.At,
@@ -126,9 +122,18 @@ internal sealed class OwnRecordsReader(ProblemService problems, Lazy<AuditTrail>
             || resource.NodeName is { } node && ResourceRef.Parse(problem.Target).StorageParts?.Node == node;
     }
 
-    /// <summary>The audit log names a target as "node pve1 of lab" or "guest 104 (ci) in lab".</summary>
-    private static bool IsTarget(string label, string name, string cluster) =>
-        label.StartsWith(name, StringComparison.Ordinal) && label.EndsWith($" {cluster}", StringComparison.Ordinal);
+    /// <summary>Returns null for the whole cluster.</summary>
+    private static Target? ToGateTarget(string cluster, ResourceRef resource) =>
+        resource.Kind switch
+        {
+            ResourceKind.Guest => new(cluster, Kind.Guest, resource.Id!),
+            ResourceKind.Node => new(cluster, Kind.Node, resource.Id!),
+            ResourceKind.Storage => new(cluster, Kind.Storage, resource.Id!),
+            _ => null,
+        };
+
+    private static bool IsTarget(NamedTarget named, string cluster, Target? target) =>
+        named.Cluster == cluster && (target is null || (named.Kind, named.Id) == (target.Kind, target.Id));
 
     private static DiagnosisActionOutcome? ToOutcome(AuditAction action) =>
         action.Result switch

@@ -1,6 +1,5 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Clusters.Activities;
 
 namespace Jarvis.Server.Tests.Assistant.Prompting.ToolResults;
 
@@ -53,7 +52,15 @@ public sealed class PlanFormatterTests
     [InlineData("update_guest", "Description")]
     [InlineData("update_backup_job", "comment")]
     public void The_current_value_of_a_free_text_setting_is_untrusted(string tool, string setting) =>
-        AssertDelimited(Send(Evacuation with { Tool = tool, Changes = [new(setting, Injected, "new notes")] }));
+        AssertDelimited(
+            Send(
+                Evacuation with
+                {
+                    Tool = tool,
+                    Changes = [new(setting, Injected, "new notes") { IsUntrusted = true }],
+                }
+            )
+        );
 
     [Theory]
     [InlineData("safe_update_guest")]
@@ -68,7 +75,11 @@ public sealed class PlanFormatterTests
             Evacuation with
             {
                 Tool = "add_to_backup_job",
-                Changes = [new(ActionValues.JobLabel, null, Injected), new("guests", null, "adds ci (124)")],
+                Changes =
+                [
+                    new("backup job", null, Injected) { IsUntrusted = true, NamesSubject = true },
+                    new("guests", null, "adds ci (124)"),
+                ],
             }
         );
 

@@ -42,7 +42,7 @@ interface ToolResult {
   readonly needsRestart?: boolean | null
   readonly notes?: readonly string[]
   readonly restartNotes?: readonly string[]
-  readonly steps?: readonly { readonly what: string; readonly told: string }[]
+  readonly steps?: readonly { readonly what: string; readonly told: string; readonly skipped?: boolean }[]
 }
 
 export const formatStepOutcome = (outcome: string): string => (outcome === 'left alone' ? 'skipped' : outcome)
@@ -98,7 +98,7 @@ export function parseRunReport(value: unknown): RunReport {
     hasWarning:
       warnings.length > 0 ||
       steps.some(({ outcome }) => outcome !== 'done') ||
-      phases.some(({ told: message }) => message.startsWith('Skipped')),
+      phases.some(({ skipped }) => skipped),
     steps,
     undo: undo ?? undefined,
   }

@@ -8,7 +8,7 @@ import type { Policy } from '../../../contract/rest.gen.ts'
 import { describeError } from '../../../lib/api/errors.ts'
 import { useHasRole } from '../../auth/store.ts'
 import { updatePolicy } from '../api.ts'
-import { findLimitInMessage, type LimitInputs, policyLimits, withLimits } from './policyLimits.ts'
+import { findInvalidLimit, type LimitInputs, policyLimits, withLimits } from './policyLimits.ts'
 
 /** The rate limits and the approval timeout. They are read-only for operators. */
 export function PolicyLimitsForm({ policy }: { policy: Policy }) {
@@ -34,7 +34,7 @@ function EditableLimits({ policy }: { policy: Policy }) {
     },
   })
   const errorMessage = save.error ? describeError(save.error).message : ''
-  const invalidLimit = findLimitInMessage(errorMessage)
+  const invalidLimit = findInvalidLimit(save.error)
   const hasChanges = Object.keys(inputs).length > 0
   return (
     <Form

@@ -102,7 +102,10 @@ it('shows the server error for an out-of-range limit at its field', async () => 
   mockFetch({
     'GET /api/keyword': unset,
     'GET /api/policy': { status: 200, body: view },
-    'PUT /api/policy': problemResponse(400, 'DENY_ARGS', 'approvalMinutes must be 1 to 60.'),
+    'PUT /api/policy': {
+      status: 400,
+      body: { code: 'DENY_ARGS', detail: 'approvalMinutes must be 1 to 60.', argument: 'approvalMinutes' },
+    },
   })
   renderWithProviders(<SafetySettings />)
   const field = await screen.findByLabelText<HTMLInputElement>('Approval timeout (minutes)')

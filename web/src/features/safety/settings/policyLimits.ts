@@ -1,4 +1,5 @@
 import type { Policy } from '../../../contract/rest.gen.ts'
+import { ApiError } from '../../../lib/api/http.ts'
 
 export type PolicyLimit = 'writesPerHour' | 'writesPerIncident' | 'requestsPerMinute' | 'approvalMinutes'
 
@@ -31,9 +32,11 @@ export const policyLimits: readonly LimitField[] = [
   },
 ]
 
-/** Finds the limit that a server error refers to, as in "writesPerHour must be 1 to 10000." */
-export const findLimitInMessage = (message: string): PolicyLimit | null =>
-  policyLimits.find(({ limit }) => message.startsWith(`${limit} `))?.limit ?? null
+/** Finds the limit that a server error refers to. */
+export function findInvalidLimit(error: unknown): PolicyLimit | null {
+  const argument = error instanceof ApiError ? error.argument : null
+  return policyLimits.find(({ limit }) => limit === argument)?.limit ?? null
+}
 
 export type LimitInputs = Readonly<Partial<Record<PolicyLimit, string>>>
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Policy, PolicyView, TargetRule } from '../../../contract/rest.gen.ts'
-import { findLimitInMessage, withLimits } from './policyLimits.ts'
+import { ApiError } from '../../../lib/api/http.ts'
+import { findInvalidLimit, withLimits } from './policyLimits.ts'
 import {
   emptyRuleDraft,
   formatRule,
@@ -83,7 +84,7 @@ it('lists the guest that runs Jarvis as a read-only protected target', () => {
 })
 
 it('finds the limit in a server error and applies edited limits', () => {
-  expect(findLimitInMessage('approvalMinutes must be 1 to 60.')).toBe('approvalMinutes')
-  expect(findLimitInMessage('Only a signed-in administrator sets the policy.')).toBeNull()
+  expect(findInvalidLimit(new ApiError(400, { argument: 'approvalMinutes' }))).toBe('approvalMinutes')
+  expect(findInvalidLimit(new ApiError(403, { detail: 'approvalMinutes is locked.' }))).toBeNull()
   expect(withLimits({ approvalMinutes: '7' })(policy)).toEqual({ ...policy, approvalMinutes: 7 })
 })
