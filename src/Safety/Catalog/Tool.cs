@@ -45,6 +45,7 @@ public sealed class Tool
         _plan = plan;
         _escalate = escalate;
         Schema = JsonSerializer.SerializeToElement(parameters.Schema(), SafetyJson.Default.JsonObject);
+        ResultType = resultType;
         _resultSchema = new(() => OutputPolicy.GetResultSchema(resultType));
     }
 
@@ -84,6 +85,9 @@ public sealed class Tool
 
     /// <summary>The JSON schema of the tool's untruncated result, or null if it returns text or nothing.</summary>
     public JsonElement? ResultSchema => _resultSchema.Value;
+
+    /// <summary>The return type of the tool's method, without the task around it.</summary>
+    public Type ResultType { get; }
 
     /// <summary>How users ask for the tool.</summary>
     public IReadOnlyList<string> Examples => Declaration.GetCustomAttribute<ExamplesAttribute>()?.Phrases ?? [];

@@ -53,6 +53,9 @@ public sealed record ToolAnswer
 
     public bool IsError => Status is ToolStatus.Failed or ToolStatus.Refused or ToolStatus.Unknown;
 
+    /// <summary>The type from which <see cref="Result"/> was serialized, which declares the units of its numbers.</summary>
+    internal Type? ResultType { get; init; }
+
     /// <summary>False for a command that ran but ended with a non-zero exit code.</summary>
     internal bool Succeeded => Status is ToolStatus.Completed && ToolCommandResult.FromAnswer(this)?.Failure is null;
 

@@ -31,8 +31,9 @@ internal static class ToolResultFormatter
             answer.ContinuationHandle is { } handle && caller is not null
                 ? kernel.Invoker.More(handle, caller, 0, int.MaxValue)
                 : null;
-        var content = Format(answer, kernel.Invoker.Catalogue.Find(answer.Tool), turn, whole).ToContent(call.CallId);
-        content.RawRepresentation = answer;
+        var tool = kernel.Invoker.Catalogue.Find(answer.Tool);
+        var content = Format(answer, tool, turn, whole).ToContent(call.CallId);
+        content.RawRepresentation = answer with { ResultType = tool?.ResultType };
         return content;
     }
 

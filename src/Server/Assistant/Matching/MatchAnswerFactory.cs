@@ -237,7 +237,7 @@ internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller c
             return Offer(change, values);
         }
 
-        var renderer = new ResultRenderer(change.Request.Message.Clusters, change.Request.Now);
+        var renderer = new ResultRenderer(change.Request.Message.Clusters, change.Request.Now, answers[0].ResultType);
         var words = change.Request.Tokens.Where(t =>
             t.Name is not null || !Vocabulary.IsStopWord(t.Text) && !change.Vocabulary.IsInName(t.Text)
         );

@@ -6,14 +6,16 @@ using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
+using static System.FormattableString;
 
 namespace Jarvis.Server.Assistant.Matching;
 
 /// <summary>
-/// Renders any tool result as Markdown. Property names become labels and select the unit. Internal identifiers are
-/// left out.
+/// Renders any tool result as Markdown. Property names become labels, and numbers get the units that
+/// <paramref name="resultType"/> declares. Internal identifiers are left out.
 /// </summary>
-internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters, DateTimeOffset now)
+internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters, DateTimeOffset now, Type? resultType)
 {
     private const int MaxRows = 8;
     private const int MaxNestedRows = 4;
@@ -41,10 +43,12 @@ internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters
         "Percent",
         "Fraction",
         "Usd",
-        "Mib",
-        "Gib",
+        "Micros",
+        "BytesPerSecond",
         "At",
     ];
+
+    private readonly IReadOnlyDictionary<string, UnitKind> _units = ResultUnits.Get(resultType);
 
     /// <summary>If set, only the rows that mention one of these names are shown.</summary>
     public IReadOnlyList<string> Names { get; init; } = [];
@@ -189,29 +193,21 @@ internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters
     }
 
     private string FormatNumber(string name, double number) =>
-        name switch
+        _units.GetValueOrDefault(name, UnitKind.Count) switch
         {
-            _ when name.Contains("bytes", StringComparison.OrdinalIgnoreCase) =>
-                $"{(number < 0 ? "-" : "")}{DisplayFormat.Size(Math.Abs(number))}",
-            _ when name.EndsWith("Mib", StringComparison.Ordinal) => DisplayFormat.Size(number * (1L << 20)),
-            _ when name.EndsWith("Gib", StringComparison.Ordinal) => DisplayFormat.Size(number * (1L << 30)),
-            _ when name.EndsWith("Seconds", StringComparison.Ordinal) => DisplayFormat.Duration(
-                TimeSpan.FromSeconds(number)
-            ),
-            _ when name.EndsWith("Percent", StringComparison.Ordinal) => string.Create(
-                CultureInfo.InvariantCulture,
-                $"{number:0.##}%"
-            ),
-            _ when name.EndsWith("Usd", StringComparison.Ordinal) => string.Create(
-                CultureInfo.InvariantCulture,
-                $"{number:0.00##} USD"
-            ),
-            _ when number is >= 0 and <= 1 && FractionProperty().IsMatch(name) => string.Create(
-                CultureInfo.InvariantCulture,
-                $"{number * 100:0.##}%"
-            ),
-            "vmid" or "vmids" or "guest" or "guests" when FindGuest(number) is { } guest => guest,
-            _ => number.ToString("0.##", CultureInfo.InvariantCulture),
+            UnitKind.Bytes => $"{(number < 0 ? "-" : "")}{DisplayFormat.Size(Math.Abs(number))}",
+            UnitKind.BytesPerSecond => $"{DisplayFormat.Size(number)}/s",
+            UnitKind.Seconds => DisplayFormat.Duration(TimeSpan.FromSeconds(number)),
+            UnitKind.Fraction => Invariant($"{number * 100:0.##}%"),
+            UnitKind.Percent => Invariant($"{number:0.##}%"),
+            UnitKind.Dollars => Invariant($"{number:0.00##} USD"),
+            UnitKind.Microdollars => Invariant($"{number / 1_000_000:0.00##} USD"),
+            UnitKind.Celsius => Invariant($"{number:0} °C"),
+            UnitKind.Watts => Invariant($"{number:0} W"),
+            UnitKind.Volts => Invariant($"{number:0} V"),
+            UnitKind.Rpm => Invariant($"{number:0} RPM"),
+            UnitKind.GuestId when FindGuest(number) is { } guest => guest,
+            _ => Invariant($"{number:0.##}"),
         };
 
     private string FormatText(string name, string text)
@@ -263,12 +259,6 @@ internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters
         RegexOptions.IgnoreCase
     )]
     private static partial Regex StateProperty();
-
-    [GeneratedRegex(
-        "fraction|share|availability|usage|rate$|cpu(?:peak|average|p95)|(?:peak|average)cpu",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex FractionProperty();
 
     [GeneratedRegex("(?<=[a-z0-9])(?=[A-Z])")]
     private static partial Regex WordBoundary();

@@ -52,7 +52,13 @@ public sealed class NewToolChatTests
         return answer;
     }
 
-    internal sealed record Fan(string Id, string Name, string Node, int Speed, double DutyPercent);
+    internal sealed record Fan(
+        string Id,
+        string Name,
+        string Node,
+        int Speed,
+        [Unit(UnitKind.Percent)] double DutyPercent
+    );
 
     internal sealed class FanTools
     {

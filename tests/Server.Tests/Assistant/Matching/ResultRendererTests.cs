@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Jarvis.Server.Assistant.Matching;
+using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Tests.Assistant.Intents;
 
 namespace Jarvis.Server.Tests.Assistant.Matching;
@@ -21,7 +22,10 @@ public sealed class ResultRendererTests
         "- Target: jellyfin (110)\n- Tool: restart container\n- Note: see a task or [this] (http://x)"
     )]
     public void A_result_is_shown_with_labels_units_and_names(string json, string expected) =>
-        Assert.Equal(expected, new ResultRenderer(DemoLab.Clusters, Lab.Now).Render(JsonElement.Parse(json)));
+        Assert.Equal(
+            expected,
+            new ResultRenderer(DemoLab.Clusters, Lab.Now, typeof(Sample)).Render(JsonElement.Parse(json))
+        );
 
     [Fact]
     public void A_name_selects_its_rows_in_every_section()
@@ -35,7 +39,26 @@ public sealed class ResultRendererTests
 
         Assert.Equal(
             "**Storages**\n- atlas/local: used 1 KiB",
-            new ResultRenderer(DemoLab.Clusters, Lab.Now) { Names = ["local"] }.Render(result)
+            new ResultRenderer(DemoLab.Clusters, Lab.Now, typeof(Sample)) { Names = ["local"] }.Render(result)
         );
     }
+
+    [Theory]
+    [InlineData("""{"size":2147483648}""", "- Size: 2 GiB")]
+    [InlineData("""{"measured":0.25}""", "- Measured: 25%")]
+    [InlineData("""{"usage":1}""", "- Usage: 1")]
+    [InlineData("""{"excluded":[110]}""", "- Excluded: jellyfin (110)")]
+    public void The_declaration_selects_the_unit_and_the_name_does_not(string json, string expected) =>
+        Assert.Equal(
+            expected,
+            new ResultRenderer(DemoLab.Clusters, Lab.Now, typeof(Sample)).Render(JsonElement.Parse(json))
+        );
+
+    internal sealed record Sample(
+        [Unit(UnitKind.Bytes)] long UsedBytes,
+        [Unit(UnitKind.Bytes)] long Size,
+        [Unit(UnitKind.Fraction)] double Measured,
+        [Unit(UnitKind.Count)] int Usage,
+        [Unit(UnitKind.GuestId)] IReadOnlyList<int> Excluded
+    );
 }

@@ -289,7 +289,10 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
                     .OfType<JsonElement>()
                     .Select(r =>
                         NodeDetailFormatter.Describe(first.Tool, r)
-                        ?? new ResultRenderer(Clusters, now) { Names = intent.Focus.UsedNames }.Render(r)
+                        ?? new ResultRenderer(Clusters, now, first.ResultType)
+                        {
+                            Names = intent.Focus.UsedNames,
+                        }.Render(r)
                     )
             ),
         };
