@@ -22,11 +22,11 @@ public sealed record AppRow(
     string? Detail,
     string? Version,
     AppUpdateStatus Update,
-    IReadOnlyList<int> Ports,
+    [Unit(UnitKind.Identifier)] IReadOnlyList<int> Ports,
     string? Url,
     string Id,
     string Cluster,
-    int Vmid
+    [Unit(UnitKind.GuestId)] int Vmid
 )
 {
     /// <summary>When the app's guest was last read.</summary>
@@ -36,19 +36,19 @@ public sealed record AppRow(
 /// <summary>Apps, problems first. <c>AgeSeconds</c> is the age of the oldest state among the apps of running guests.</summary>
 public sealed record AppReport(
     IReadOnlyList<AppRow> Items,
-    int NotShown,
+    [Unit(UnitKind.Count)] int NotShown,
     IReadOnlyList<UnreadSource> Unread,
-    int? AgeSeconds
+    [Unit(UnitKind.Seconds)] int? AgeSeconds
 );
 
 /// <summary>The latest log lines of an app, oldest first.</summary>
 public sealed record AppLog(
     string Cluster,
-    int Vmid,
+    [Unit(UnitKind.GuestId)] int Vmid,
     string Guest,
     string App,
     IReadOnlyList<string> Lines,
-    int NotShown
+    [Unit(UnitKind.Count)] int NotShown
 );
 
 /// <summary>Tools for the apps that discovery has found.</summary>

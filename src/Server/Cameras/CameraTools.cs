@@ -237,7 +237,7 @@ public sealed record CameraSnapshotResult(
     string Camera,
     string Title,
     DateTimeOffset At,
-    int Bytes,
+    [Unit(UnitKind.Bytes)] int Bytes,
     [property: JsonPropertyName("picture")] string ImageUrl
 );
 

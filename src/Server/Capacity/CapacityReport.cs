@@ -2,6 +2,7 @@ using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Capacity;
 
@@ -14,17 +15,28 @@ public sealed record CapacityReport(
 /// <summary>A node's resources, and those allocated to its running guests. The figures are null unless it is online.</summary>
 public sealed record NodeAllocation(string Node, NodeStatus Status)
 {
+    [Unit(UnitKind.Count)]
     public int? Cpus { get; init; }
+
+    [Unit(UnitKind.Count)]
     public double? AllocatedCpus { get; init; }
+
+    [Unit(UnitKind.Bytes)]
     public long? MemoryBytes { get; init; }
+
+    [Unit(UnitKind.Bytes)]
     public long? AllocatedMemoryBytes { get; init; }
 
     /// <summary>The memory that the stopped guests would add.</summary>
+    [Unit(UnitKind.Bytes)]
     public long? StoppedMemoryBytes { get; init; }
 
     /// <summary>Free memory plus the ZFS cache.</summary>
+    [Unit(UnitKind.Bytes)]
     public long? AvailableMemoryBytes { get; init; }
     public StorageTrend Trend { get; init; }
+
+    [Unit(UnitKind.Days)]
     public double? DaysUntilFull { get; init; }
 
     internal static NodeAllocation Create(
@@ -68,11 +80,11 @@ public sealed record NodeAllocation(string Node, NodeStatus Status)
 /// <summary>A storage's size and usage. <c>AllocatedBytes</c> is the total size of its guest disks.</summary>
 public sealed record StorageAllocation(
     string Id,
-    long? TotalBytes,
-    long? UsedBytes,
-    long? AllocatedBytes,
+    [Unit(UnitKind.Bytes)] long? TotalBytes,
+    [Unit(UnitKind.Bytes)] long? UsedBytes,
+    [Unit(UnitKind.Bytes)] long? AllocatedBytes,
     StorageTrend Trend,
-    double? DaysUntilFull
+    [Unit(UnitKind.Days)] double? DaysUntilFull
 )
 {
     internal static async Task<StorageAllocation> ReadAsync(

@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Tools;
+
 namespace Jarvis.Server.Capacity;
 
 /// <summary>What happens if a node fails. <c>ResetNodes</c> lists the nodes that fence themselves without quorum.</summary>
@@ -5,15 +7,21 @@ public sealed record NodeLossPrediction(
     string Cluster,
     string Node,
     bool Quorate,
-    int RemainingVotes,
-    int RequiredVotes,
+    [Unit(UnitKind.Count)] int RemainingVotes,
+    [Unit(UnitKind.Count)] int RequiredVotes,
     IReadOnlyList<string> ResetNodes,
     IReadOnlyList<GuestRecovery> Guests,
     IReadOnlyList<string> Warnings
 );
 
 /// <summary>The outcome for a guest of the failed node. <c>Target</c> is the node to which HA moves the guest.</summary>
-public sealed record GuestRecovery(int Vmid, string Name, RecoveryOutcome Outcome, string? Target, string? Reason)
+public sealed record GuestRecovery(
+    [Unit(UnitKind.GuestId)] int Vmid,
+    string Name,
+    RecoveryOutcome Outcome,
+    string? Target,
+    string? Reason
+)
 {
     /// <summary>The next step that helps the guest to restart; null if there is none.</summary>
     public RecoveryFix? Fix { get; init; }

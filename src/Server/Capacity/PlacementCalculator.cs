@@ -1,5 +1,6 @@
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
 using static Jarvis.Server.Platform.Formatting.DisplayFormat;
 
 namespace Jarvis.Server.Capacity;
@@ -11,6 +12,7 @@ public sealed record GuestPlacement(IReadOnlyList<NodeFit> Items);
 public sealed record NodeFit(string Cluster, string Node, bool? Fits)
 {
     /// <summary>Free memory plus the ZFS cache. A guest fits if it leaves the node a reserve of this.</summary>
+    [Unit(UnitKind.Bytes)]
     public long? AvailableMemoryBytes { get; init; }
 
     /// <summary>The storage with the most free space, if a disk size was given and fits.</summary>

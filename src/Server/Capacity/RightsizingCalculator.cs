@@ -1,4 +1,5 @@
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Capacity;
 
@@ -6,22 +7,22 @@ namespace Jarvis.Server.Capacity;
 public sealed record RightsizingReport(
     string Cluster,
     IReadOnlyList<GuestRightsizing> Items,
-    int NotShown,
-    int Checked,
-    int WithoutHistory
+    [Unit(UnitKind.Count)] int NotShown,
+    [Unit(UnitKind.Count)] int Checked,
+    [Unit(UnitKind.Count)] int WithoutHistory
 );
 
 /// <summary>A guest's size and peak usage. A suggestion is null if that resource is not oversized.</summary>
 public sealed record GuestRightsizing(
-    int Vmid,
+    [Unit(UnitKind.GuestId)] int Vmid,
     string Name,
     bool Idle,
-    double Cpus,
-    double PeakCpuFraction,
-    int? SuggestedCpus,
-    long MemoryBytes,
-    long PeakMemoryBytes,
-    long? SuggestedMemoryBytes
+    [Unit(UnitKind.Count)] double Cpus,
+    [Unit(UnitKind.Fraction)] double PeakCpuFraction,
+    [Unit(UnitKind.Count)] int? SuggestedCpus,
+    [Unit(UnitKind.Bytes)] long MemoryBytes,
+    [Unit(UnitKind.Bytes)] long PeakMemoryBytes,
+    [Unit(UnitKind.Bytes)] long? SuggestedMemoryBytes
 );
 
 /// <summary>Finds the guests that use much less than they are allocated.</summary>

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Home;
 
@@ -45,10 +46,10 @@ public sealed record ThermostatView(
     string Name,
     string Mode,
     string? Action,
-    double? Current,
-    double? Target,
-    [property: JsonPropertyName("least")] double Min,
-    [property: JsonPropertyName("most")] double Max,
+    [Unit(UnitKind.StatedInResult)] double? Current,
+    [Unit(UnitKind.StatedInResult)] double? Target,
+    [property: JsonPropertyName("least")] [Unit(UnitKind.StatedInResult)] double Min,
+    [property: JsonPropertyName("most")] [Unit(UnitKind.StatedInResult)] double Max,
     IReadOnlyList<string> Modes
 );
 

@@ -1,12 +1,13 @@
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Tools;
 using Microsoft.EntityFrameworkCore;
 using DeletedAccounts = Jarvis.Safety.DeletedAccounts;
 
 namespace Jarvis.Server.Notifications;
 
 /// <summary>A message that a user has scheduled for later.</summary>
-public sealed record Reminder(long Id, DateTimeOffset At, string Text, string By);
+public sealed record Reminder([Unit(UnitKind.Identifier)] long Id, DateTimeOffset At, string Text, string By);
 
 /// <summary>Stores reminders and publishes each as an event when it is due.</summary>
 internal sealed class ReminderStore(AppDb db, EventLog events, TimeProvider time) : IAccountData

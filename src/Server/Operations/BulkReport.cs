@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations;
 
@@ -26,7 +27,7 @@ public sealed record BulkReport(IReadOnlyList<BulkStep> Guests)
 
 /// <summary>The outcome for one guest. <c>told</c> is the UPID of its task, or the error message.</summary>
 public sealed record BulkStep(
-    int Vmid,
+    [Unit(UnitKind.GuestId)] int Vmid,
     string Name,
     string Outcome,
     [property: JsonPropertyName("told")] string? Detail

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Ups;
 
@@ -60,23 +61,33 @@ public sealed record UpsStatus
     /// <summary>The load is connected directly to mains power, without battery protection.</summary>
     public bool Bypass { get; init; }
     public bool Charging { get; init; }
+
+    [Unit(UnitKind.Percent)]
     public double? ChargePercent { get; init; }
 
     /// <summary>The UPS's own estimate of how long the battery lasts at the current load.</summary>
+    [Unit(UnitKind.Seconds)]
     public double? RuntimeSeconds { get; init; }
+
+    [Unit(UnitKind.Percent)]
     public double? LoadPercent { get; init; }
 
     /// <summary>The power drawn by everything that is connected to the UPS.</summary>
+    [Unit(UnitKind.Watts)]
     public double? Watts { get; init; }
 
     /// <summary>Whether the watts are calculated from the load and the rated power.</summary>
     public bool WattsEstimated { get; init; }
+
+    [Unit(UnitKind.Volts)]
     public double? InputVolts { get; init; }
 
     /// <summary>The charge at which the UPS reports a low battery.</summary>
+    [Unit(UnitKind.Percent)]
     public double? LowChargePercent { get; init; }
 
     /// <summary>The runtime at which the UPS reports a low battery.</summary>
+    [Unit(UnitKind.Seconds)]
     public double? LowRuntimeSeconds { get; init; }
 
     /// <summary>Manufacturer and model. This is untrusted text from the UPS.</summary>

@@ -126,8 +126,8 @@ public sealed record UpsReport(
 /// <summary>The averages around a point in time.</summary>
 public sealed record UpsSample(
     DateTimeOffset At,
-    double? ChargePercent,
-    double? RuntimeSeconds,
-    double? LoadPercent,
-    double? Watts
+    [Unit(UnitKind.Percent)] double? ChargePercent,
+    [Unit(UnitKind.Seconds)] double? RuntimeSeconds,
+    [Unit(UnitKind.Percent)] double? LoadPercent,
+    [Unit(UnitKind.Watts)] double? Watts
 );

@@ -200,8 +200,14 @@ public enum StorableMemoryTier
 }
 
 /// <summary>The stored memory. If <c>Proposed</c> is set, the user still has to accept it.</summary>
-public sealed record RememberResult(long Id, bool Proposed, DateTimeOffset? ExpiresAt);
+public sealed record RememberResult([Unit(UnitKind.Identifier)] long Id, bool Proposed, DateTimeOffset? ExpiresAt);
 
-public sealed record MemoryRow(long Id, string Text, DateTimeOffset At, string Tier, string Source);
+public sealed record MemoryRow(
+    [Unit(UnitKind.Identifier)] long Id,
+    string Text,
+    DateTimeOffset At,
+    string Tier,
+    string Source
+);
 
-public sealed record ForgetResult(long Id, DateTimeOffset? UndoUntil);
+public sealed record ForgetResult([Unit(UnitKind.Identifier)] long Id, DateTimeOffset? UndoUntil);

@@ -3,6 +3,7 @@ using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
@@ -18,6 +19,8 @@ public sealed record GuestUpdate : IRunRecord
     /// <summary>Identifies the run, which can cover several guests.</summary>
     public required string AuditId { get; init; }
     public required string Cluster { get; init; }
+
+    [Unit(UnitKind.GuestId)]
     public required int Vmid { get; init; }
     public required string Name { get; init; }
 
@@ -35,6 +38,7 @@ public sealed record GuestUpdate : IRunRecord
     public string? Backup { get; init; }
 
     /// <summary>The number of packages that apt listed for the upgrade.</summary>
+    [Unit(UnitKind.Count)]
     public int? Packages { get; init; }
     public bool Rebooted { get; init; }
 

@@ -24,21 +24,22 @@ public enum PendingUpdateKind
 public sealed record PendingUpdateRow(
     string Name,
     PendingUpdateKind Kind,
-    int Total,
-    int? Security,
+    [Unit(UnitKind.Count)] int Total,
+    [Unit(UnitKind.Count)] int? Security,
     DateTimeOffset? CheckedAt,
-    int? Vmid,
+    [Unit(UnitKind.GuestId)] int? Vmid,
     string Cluster
 );
 
 /// <summary>The pending updates, security updates first. <c>Unread</c> names everything whose updates are unknown.</summary>
 public sealed record PendingUpdateReport(
     IReadOnlyList<PendingUpdateRow> Items,
-    int NotShown,
+    [Unit(UnitKind.Count)] int NotShown,
     IReadOnlyList<UnreadSource> Unread
 ) : IQuotingResult
 {
     /// <summary>The number of apps whose image is current. They have no row.</summary>
+    [Unit(UnitKind.Count)]
     public int AppsUpToDate { get; init; }
 
     /// <summary>Whether no entry of <see cref="Unread"/> quotes an error.</summary>
@@ -58,10 +59,10 @@ public sealed record PendingUpdateReport(
 /// <param name="Note">How current the list is.</param>
 public sealed record GuestPackageUpdates(
     string Cluster,
-    int Vmid,
+    [Unit(UnitKind.GuestId)] int Vmid,
     string Name,
-    int Total,
-    int Security,
+    [Unit(UnitKind.Count)] int Total,
+    [Unit(UnitKind.Count)] int Security,
     IReadOnlyList<string> Packages,
     string Note
 );

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Events;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
 
@@ -65,9 +66,11 @@ public sealed record RollingUpdateNode
     public RollingUpdateStep? Step { get; init; }
 
     /// <summary>The VMIDs of the guests that are migrated away and back.</summary>
+    [Unit(UnitKind.GuestId)]
     public IReadOnlyList<int> MigratedGuests { get; init; } = [];
 
     /// <summary>The VMIDs of the guests that cannot migrate and shut down with the node.</summary>
+    [Unit(UnitKind.GuestId)]
     public IReadOnlyList<int> ShutDownGuests { get; init; } = [];
     public bool UpgradeStarted { get; init; }
     public bool NeedsReboot { get; init; }

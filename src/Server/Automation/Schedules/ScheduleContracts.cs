@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.Schedules;
 
@@ -58,7 +59,7 @@ public sealed record SchedulePreview(
 public sealed record ScheduleRunList(IReadOnlyList<ScheduleRunView> Items);
 
 public sealed record ScheduleRunView(
-    long Id,
+    [Unit(UnitKind.Identifier)] long Id,
     string ScheduleId,
     string Cluster,
     string Tool,

@@ -568,4 +568,4 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
 }
 
 /// <summary>The VMID of the restored guest and the result of the restore task.</summary>
-public sealed record RestoreReport(int Vmid, TaskReport Task);
+public sealed record RestoreReport([Unit(UnitKind.GuestId)] int Vmid, TaskReport Task);

@@ -1,5 +1,6 @@
 using Jarvis.Server.Backups.Jobs;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Backups.Coverage;
 
@@ -20,6 +21,8 @@ public sealed record UnavailableBackupSource(string Cluster, string? Storage, st
 public sealed record GuestBackupCoverage
 {
     public required string Cluster { get; init; }
+
+    [Unit(UnitKind.GuestId)]
     public required int Vmid { get; init; }
     public required string Name { get; init; }
     public required string Node { get; init; }
@@ -47,9 +50,11 @@ public sealed record GuestBackupCoverage
     public required DateTimeOffset? LastRestoreTestAt { get; init; }
 
     /// <summary>The number of backups on readable storages that can be restored.</summary>
+    [Unit(UnitKind.Count)]
     public required int Copies { get; init; }
 
     /// <summary>The size of the last backup.</summary>
+    [Unit(UnitKind.Bytes)]
     public required long? SizeBytes { get; init; }
 
     /// <summary>The storage that holds the last backup.</summary>
@@ -123,7 +128,7 @@ public sealed record BackupTargetCoverage(
     IReadOnlyList<string> Jobs,
     BackupProtection Protection,
     DateTimeOffset? LastBackupAt,
-    int Copies,
+    [Unit(UnitKind.Count)] int Copies,
     BackupResult? LastResult,
     DateTimeOffset? LastAttemptAt
 )

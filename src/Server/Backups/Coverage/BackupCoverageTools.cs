@@ -15,7 +15,7 @@ namespace Jarvis.Server.Backups.Coverage;
 /// <summary>The backup state of guests, worst first. <c>NotShown</c> counts the guests beyond the row limit.</summary>
 public sealed record BackupCoverageReport(
     IReadOnlyList<GuestBackupCoverage> Items,
-    int NotShown,
+    [Unit(UnitKind.Count)] int NotShown,
     IReadOnlyList<UnavailableBackupSource> Unavailable
 ) : IQuotingResult
 {

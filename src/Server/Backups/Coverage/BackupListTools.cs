@@ -290,15 +290,17 @@ internal sealed class BackupListTools(
 public sealed record BackupReport(
     IReadOnlyList<NewestBackup> Newest,
     IReadOnlyList<GuestWithoutBackup> WithoutBackup,
-    int NewestNotShown,
-    int WithoutNotShown,
+    [Unit(UnitKind.Count)] int NewestNotShown,
+    [Unit(UnitKind.Count)] int WithoutNotShown,
     IReadOnlyList<UnreadSource> Unread
 )
 {
     /// <summary>The number of guests whose backups may be on a storage that cannot be read.</summary>
+    [Unit(UnitKind.Count)]
     public int Unknown { get; init; }
 
     /// <summary>The number of guests without a backup that a user has chosen to ignore.</summary>
+    [Unit(UnitKind.Count)]
     public int Ignored { get; init; }
 
     /// <summary>
@@ -307,13 +309,14 @@ public sealed record BackupReport(
     /// </summary>
     public IReadOnlyList<GuestBackupProblem> Problems { get; init; } = [];
 
+    [Unit(UnitKind.Count)]
     public int ProblemsNotShown { get; init; }
 }
 
 /// <summary>The evaluator's verdict on a guest, limited to the storage if one was requested.</summary>
 public sealed record GuestBackupProblem(
     string Cluster,
-    int Vmid,
+    [Unit(UnitKind.GuestId)] int Vmid,
     string Name,
     BackupCoverageState State,
     BackupProtection Protection
@@ -322,16 +325,16 @@ public sealed record GuestBackupProblem(
 /// <summary>A guest's newest backup. <c>Name</c> is null if the guest no longer exists.</summary>
 public sealed record NewestBackup(
     string Cluster,
-    int Vmid,
+    [Unit(UnitKind.GuestId)] int Vmid,
     string? Name,
     DateTimeOffset? At,
-    double? AgeDays,
+    [Unit(UnitKind.Days)] double? AgeDays,
     string Volume,
     string Storage,
-    long? Bytes,
+    [Unit(UnitKind.Bytes)] long? Bytes,
     bool Protected,
     string? Verified,
-    int Backups
+    [Unit(UnitKind.Count)] int Backups
 )
 {
     /// <summary>Whether the backup is encrypted with a key that its storage does not have.</summary>
@@ -341,4 +344,4 @@ public sealed record NewestBackup(
 /// <summary>
 /// A guest without a recent backup. <c>HasOlder</c> is set if it has one that exceeds the requested age.
 /// </summary>
-public sealed record GuestWithoutBackup(string Cluster, int Vmid, string Name, bool HasOlder);
+public sealed record GuestWithoutBackup(string Cluster, [Unit(UnitKind.GuestId)] int Vmid, string Name, bool HasOlder);

@@ -14,7 +14,7 @@ namespace Jarvis.Server.Backups.Coverage;
 public sealed record GuestBackupReport(
     GuestBackupCoverage? Verdict,
     IReadOnlyList<GuestBackupRow> Items,
-    int NotShown,
+    [Unit(UnitKind.Count)] int NotShown,
     IReadOnlyList<UnreadSource> Unread,
     DateTimeOffset? CheckedAt
 ) : IQuotingResult
@@ -36,7 +36,7 @@ public sealed record GuestBackupRow(
     string Storage,
     string Volume,
     string? Node,
-    long? Bytes,
+    [Unit(UnitKind.Bytes)] long? Bytes,
     bool Restorable,
     DateTimeOffset? VerifiedAt,
     bool Protected

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Backups.Deletion;
 
@@ -11,15 +12,15 @@ namespace Jarvis.Server.Backups.Deletion;
 public sealed record DeletedGuest(
     string Id,
     string Cluster,
-    int Vmid,
+    [Unit(UnitKind.GuestId)] int Vmid,
     string Name,
     GuestType Type,
     string Node,
     DateTimeOffset DeletedAt,
     string DeletedBy,
     string? Volume,
-    long? BackupBytes,
-    int? RestoredVmid
+    [Unit(UnitKind.Bytes)] long? BackupBytes,
+    [Unit(UnitKind.GuestId)] int? RestoredVmid
 );
 
 /// <summary>Deleted guests, newest first.</summary>

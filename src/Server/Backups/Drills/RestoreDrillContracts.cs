@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Backups.Drills;
 
@@ -34,18 +35,18 @@ public enum RestoreDrillCleanup
 public sealed record RestoreDrill(
     string Id,
     string Cluster,
-    int Vmid,
+    [Unit(UnitKind.GuestId)] int Vmid,
     string Name,
     GuestType Type,
     string Volume,
     DateTimeOffset? BackupAt,
     string Node,
     string Storage,
-    int TemporaryVmid,
+    [Unit(UnitKind.GuestId)] int TemporaryVmid,
     DateTimeOffset StartedAt,
     DateTimeOffset? FinishedAt,
-    double? RestoreSeconds,
-    double? BootSeconds,
+    [Unit(UnitKind.Seconds)] double? RestoreSeconds,
+    [Unit(UnitKind.Seconds)] double? BootSeconds,
     RestoreDrillResult Result,
     string Message,
     RestoreDrillCleanup Cleanup,

@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Backups.Jobs;
 
@@ -38,10 +39,15 @@ public sealed record BackupJobView
     public required string? Node { get; init; }
     public required bool All { get; init; }
     public required string? Pool { get; init; }
+
+    [Unit(UnitKind.GuestId)]
     public required IReadOnlyList<int> Guests { get; init; }
+
+    [Unit(UnitKind.GuestId)]
     public required IReadOnlyList<int> Exclude { get; init; }
 
     /// <summary>The number of existing guests that the job selects.</summary>
+    [Unit(UnitKind.Count)]
     public required int GuestCount { get; init; }
 
     /// <summary>Such as <c>keep-daily=7,keep-weekly=4</c>. Null if the storage's retention applies.</summary>

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Backups.Pbs;
 
@@ -46,11 +47,11 @@ public sealed record PbsMissingPrivilege(string Privilege, string Path, string N
 /// </summary>
 public sealed record PbsDatastoreView(
     string Name,
-    long? TotalBytes,
-    long? UsedBytes,
-    double? UsedFraction,
+    [Unit(UnitKind.Bytes)] long? TotalBytes,
+    [Unit(UnitKind.Bytes)] long? UsedBytes,
+    [Unit(UnitKind.Fraction)] double? UsedFraction,
     DateTimeOffset? EstimatedFullAt,
-    double? DeduplicationFactor,
+    [Unit(UnitKind.Ratio)] double? DeduplicationFactor,
     string? Error,
     IReadOnlyList<PbsNamespaceView> Namespaces,
     bool SizesAreS3Cache,
@@ -63,10 +64,10 @@ public sealed record PbsDatastoreView(
 public sealed record PbsNamespaceView(
     string Name,
     string? Error,
-    int? Groups,
-    int? Snapshots,
-    int? Verified,
-    int? FailedVerification,
+    [Unit(UnitKind.Count)] int? Groups,
+    [Unit(UnitKind.Count)] int? Snapshots,
+    [Unit(UnitKind.Count)] int? Verified,
+    [Unit(UnitKind.Count)] int? FailedVerification,
     DateTimeOffset? LastBackupAt
 );
 

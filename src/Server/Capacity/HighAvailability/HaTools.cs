@@ -12,7 +12,7 @@ using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 namespace Jarvis.Server.Capacity.HighAvailability;
 
 /// <summary>An HA resource after a change. <c>RequestedState</c> is null once the guest is removed from HA.</summary>
-public sealed record HaResourceReport(string Cluster, int Vmid, string? RequestedState);
+public sealed record HaResourceReport(string Cluster, [Unit(UnitKind.GuestId)] int Vmid, string? RequestedState);
 
 /// <summary>Tools that add guests to HA and remove them. Neither changes a guest's power state or node.</summary>
 [RequiresIntegration(Integration.Ha)]

@@ -15,7 +15,7 @@ using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 namespace Jarvis.Server.Capacity.HighAvailability;
 
 /// <summary>The replication jobs of a guest that were created or run.</summary>
-public sealed record ReplicationReport(string Cluster, int Vmid, IReadOnlyList<string> Jobs);
+public sealed record ReplicationReport(string Cluster, [Unit(UnitKind.GuestId)] int Vmid, IReadOnlyList<string> Jobs);
 
 /// <summary>Tools that create and run replication jobs.</summary>
 [RequiresIntegration(Integration.Ha)]

@@ -5,9 +5,9 @@ namespace Jarvis.Server.Clusters.Actions;
 /// <summary>Like <see cref="Rows{T}"/>. If rows are omitted, <c>TotalsByStatus</c> counts all rows by status.</summary>
 public sealed record CountedRows<T>(
     IReadOnlyList<T> Items,
-    int NotShown,
+    [Unit(UnitKind.Count)] int NotShown,
     IReadOnlyList<UnreadSource> Unread,
-    IReadOnlyDictionary<string, int>? TotalsByStatus
+    [Unit(UnitKind.Count)] IReadOnlyDictionary<string, int>? TotalsByStatus
 );
 
 internal static class CountedRows

@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Actions;
 
@@ -15,7 +16,7 @@ public sealed partial record TaskReport(
     string? Upid,
     string Outcome,
     string ExitStatus,
-    double DurationSeconds,
+    [Unit(UnitKind.Seconds)] double DurationSeconds,
     IReadOnlyList<string> LastLogLines
 ) : IStructuredResult
 {

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.History;
 
@@ -14,9 +15,9 @@ public sealed record HistoricalClusterState(
     bool? Quorate,
     IReadOnlyDictionary<string, string> Nodes,
     IReadOnlyDictionary<string, string> Storages,
-    IReadOnlyDictionary<string, int> GuestsByStatus,
+    [Unit(UnitKind.Count)] IReadOnlyDictionary<string, int> GuestsByStatus,
     IReadOnlyList<HistoricalGuestState> Guests,
-    int GuestsNotShown,
+    [Unit(UnitKind.Count)] int GuestsNotShown,
     IReadOnlyList<string> Gaps
 )
 {
@@ -34,4 +35,10 @@ public sealed record HistoricalClusterState(
 /// <summary>
 /// The state of a guest at a past time. <c>Since</c> is null if the state has not changed since the baseline.
 /// </summary>
-public sealed record HistoricalGuestState(int Vmid, string? Name, string? Node, string Status, DateTimeOffset? Since);
+public sealed record HistoricalGuestState(
+    [Unit(UnitKind.GuestId)] int Vmid,
+    string? Name,
+    string? Node,
+    string Status,
+    DateTimeOffset? Since
+);

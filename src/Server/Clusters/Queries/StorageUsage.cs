@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Queries;
 
@@ -9,11 +10,17 @@ public sealed record StorageUsage
 {
     public required string Cluster { get; init; }
     public required string Storage { get; init; }
+
+    [Unit(UnitKind.Bytes)]
     public long? UsedBytes { get; init; }
+
+    [Unit(UnitKind.Bytes)]
     public long? TotalBytes { get; init; }
 
     /// <summary>Largest first. Snapshots of unknown size come last, oldest first.</summary>
     public required IReadOnlyList<StorageUse> Items { get; init; }
+
+    [Unit(UnitKind.Count)]
     public int NotShown { get; init; }
 
     /// <summary>Ways to free space that fit this storage and its content.</summary>
@@ -27,7 +34,10 @@ public sealed record StorageUsage
 public sealed record StorageUse(StorageUseKind Kind, string Description)
 {
     /// <summary>Null if unknown. Proxmox reports the size only of a snapshot's saved RAM.</summary>
+    [Unit(UnitKind.Bytes)]
     public long? SizeBytes { get; init; }
+
+    [Unit(UnitKind.GuestId)]
     public int? Vmid { get; init; }
 
     /// <summary>The volume ID, or the name of the snapshot. Null for backups.</summary>

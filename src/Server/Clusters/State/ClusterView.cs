@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Realtime;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.State;
 
@@ -77,21 +78,42 @@ public sealed record NodeView
 {
     public required string Name { get; init; }
     public required NodeStatus Status { get; init; }
+
+    [Unit(UnitKind.Fraction)]
     public double? Cpu { get; init; }
+
+    [Unit(UnitKind.Count)]
     public int? MaxCpu { get; init; }
+
+    [Unit(UnitKind.Bytes)]
     public long? Memory { get; init; }
+
+    [Unit(UnitKind.Bytes)]
     public long? MaxMemory { get; init; }
 
     /// <summary>The part of <see cref="Memory"/> that is ZFS cache (ARC). Known from Proxmox VE 9 on, for nodes that use at least half their memory.</summary>
+    [Unit(UnitKind.Bytes)]
     public long? ArcSize { get; init; }
 
     /// <summary>The size of the ZFS cache is about to be read for the first time.</summary>
     internal bool IsArcPending { get; init; }
+
+    [Unit(UnitKind.Bytes)]
     public long? Swap { get; init; }
+
+    [Unit(UnitKind.Bytes)]
     public long? MaxSwap { get; init; }
+
+    [Unit(UnitKind.Bytes)]
     public long? RootUsed { get; init; }
+
+    [Unit(UnitKind.Bytes)]
     public long? RootTotal { get; init; }
+
+    [Unit(UnitKind.Fraction)]
     public double? IoWait { get; init; }
+
+    [Unit(UnitKind.Ratio)]
     public IReadOnlyList<double>? Load { get; init; }
     public DateTimeOffset? StartedAt { get; init; }
 
@@ -104,6 +126,7 @@ public sealed record NodeView
     /// <summary>
     /// CPU temperature in whole degrees Celsius; null if SSH is not configured or the node has no sensor.
     /// </summary>
+    [Unit(UnitKind.Celsius)]
     public double? Temperature { get; init; }
     public string? Version { get; init; }
     public string? Kernel { get; init; }

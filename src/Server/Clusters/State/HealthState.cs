@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.State;
 
@@ -32,11 +33,11 @@ public sealed record HealthState(
     HealthLevel Level,
     string Summary,
     bool FirstChecksFinished,
-    int ProblemCount,
-    int AlertCount,
-    int IncidentCount,
-    int PendingFixCount,
-    int UncheckedCount
+    [Unit(UnitKind.Count)] int ProblemCount,
+    [Unit(UnitKind.Count)] int AlertCount,
+    [Unit(UnitKind.Count)] int IncidentCount,
+    [Unit(UnitKind.Count)] int PendingFixCount,
+    [Unit(UnitKind.Count)] int UncheckedCount
 )
 {
     /// <summary>Whether the cluster is unreachable because Jarvis has shut it down.</summary>

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.State;
 
@@ -67,4 +68,8 @@ public sealed record SensorReading(string Id, SensorKind Kind, string Name, doub
 /// <param name="WarningCelsius">The temperature from which the device is too warm.</param>
 /// <param name="CriticalCelsius">The temperature from which the device can fail.</param>
 /// <param name="FromDevice">False if the device reports no plausible limit, so that defaults apply.</param>
-public sealed record TemperatureLimits(double WarningCelsius, double CriticalCelsius, bool FromDevice);
+public sealed record TemperatureLimits(
+    [Unit(UnitKind.Celsius)] double WarningCelsius,
+    [Unit(UnitKind.Celsius)] double CriticalCelsius,
+    bool FromDevice
+);

@@ -254,17 +254,17 @@ public sealed record CephReport(
     bool Installed,
     string? Health,
     IReadOnlyList<CephProblem> Problems,
-    int? Osds,
-    int? OsdsUp,
-    int? OsdsIn,
+    [Unit(UnitKind.Count)] int? Osds,
+    [Unit(UnitKind.Count)] int? OsdsUp,
+    [Unit(UnitKind.Count)] int? OsdsIn,
     IReadOnlyList<string> MonitorsInQuorum,
-    long? UsedBytes,
-    long? FreeBytes,
-    long? TotalBytes,
-    long? ReadBytesPerSecond,
-    long? WriteBytesPerSecond,
-    long? RecoveringBytesPerSecond,
-    IReadOnlyDictionary<string, int> PlacementGroupsByState,
+    [Unit(UnitKind.Bytes)] long? UsedBytes,
+    [Unit(UnitKind.Bytes)] long? FreeBytes,
+    [Unit(UnitKind.Bytes)] long? TotalBytes,
+    [Unit(UnitKind.BytesPerSecond)] long? ReadBytesPerSecond,
+    [Unit(UnitKind.BytesPerSecond)] long? WriteBytesPerSecond,
+    [Unit(UnitKind.BytesPerSecond)] long? RecoveringBytesPerSecond,
+    [Unit(UnitKind.Count)] IReadOnlyDictionary<string, int> PlacementGroupsByState,
     IReadOnlyList<CephPoolRow> Pools,
     IReadOnlyList<OsdRow> ShownOsds
 );
@@ -273,11 +273,11 @@ public sealed record CephProblem(string Check, string? Severity, string? Message
 
 public sealed record CephPoolRow(
     string Name,
-    int? Copies,
-    [property: JsonPropertyName("leastCopies")] int? MinCopies,
-    int? PlacementGroups,
-    long? UsedBytes,
-    double? UsedFraction
+    [Unit(UnitKind.Count)] int? Copies,
+    [property: JsonPropertyName("leastCopies")] [Unit(UnitKind.Count)] int? MinCopies,
+    [Unit(UnitKind.Count)] int? PlacementGroups,
+    [Unit(UnitKind.Bytes)] long? UsedBytes,
+    [Unit(UnitKind.Fraction)] double? UsedFraction
 );
 
 public sealed record OsdRow(
@@ -286,7 +286,7 @@ public sealed record OsdRow(
     string? Status,
     bool? In,
     string? DeviceClass,
-    double? UsedPercent
+    [Unit(UnitKind.Percent)] double? UsedPercent
 );
 
 /// <summary>The HA status of a cluster. <c>Quorate</c> is null if Proxmox does not report it.</summary>
@@ -307,14 +307,14 @@ public sealed record HaService(
     string? State,
     string? Wanted,
     string? ManagerState,
-    [property: JsonPropertyName("mostRestarts")] int? MaxRestarts,
-    [property: JsonPropertyName("mostRelocations")] int? MaxRelocations
+    [property: JsonPropertyName("mostRestarts")] [Unit(UnitKind.Count)] int? MaxRestarts,
+    [property: JsonPropertyName("mostRelocations")] [Unit(UnitKind.Count)] int? MaxRelocations
 );
 
 public sealed record ReplicationRow(
     string Cluster,
     string Job,
-    int? Vmid,
+    [Unit(UnitKind.GuestId)] int? Vmid,
     string? Source,
     string? Target,
     string? Schedule,
@@ -322,8 +322,8 @@ public sealed record ReplicationRow(
     DateTimeOffset? LastSyncAt,
     DateTimeOffset? LastTryAt,
     DateTimeOffset? NextSyncAt,
-    double? DurationSeconds,
-    int Failures,
+    [Unit(UnitKind.Seconds)] double? DurationSeconds,
+    [Unit(UnitKind.Count)] int Failures,
     string? Error
 ) : IQuotingResult
 {

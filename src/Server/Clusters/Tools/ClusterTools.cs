@@ -209,7 +209,7 @@ public sealed record ClusterSummary(
     DateTimeOffset? ObservedAt,
     [property: JsonPropertyName("trouble")] string? Error,
     IReadOnlyList<NodeSummary> Nodes,
-    IReadOnlyDictionary<string, int> GuestsByStatus,
+    [Unit(UnitKind.Count)] IReadOnlyDictionary<string, int> GuestsByStatus,
     IReadOnlyList<string> Problems
 )
 {
@@ -245,22 +245,22 @@ public sealed record ClusterSummary(
 public sealed record NodeSummary(
     string Name,
     NodeStatus Status,
-    double? CpuFraction,
-    long? MemoryBytes,
-    long? MaxMemoryBytes
+    [Unit(UnitKind.Fraction)] double? CpuFraction,
+    [Unit(UnitKind.Bytes)] long? MemoryBytes,
+    [Unit(UnitKind.Bytes)] long? MaxMemoryBytes
 );
 
 public sealed record GuestRow(
     string Cluster,
-    int Vmid,
+    [Unit(UnitKind.GuestId)] int Vmid,
     string Name,
     string Node,
     GuestStatus Status,
     string? Halt,
-    double? CpuFraction,
-    double? Cores,
-    long? MemoryBytes,
-    long? MaxMemoryBytes,
+    [Unit(UnitKind.Fraction)] double? CpuFraction,
+    [Unit(UnitKind.Count)] double? Cores,
+    [Unit(UnitKind.Bytes)] long? MemoryBytes,
+    [Unit(UnitKind.Bytes)] long? MaxMemoryBytes,
     IReadOnlyList<string> Tags,
     string? Pool,
     string? Lock,
@@ -275,8 +275,8 @@ public sealed record StorageRow(
     StorageStatus Status,
     bool Shared,
     IReadOnlyList<string> Content,
-    long? UsedBytes,
-    long? TotalBytes
+    [Unit(UnitKind.Bytes)] long? UsedBytes,
+    [Unit(UnitKind.Bytes)] long? TotalBytes
 )
 {
     /// <summary>For a shared storage, the nodes that cannot use it now.</summary>

@@ -155,15 +155,15 @@ internal sealed class EventTools(
 /// </summary>
 public sealed record EventListResult(
     IReadOnlyList<EventListItem> Items,
-    long? Next,
+    [Unit(UnitKind.Identifier)] long? Next,
     IReadOnlyList<EventActivity> Activities,
-    int ActivitiesNotShown
+    [Unit(UnitKind.Count)] int ActivitiesNotShown
 );
 
 public sealed record EventActivity(DateTimeOffset At, string Text, string? Problem, string? Cluster);
 
 public sealed record EventListItem(
-    long Id,
+    [Unit(UnitKind.Identifier)] long Id,
     DateTimeOffset At,
     string Type,
     Severity Severity,

@@ -249,7 +249,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
 
 public sealed record GuestSettings(
     string Cluster,
-    int Vmid,
+    [Unit(UnitKind.GuestId)] int Vmid,
     string Name,
     string Node,
     IReadOnlyDictionary<string, string> Settings
@@ -261,16 +261,16 @@ public sealed record GuestSettings(
 /// </summary>
 public sealed record GuestStatusReport(
     string Cluster,
-    int Vmid,
+    [Unit(UnitKind.GuestId)] int Vmid,
     string Name,
     string Node,
     string? Status,
     string? Qmp,
     string? Lock,
-    long? UptimeSeconds,
-    double? CpuFraction,
-    long? MemoryBytes,
-    long? MaxMemoryBytes,
+    [Unit(UnitKind.Seconds)] long? UptimeSeconds,
+    [Unit(UnitKind.Fraction)] double? CpuFraction,
+    [Unit(UnitKind.Bytes)] long? MemoryBytes,
+    [Unit(UnitKind.Bytes)] long? MaxMemoryBytes,
     string? HaState,
     string? InsideUnknown,
     IReadOnlyList<string> Addresses,
@@ -289,6 +289,11 @@ public sealed record GuestStatusReport(
     public bool QuotesUntrustedText() => HasGuestText;
 }
 
-public sealed record FileSystemRow(string MountPoint, string? Type, long? UsedBytes, long? TotalBytes);
+public sealed record FileSystemRow(
+    string MountPoint,
+    string? Type,
+    [Unit(UnitKind.Bytes)] long? UsedBytes,
+    [Unit(UnitKind.Bytes)] long? TotalBytes
+);
 
 public sealed record SnapshotRow(string Name, string? Description, DateTimeOffset? At, string? Parent, bool WithMemory);

@@ -300,10 +300,10 @@ public sealed record DiskInfo(
     string? Type,
     string? Model,
     string? Serial,
-    long? SizeBytes,
+    [Unit(UnitKind.Bytes)] long? SizeBytes,
     string? UsedFor,
     string? SmartHealth,
-    double? LifeLeftPercent
+    [Unit(UnitKind.Percent)] double? LifeLeftPercent
 )
 {
     /// <summary>Media errors such as "8 pending sectors". Null if the SMART attributes could not be read.</summary>
@@ -315,10 +315,10 @@ public sealed record ZfsPoolInfo(
     string Node,
     string Name,
     string? Health,
-    long? SizeBytes,
-    long? AllocatedBytes,
-    long? FreeBytes,
-    double? FragmentationPercent,
+    [Unit(UnitKind.Bytes)] long? SizeBytes,
+    [Unit(UnitKind.Bytes)] long? AllocatedBytes,
+    [Unit(UnitKind.Bytes)] long? FreeBytes,
+    [Unit(UnitKind.Percent)] double? FragmentationPercent,
     string? Scan,
     string? Errors,
     string? Status,
@@ -341,10 +341,10 @@ public sealed record NetworkInfo(
     string? Gateway6,
     string? Ports,
     string? BondMode,
-    int? VlanId,
+    [Unit(UnitKind.Identifier)] int? VlanId,
     string? VlanOf,
     bool? VlanAware,
-    int? Mtu
+    [Unit(UnitKind.Count)] int? Mtu
 );
 
 public sealed record CertificateRow(
@@ -354,7 +354,7 @@ public sealed record CertificateRow(
     string? Subject,
     string? Issuer,
     DateTimeOffset? ExpiresAt,
-    double? DaysLeft,
+    [Unit(UnitKind.Days)] double? DaysLeft,
     bool Expired,
     IReadOnlyList<string> Names,
     string? Sha256Fingerprint

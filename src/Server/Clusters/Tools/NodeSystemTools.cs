@@ -178,10 +178,10 @@ internal sealed class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader jour
 public sealed record NodeUpdates(
     string Cluster,
     string Node,
-    int Total,
-    int LikelySecurity,
+    [Unit(UnitKind.Count)] int Total,
+    [Unit(UnitKind.Count)] int LikelySecurity,
     IReadOnlyList<UpdateRow> Packages,
-    int NotShown
+    [Unit(UnitKind.Count)] int NotShown
 )
 {
     /// <summary>When a Proxmox task last refreshed the node's package lists. Null if that is unknown.</summary>
@@ -217,10 +217,11 @@ public sealed record JournalExcerpt(
     string? Unit,
     DateOnly? Since,
     IReadOnlyList<string> Lines,
-    int NotShown
+    [Unit(UnitKind.Count)] int NotShown
 )
 {
     /// <summary>The number of latest lines that the filters were applied to. Null without filters.</summary>
+    [Unit(UnitKind.Count)]
     public int? Searched { get; init; }
 
     /// <summary>Whether the priority filter used the text of the lines, because the node cannot filter.</summary>

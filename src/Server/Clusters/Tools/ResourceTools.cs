@@ -404,18 +404,26 @@ public sealed record ResourceRow(
     string Name,
     string? Node,
     string Status,
-    double? CpuFraction,
-    double? MemoryFraction,
-    double? DiskFraction,
+    [Unit(UnitKind.Fraction)] double? CpuFraction,
+    [Unit(UnitKind.Fraction)] double? MemoryFraction,
+    [Unit(UnitKind.Fraction)] double? DiskFraction,
     string? Pool,
-    long? MemoryBytes = null,
-    long? NetworkRate = null,
-    long? DiskRate = null
+    [Unit(UnitKind.Bytes)] long? MemoryBytes = null,
+    [Unit(UnitKind.BytesPerSecond)] long? NetworkRate = null,
+    [Unit(UnitKind.BytesPerSecond)] long? DiskRate = null
 )
 {
     /// <summary>A node's free memory plus its ZFS cache.</summary>
+    [Unit(UnitKind.Bytes)]
     public long? AvailableMemoryBytes { get; init; }
 }
 
 /// <summary>A search result. <c>Score</c> is 100 for an exact match and lower for weaker ones.</summary>
-public sealed record ResourceMatch(string Cluster, string Kind, string Id, string Name, string? Node, int Score);
+public sealed record ResourceMatch(
+    string Cluster,
+    string Kind,
+    string Id,
+    string Name,
+    string? Node,
+    [Unit(UnitKind.Ratio)] int Score
+);

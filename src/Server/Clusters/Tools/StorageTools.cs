@@ -165,9 +165,9 @@ public enum VolumeKind
 public sealed record StorageListing(
     string Cluster,
     string Storage,
-    int Total,
+    [Unit(UnitKind.Count)] int Total,
     IReadOnlyList<VolumeRow> Items,
-    int NotShown,
+    [Unit(UnitKind.Count)] int NotShown,
     string? Partial
 );
 
@@ -175,8 +175,8 @@ public sealed record VolumeRow(
     string Volume,
     string? Kind,
     string? Format,
-    long? SizeBytes,
+    [Unit(UnitKind.Bytes)] long? SizeBytes,
     DateTimeOffset? At,
-    int? Vmid,
+    [Unit(UnitKind.GuestId)] int? Vmid,
     bool Protected
 );

@@ -145,7 +145,7 @@ public sealed partial record TaskRow(
     string? User,
     DateTimeOffset? StartedAt,
     DateTimeOffset? EndedAt,
-    double? DurationSeconds,
+    [Unit(UnitKind.Seconds)] double? DurationSeconds,
     string State,
     string? ExitStatus
 )
@@ -193,7 +193,7 @@ public sealed record TaskLogExcerpt(
     string State,
     string? ExitStatus,
     IReadOnlyList<string> Lines,
-    long EarlierLines
+    [Unit(UnitKind.Count)] long EarlierLines
 )
 {
     /// <summary>Why the task failed, from its whole log.</summary>

@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Tools;
+
 namespace Jarvis.Server.Hosts.Temperatures;
 
 /// <summary>Meters outside a node, such as its UPS.</summary>
@@ -10,4 +12,4 @@ internal interface ISharedPowerSource
 /// <param name="Name">The name of the UPS.</param>
 /// <param name="Watts">Null if the UPS is unreachable or does not report it.</param>
 /// <param name="Estimated">Whether the watts are calculated from the load and the rated power.</param>
-public sealed record SharedPower(string Name, double? Watts, bool Estimated);
+public sealed record SharedPower(string Name, [Unit(UnitKind.Watts)] double? Watts, bool Estimated);

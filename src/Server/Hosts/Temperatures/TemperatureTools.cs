@@ -102,12 +102,13 @@ public sealed record NodeTemperature(string Cluster, string Node, IReadOnlyList<
     public IReadOnlyList<FanSpeed> Fans { get; init; } = [];
 
     /// <summary>The node's own power, from IPMI.</summary>
+    [Unit(UnitKind.Watts)]
     public double? Watts { get; init; }
     public IReadOnlyList<SharedPower> Ups { get; init; } = [];
     public IReadOnlyList<string> Hints { get; init; } = [];
 }
 
-public sealed record Temperature(string Sensor, double Celsius)
+public sealed record Temperature(string Sensor, [Unit(UnitKind.Celsius)] double Celsius)
 {
     public string? Device { get; init; }
     public SensorState State { get; init; }
@@ -120,4 +121,4 @@ public sealed record Temperature(string Sensor, double Celsius)
 /// <summary>A disk without a current temperature: it is idle, or its state is unknown.</summary>
 public sealed record UnreadDisk(string Device, SensorState State);
 
-public sealed record FanSpeed(string Name, double? Rpm, SensorState State);
+public sealed record FanSpeed(string Name, [Unit(UnitKind.Rpm)] double? Rpm, SensorState State);

@@ -640,32 +640,46 @@ public sealed record FolderListing(
     string Node,
     string Path,
     IReadOnlyList<FolderEntry> Entries,
-    int LeftOut,
+    [Unit(UnitKind.Count)] int LeftOut,
     bool ThereIsMore,
     string? NotRead
 );
 
-public sealed record FolderEntry(string Name, string Kind, long Size, DateTimeOffset ChangedAt);
+public sealed record FolderEntry(string Name, string Kind, [Unit(UnitKind.Bytes)] long Size, DateTimeOffset ChangedAt);
 
 public sealed record FileInformation(
     string Cluster,
     string Node,
     string Path,
     string Kind,
-    long Size,
+    [Unit(UnitKind.Bytes)] long Size,
     string Mode,
     string Owner,
-    int Links,
+    [Unit(UnitKind.Count)] int Links,
     DateTimeOffset ChangedAt
 );
 
 /// <summary>A chunk of a text file. <c>next</c> is the offset of the following chunk.</summary>
-public sealed record FileText(string Cluster, string Node, string Path, long Size, long From, long? Next, string Text);
+public sealed record FileText(
+    string Cluster,
+    string Node,
+    string Path,
+    [Unit(UnitKind.Bytes)] long Size,
+    [Unit(UnitKind.Identifier)] long From,
+    [Unit(UnitKind.Identifier)] long? Next,
+    string Text
+);
 
 /// <summary>A file that was written. The hash is computed from the file on the node.</summary>
-public sealed record FileWritten(string Cluster, string Node, string Path, long Size, string Sha256);
+public sealed record FileWritten(
+    string Cluster,
+    string Node,
+    string Path,
+    [Unit(UnitKind.Bytes)] long Size,
+    string Sha256
+);
 
 /// <summary>A file that was sent to a browser.</summary>
-public sealed record FileExported(string Cluster, string Node, string Path, long Size);
+public sealed record FileExported(string Cluster, string Node, string Path, [Unit(UnitKind.Bytes)] long Size);
 
 public sealed record FileDeleted(string Cluster, string Node, string Path);

@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Hosts.Tools;
 
@@ -13,10 +14,10 @@ namespace Jarvis.Server.Hosts.Tools;
 public sealed record CommandOutput(
     string Cluster,
     string Where,
-    int? ExitCode,
+    [Unit(UnitKind.Identifier)] int? ExitCode,
     string Output,
     string Errors,
-    long BytesLeftOut
+    [Unit(UnitKind.Bytes)] long BytesLeftOut
 )
 {
     /// <summary>Part of the output is missing. The guest agent does not report how much.</summary>
@@ -27,6 +28,7 @@ public sealed record CommandOutput(
     }
 
     /// <summary>The signal or exception code that terminated the command, if the guest agent reports one.</summary>
+    [Unit(UnitKind.Identifier)]
     public int? Signal { get; init; }
 }
 

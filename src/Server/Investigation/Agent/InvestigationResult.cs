@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Investigation.Agent;
 
@@ -26,6 +27,7 @@ public sealed record InvestigationResult
     public string? Provider { get; init; }
 
     /// <summary>The cost in microdollars. Null if no model was used, and for viewers.</summary>
+    [Unit(UnitKind.Microdollars)]
     public long? CostMicros { get; init; }
 
     /// <summary>Why there is no report, or which limit ended the investigation early.</summary>

@@ -1,4 +1,5 @@
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Investigation.Changes;
 
@@ -24,6 +25,7 @@ internal sealed record ChangeEntry(string Id, ChangeEntryKind Kind, DateTimeOffs
 
     public string? Node { get; init; }
 
+    [Unit(UnitKind.GuestId)]
     public int? Vmid { get; init; }
 
     public string? Storage { get; init; }

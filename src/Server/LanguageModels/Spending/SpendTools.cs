@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.LanguageModels.Spending;
 
@@ -60,20 +61,20 @@ internal sealed class SpendTools(SpendLedger spendLedger, TimeProvider clock)
 /// Spending and caps in US dollars. Days and months are in UTC. Calls in progress count at their maximum possible cost.
 /// </summary>
 public sealed record SpendReport(
-    decimal TodayUsd,
-    decimal ThisMonthUsd,
-    decimal DailyCapUsd,
-    decimal MonthlyCapUsd,
-    decimal LeftUsd,
-    int Days,
+    [Unit(UnitKind.Dollars)] decimal TodayUsd,
+    [Unit(UnitKind.Dollars)] decimal ThisMonthUsd,
+    [Unit(UnitKind.Dollars)] decimal DailyCapUsd,
+    [Unit(UnitKind.Dollars)] decimal MonthlyCapUsd,
+    [Unit(UnitKind.Dollars)] decimal LeftUsd,
+    [Unit(UnitKind.Count)] int Days,
     IReadOnlyList<ModelSpend> Models
 );
 
 public sealed record ModelSpend(
     string Provider,
     string Model,
-    long Calls,
-    decimal Usd,
-    long InputTokens,
-    long OutputTokens
+    [Unit(UnitKind.Count)] long Calls,
+    [Unit(UnitKind.Dollars)] decimal Usd,
+    [Unit(UnitKind.Count)] long InputTokens,
+    [Unit(UnitKind.Count)] long OutputTokens
 );

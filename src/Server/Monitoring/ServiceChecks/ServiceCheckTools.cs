@@ -7,7 +7,7 @@ namespace Jarvis.Server.Monitoring.ServiceChecks;
 
 public sealed record ServiceCheckRow(
     string Cluster,
-    int Vmid,
+    [Unit(UnitKind.GuestId)] int Vmid,
     string? Guest,
     string Name,
     ServiceCheckKind Kind,

@@ -741,7 +741,7 @@ public sealed record EvacuationReport(string Node, IReadOnlyList<EvacuationStep>
 /// The outcome and target node of one guest. <c>told</c> is the UPID of its task, or the error message.
 /// </summary>
 public sealed record EvacuationStep(
-    int Vmid,
+    [Unit(UnitKind.GuestId)] int Vmid,
     string Name,
     string? Target,
     string Outcome,

@@ -196,4 +196,4 @@ internal sealed class MigrateAndCloneTools(
 }
 
 /// <summary>The VMID of the clone and the result of the task.</summary>
-public sealed record CloneReport(int Vmid, TaskReport Task);
+public sealed record CloneReport([Unit(UnitKind.GuestId)] int Vmid, TaskReport Task);

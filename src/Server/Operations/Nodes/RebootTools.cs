@@ -450,7 +450,7 @@ internal sealed class RebootTools(
 /// </summary>
 public sealed record RebootReport(
     string Node,
-    double Seconds,
+    [Unit(UnitKind.Seconds)] double Seconds,
     IReadOnlyList<string> RunAgain,
     IReadOnlyList<string> StayedOff
 );

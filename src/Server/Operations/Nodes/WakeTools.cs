@@ -124,4 +124,10 @@ internal sealed class WakeTools(
 }
 
 /// <summary>The MAC address and senders of the packet, and whether the node came online within the wait time.</summary>
-public sealed record WakeReport(string Node, string Mac, string SentBy, bool IsOnline, double Seconds);
+public sealed record WakeReport(
+    string Node,
+    string Mac,
+    string SentBy,
+    bool IsOnline,
+    [Unit(UnitKind.Seconds)] double Seconds
+);

@@ -3,6 +3,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Packages;
 
@@ -19,7 +20,7 @@ public sealed record UpgradeReport(
     string Cluster,
     string Where,
     IReadOnlyList<PackageStep> Packages,
-    int NotShown,
+    [Unit(UnitKind.Count)] int NotShown,
     IReadOnlyList<string> KeptBack,
     string? Kernel,
     string? NewestKernel,

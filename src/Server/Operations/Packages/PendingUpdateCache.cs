@@ -1,11 +1,18 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Packages;
 
 /// <summary>The latest check of a guest for updates. If the counts are null, <c>Error</c> has the reason.</summary>
-public sealed record PendingGuestUpdates(int Vmid, DateTimeOffset CheckedAt, int? Total, int? Security, string? Error)
+public sealed record PendingGuestUpdates(
+    [Unit(UnitKind.GuestId)] int Vmid,
+    DateTimeOffset CheckedAt,
+    [Unit(UnitKind.Count)] int? Total,
+    [Unit(UnitKind.Count)] int? Security,
+    string? Error
+)
 {
     /// <summary>apk or dnf, whose updates only a guest update installs. Null for apt.</summary>
     public string? PackageManager { get; init; }

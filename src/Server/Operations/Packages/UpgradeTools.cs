@@ -377,10 +377,10 @@ public sealed record ContainerUpdates(string Cluster, string Node, IReadOnlyList
 /// if they could not be read.
 /// </summary>
 public sealed record ContainerUpdate(
-    int Vmid,
+    [Unit(UnitKind.GuestId)] int Vmid,
     string Name,
-    int? Total,
-    int? Security,
+    [Unit(UnitKind.Count)] int? Total,
+    [Unit(UnitKind.Count)] int? Security,
     IReadOnlyList<string> Packages,
     [property: JsonPropertyName("why")] string? Reason
 );

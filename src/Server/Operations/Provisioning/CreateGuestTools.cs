@@ -322,4 +322,4 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
 }
 
 /// <summary>The VMID of the new guest and the result of the task.</summary>
-public sealed record CreateReport(int Vmid, TaskReport Task);
+public sealed record CreateReport([Unit(UnitKind.GuestId)] int Vmid, TaskReport Task);

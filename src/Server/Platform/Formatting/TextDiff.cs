@@ -1,5 +1,6 @@
 using DiffPlex.DiffBuilder;
 using DiffPlex.DiffBuilder.Model;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Platform.Formatting;
 
@@ -8,7 +9,12 @@ namespace Jarvis.Server.Platform.Formatting;
 /// <param name="Added">The number of added lines.</param>
 /// <param name="Removed">The number of removed lines.</param>
 /// <param name="TooLarge">True if the texts differ but are too large to compare. There are no hunks then.</param>
-public sealed record TextDiff(IReadOnlyList<DiffHunk> Hunks, int Added, int Removed, bool TooLarge)
+public sealed record TextDiff(
+    IReadOnlyList<DiffHunk> Hunks,
+    [Unit(UnitKind.Count)] int Added,
+    [Unit(UnitKind.Count)] int Removed,
+    bool TooLarge
+)
 {
     // The comparison takes quadratic time in the worst case.
     internal const int MaxLines = 5_000;
@@ -97,7 +103,12 @@ public sealed record TextDiff(IReadOnlyList<DiffHunk> Hunks, int Added, int Remo
 public sealed record DiffHunk(IReadOnlyList<DiffLine> Lines);
 
 /// <summary>A line of a diff, with its 1-based number in each text that contains it.</summary>
-public sealed record DiffLine(DiffLineKind Kind, int? OldNumber, int? NewNumber, string Text);
+public sealed record DiffLine(
+    DiffLineKind Kind,
+    [Unit(UnitKind.Identifier)] int? OldNumber,
+    [Unit(UnitKind.Identifier)] int? NewNumber,
+    string Text
+);
 
 public enum DiffLineKind
 {

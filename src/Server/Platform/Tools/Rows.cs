@@ -7,7 +7,11 @@ namespace Jarvis.Server.Platform.Tools;
 /// A list result: the rows, the number of omitted rows, and the sources that could not be read. Nothing may be
 /// concluded about an unread source.
 /// </summary>
-public sealed record Rows<T>(IReadOnlyList<T> Items, int NotShown, IReadOnlyList<UnreadSource> Unread) : IQuotingResult
+public sealed record Rows<T>(
+    IReadOnlyList<T> Items,
+    [Unit(UnitKind.Count)] int NotShown,
+    IReadOnlyList<UnreadSource> Unread
+) : IQuotingResult
 {
     /// <summary>A row that does not implement <see cref="IQuotingResult"/> counts as untrusted, and so does any error.</summary>
     public bool QuotesUntrustedText() =>

@@ -1,5 +1,6 @@
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
 
@@ -19,9 +20,16 @@ public sealed record WeeklyClusterReport
     public required DateTimeOffset? CheckedAt { get; init; }
 
     /// <summary>The problems that began in the week, as the Problems page counts them.</summary>
+    [Unit(UnitKind.Count)]
     public int NewProblems { get; init; }
+
+    [Unit(UnitKind.Count)]
     public required int IncidentsOpened { get; init; }
+
+    [Unit(UnitKind.Count)]
     public required int IncidentsResolved { get; init; }
+
+    [Unit(UnitKind.Count)]
     public required int FindingsFixed { get; init; }
     public required IReadOnlyList<WeeklyStorageUsage> Storages { get; init; }
 
@@ -39,6 +47,8 @@ public sealed record WeeklyClusterReport
 
     /// <summary>The incidents that were resolved after a fix by Jarvis, newest first. <c>FixCount</c> can exceed their number.</summary>
     public required IReadOnlyList<WeeklyFix> Fixes { get; init; }
+
+    [Unit(UnitKind.Count)]
     public required int FixCount { get; init; }
 
     /// <summary>The three most important kinds of findings.</summary>
@@ -49,31 +59,48 @@ public sealed record WeeklyClusterReport
 /// <param name="Name">The node, or the check and its guest.</param>
 /// <param name="Availability">From 0 to 1. Null if there is no data.</param>
 /// <param name="Measured">The fraction of the period for which there is data.</param>
-public sealed record WeeklyAvailability(string Name, double? Availability, double Measured);
+public sealed record WeeklyAvailability(
+    string Name,
+    [Unit(UnitKind.Fraction)] double? Availability,
+    [Unit(UnitKind.Fraction)] double Measured
+);
 
 /// <summary>The backups of the period, and the protection of the guests now.</summary>
 /// <param name="Summary">The figures in sentences.</param>
 /// <param name="Succeeded">The backup tasks that succeeded. A job has one task per node. Null if no task was found.</param>
 /// <param name="Failed">The backup tasks that failed, without cancelled ones. Null if no task was found.</param>
 /// <param name="Unprotected">The guests without a good, recent backup.</param>
-public sealed record WeeklyBackups(string Summary, int? Succeeded, int? Failed, IReadOnlyList<string> Unprotected);
+public sealed record WeeklyBackups(
+    string Summary,
+    [Unit(UnitKind.Count)] int? Succeeded,
+    [Unit(UnitKind.Count)] int? Failed,
+    IReadOnlyList<string> Unprotected
+);
 
 /// <summary>An incident, and the action that resolved it.</summary>
 public sealed record WeeklyFix(string Incident, DateTimeOffset At, string Problem, string Action);
 
 /// <summary>A kind of finding. <c>Summary</c> describes the first of its <c>Count</c> findings.</summary>
-public sealed record WeeklyRecommendation(string Title, string Summary, int Count, string Impact, string Fix);
+public sealed record WeeklyRecommendation(
+    string Title,
+    string Summary,
+    [Unit(UnitKind.Count)] int Count,
+    string Impact,
+    string Fix
+);
 
 /// <summary>A storage and the fraction of it that is used, which is null if unknown.</summary>
-public sealed record WeeklyStorageUsage(string Storage, double? Usage)
+public sealed record WeeklyStorageUsage(string Storage, [Unit(UnitKind.Fraction)] double? Usage)
 {
     /// <summary>The change of the used space since <see cref="ChangeSince"/>. Null if there is less than a day of history.</summary>
+    [Unit(UnitKind.Bytes)]
     public long? ChangeBytes { get; init; }
 
     /// <summary>The first measurement in the period.</summary>
     public DateTimeOffset? ChangeSince { get; init; }
 
     /// <summary>Null unless the storage grows steadily.</summary>
+    [Unit(UnitKind.Days)]
     public double? DaysUntilFull { get; init; }
 }
 
@@ -83,7 +110,7 @@ public sealed record WeeklyFindingGroup(
     string Title,
     string Impact,
     string Fix,
-    int Count,
+    [Unit(UnitKind.Count)] int Count,
     IReadOnlyList<WeeklyFinding> Items
 );
 
