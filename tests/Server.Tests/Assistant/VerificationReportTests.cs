@@ -1,6 +1,6 @@
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Mcp;
 using ModelContextProtocol.Protocol;

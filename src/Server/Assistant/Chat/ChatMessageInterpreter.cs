@@ -2,6 +2,7 @@ using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Clusters.State;
 

@@ -1,8 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Chat;

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
+using Jarvis.Server.Assistant.Answers.Formatters;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Automation.Schedules;
 
 namespace Jarvis.Server.Assistant.Chat;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Evaluation;

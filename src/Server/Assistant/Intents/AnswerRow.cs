@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.ToolResults;

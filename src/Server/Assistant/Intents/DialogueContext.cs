@@ -1,4 +1,5 @@
 using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 using Jarvis.Server.Assistant.Matching;
 
 namespace Jarvis.Server.Assistant.Intents;

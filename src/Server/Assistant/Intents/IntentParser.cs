@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 
 namespace Jarvis.Server.Assistant.Intents;
 

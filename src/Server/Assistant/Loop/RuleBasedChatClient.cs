@@ -1,9 +1,11 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
+using Jarvis.Server.Assistant.Answers;
+using Jarvis.Server.Assistant.Answers.Formatters;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Selection;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Microsoft.Extensions.AI;

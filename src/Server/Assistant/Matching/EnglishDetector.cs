@@ -1,5 +1,5 @@
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Search;
 using Jarvis.Server.Search.Ranking;
 

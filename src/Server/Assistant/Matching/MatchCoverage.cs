@@ -1,7 +1,7 @@
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Search;
 

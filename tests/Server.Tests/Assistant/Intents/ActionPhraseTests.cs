@@ -1,4 +1,4 @@
-using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Assistant.Answers;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 

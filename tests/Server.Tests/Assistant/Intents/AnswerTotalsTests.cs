@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Platform.Tools;

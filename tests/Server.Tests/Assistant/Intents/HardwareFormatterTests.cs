@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Assistant.Answers.Formatters;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Temperatures;
 using Jarvis.Server.Ups;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Assistant.Answers.Formatters;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;

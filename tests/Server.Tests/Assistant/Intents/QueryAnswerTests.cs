@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Calls;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Capacity;
 using Jarvis.Server.Tests.Assistant.Matching;

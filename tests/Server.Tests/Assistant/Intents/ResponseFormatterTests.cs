@@ -1,8 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Answers;
+using Jarvis.Server.Assistant.Answers.Formatters;
 using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Hosts.Temperatures;
 using Jarvis.Server.Operations.Packages;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Platform.Scheduling;
 using Jarvis.Server.Tests.Assistant.Chat;

@@ -1,8 +1,8 @@
 using System.Text.Json;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Tests.Assistant.Matching;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Tests.Assistant.Intents;
-using Jarvis.Server.Tests.Assistant.Providers;
+using Jarvis.Server.Tests.LanguageModels.Providers;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Tests.Assistant.Loop;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Matching;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Tests.Assistant.Intents;
 

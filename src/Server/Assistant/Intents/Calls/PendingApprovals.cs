@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
 

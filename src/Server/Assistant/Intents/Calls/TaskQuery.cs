@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.ToolResults;

@@ -1,4 +1,4 @@
-using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing;

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
-using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 

@@ -1,0 +1,140 @@
+using System.Globalization;
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Actions;
+using Jarvis.Server.Assistant.Answers.Formatters;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Clusters.Activities;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Assistant.Answers;
+
+/// <summary>Describes proposed actions as a question, and completed actions in the past tense.</summary>
+internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<ClusterView> clusters)
+{
+    /// <summary>Asks whether to run the calls: "Start jellyfin (110)?".</summary>
+    public string DescribeProposal()
+    {
+        var phrases = intent.Requests.Select(call => CreatePhrase(call, isProposal: true));
+        return $"{DisplayFormat.Capitalize(DisplayFormat.List(phrases))}?";
+    }
+
+    public string DescribeOutcome(ToolAnswer answer, ToolCallRequest? call)
+    {
+        var description = CreatePhrase(call ?? new(answer.Tool, []), isProposal: false);
+        answer = answer with { Text = answer.Text is { } text ? RequestErrorText.Simplify(text) : null };
+        return answer.Status switch
+        {
+            ToolStatus.Completed when answer.IsUnconfirmed => $"Tried to {description}.{answer.VerificationNote}",
+            ToolStatus.Completed when answer.Tool is "remember" or "forget" => MemoryFormatter.DescribeMemoryChange(
+                answer,
+                call
+            ) + answer.VerificationNote,
+            ToolStatus.Completed =>
+                $"{DisplayFormat.Capitalize(ActionPhrases.ToPast(description))}.{DescribeDetails(answer, call)}{answer.VerificationNote}",
+            ToolStatus.AwaitingApproval => DescribeApproval(answer.Approval!),
+            ToolStatus.Running => $"In progress: {description}. I will report the result here.",
+            ToolStatus.Queued => $"Queued: {description}.",
+            ToolStatus.Refused when answer.Verdict is ActionStep.SkippedVerdict =>
+                $"Not run: {description}. {answer.Text}",
+            // Such a refusal already names the action.
+            ToolStatus.Refused
+                when answer.Verdict is "DENY_STATE"
+                    && answer.Text?.StartsWith("Cannot ", StringComparison.Ordinal) is true =>
+                $"{answer.Text}{GetSnapshotHint(answer)}",
+            ToolStatus.Refused when answer.Verdict is "DENY_STATE" =>
+                $"Cannot {description}: {answer.Text}{GetSnapshotHint(answer)}",
+            ToolStatus.Unknown => $"The outcome of “{description}” is unknown: {answer.Text}",
+            ToolStatus.Failed when answer.IsUnconfirmed => $"Failed to {description}. {answer.Text}",
+            ToolStatus.Failed => $"Failed to {description}: {answer.Text}",
+            _ => $"I was not allowed to {description}: {answer.Text}{GetInclusionHint(answer)}",
+        };
+    }
+
+    /// <summary>
+    /// Summarizes an upgrade with counts and notes, and says whether a reboot is needed. Returns null for any other call.
+    /// </summary>
+    public static string? DescribeUpgrade(ToolAnswer answer)
+    {
+        if (
+            answer
+            is not { Tool: "upgrade_node" or "upgrade_container", Status: ToolStatus.Completed, Result: { } report }
+        )
+        {
+            return null;
+        }
+
+        var changed = DisplayFormat.Pluralize(report.ReadRows("packages").Count + report.CountOmittedRows(), "package");
+        var keptBack = report.ReadRows("keptBack").Count is > 0 and var count ? $", {count} kept back" : "";
+        var restartNote = report.ReadBoolean("needsRestart") switch
+        {
+            true => " It needs a reboot.",
+            false => "",
+            null => " It is unknown whether a reboot is needed.",
+        };
+        var notes = report.ReadRows("notes").Concat(report.ReadRows("restartNotes")).Select(note => $" {note}");
+        return $" {changed} changed{keptBack}.{restartNote}{string.Concat(notes)}";
+    }
+
+    /// <summary>The refusal names a check box, which the chat does not have.</summary>
+    private static string GetSnapshotHint(ToolAnswer answer) =>
+        answer.Cause is CauseCode.SnapshotsBlock
+            ? " In the chat, repeat the request with “and delete the snapshots”."
+            : "";
+
+    /// <summary>The gate uses the same verdict for a side effect such as lost quorum, with its own next step.</summary>
+    private static string GetInclusionHint(ToolAnswer answer) =>
+        answer
+            is {
+                Tool: "shutdown_node" or "shutdown_cluster",
+                Verdict: "DENY_PROTECTED",
+                Cause: not CauseCode.SideEffect
+            }
+            ? " An administrator can include protected targets in a shutdown on the Power page."
+            : "";
+
+    private static string DescribeApproval(Approval approval)
+    {
+        var keywordNote = approval.KeywordRequired ? " The approval passphrase is required." : "";
+        return $"That needs your approval: {approval.Plan.Summary.TrimEnd('.')}.{keywordNote}";
+    }
+
+    private static string DescribeDetails(ToolAnswer answer, ToolCallRequest? call)
+    {
+        // Repeat the snapshot's name only if it differs from the requested one.
+        if (answer.Tool is "create_snapshot" && answer.Result?.ReadString("name") is { } name)
+        {
+            return name == call?.Arguments["name"]?.ToString() ? "" : $" The snapshot is called {name}.";
+        }
+
+        return DescribeUpgrade(answer) ?? (answer.Text is { Length: > 0 and < 400 } text ? $" {text}" : "");
+    }
+
+    private string CreatePhrase(ToolCallRequest call, bool isProposal)
+    {
+        // A proposal needs current values. A result prefers the guest from the message, which may be renamed by now.
+        var current = clusters.SelectMany(c => c.Guests.Where(g => !g.Missing).Select(g => (c.Key, g)));
+        var mentioned = intent
+            .OtherTargets.Prepend(intent.Target)
+            .Where(m => m?.Guest is not null)
+            .Select(m => (m!.Cluster, m.Guest!));
+        var guest = (isProposal ? null : FindGuest(call, mentioned)) ?? FindGuest(call, current);
+        return ActionPhrase.Create(call, guest, showCurrentValues: isProposal);
+    }
+
+    private static GuestView? FindGuest(ToolCallRequest call, IEnumerable<(string Cluster, GuestView Guest)> candidates)
+    {
+        var nameOrId = call.Arguments["guest"]?.ToString();
+        var cluster = call.Arguments["cluster"]?.ToString();
+        var isId = int.TryParse(nameOrId, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid);
+        var matches = candidates
+            .Where(c =>
+                (cluster is null || c.Cluster == cluster) && (isId ? c.Guest.Vmid == vmid : c.Guest.Name == nameOrId)
+            )
+            .DistinctBy(c => (c.Cluster, c.Guest.Vmid))
+            .ToList();
+        return matches is [var match] ? match.Guest : null;
+    }
+}

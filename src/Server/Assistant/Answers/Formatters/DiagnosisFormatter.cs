@@ -1,0 +1,116 @@
+using System.Text.Json;
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Assistant.Answers.Formatters;
+
+/// <summary>Describes the result of the <c>diagnose</c> tool.</summary>
+internal static class DiagnosisFormatter
+{
+    private const int MaxQuotes = 2;
+    private const int MaxQuoteLength = 220;
+    private const int MaxJournalsListed = 3;
+    private static readonly TimeSpan Recently = TimeSpan.FromMinutes(5);
+
+    /// <summary>
+    /// Returns the open problems and Jarvis's recent actions, then the cause, the evidence, the next step and the
+    /// sources. The answer of an earlier lookup remains if no cause was found, or if it has the load of a slow target.
+    /// </summary>
+    public static string Describe(Intent.ToolCalls intent, IReadOnlyList<ToolAnswer> answers, DateTimeOffset now)
+    {
+        if (answers is not [{ Status: ToolStatus.Completed, Result: { } result }])
+        {
+            return Join(intent.Preamble, $"The diagnosis failed: {answers[0].Text}");
+        }
+
+        var context = Join(DescribeProblems(result), DescribeActions(result, now));
+        var summary = result.ReadString("summary");
+        var sources = result.ReadRows("checked");
+        if (result.ReadString("cause") is null)
+        {
+            return Join(context, intent.Preamble, summary, DescribeRead(sources, now), DescribeUnread(sources));
+        }
+
+        var at = result.ReadTimestamp("at");
+        var journals = sources
+            .Where(source => source.ReadTimestamp("from") is not null)
+            .OrderBy(source => source.ReadTimestamp("from"))
+            .Take(MaxJournalsListed);
+        return Join(
+            context,
+            summary,
+            now - at > Recently ? $"This happened {DisplayFormat.Ago(at, now)}." : null,
+            DescribeEvidence(result),
+            result.ReadString("nextStep") is { Length: > 0 } nextStep ? $"Next step: {nextStep}" : null,
+            result.ReadString("symptom") is "slow" ? intent.Preamble : null,
+            DescribeRead(journals, now)
+        );
+    }
+
+    private static string? DescribeProblems(JsonElement result)
+    {
+        var problems = result.ReadRows("openProblems").Select(p => DisplayFormat.Sentence(p.ReadString("summary")));
+        return Label("Open problem", [.. problems], " ");
+    }
+
+    private static string? DescribeActions(JsonElement result, DateTimeOffset now)
+    {
+        var actions = result
+            .ReadRows("recentActions")
+            .Select(action =>
+                $"“{action.ReadString("title")}” {DisplayFormat.Ago(action.ReadTimestamp("at"), now)} "
+                + $"({action.ReadString("outcome")})"
+            )
+            .ToList();
+        return actions.Count == 0 ? null : $"Jarvis recently ran {DisplayFormat.List(actions)}.";
+    }
+
+    private static string? DescribeEvidence(JsonElement result)
+    {
+        var quotes = result
+            .ReadRows("evidence")
+            .Take(MaxQuotes)
+            .Select(e => $"“{PlainText.Shown(e.ReadString("text") ?? "", MaxQuoteLength)}” ({e.ReadString("source")})")
+            .ToList();
+        return quotes.Count == 0 ? null : $"Evidence: {string.Join("; ", quotes)}.";
+    }
+
+    private static string? DescribeRead(IEnumerable<JsonElement> sources, DateTimeOffset now)
+    {
+        var names = sources
+            .Where(source => source.ReadString("error") is null)
+            .Select(source => Join(source.ReadString("name"), DescribePeriod(source, now)))
+            .ToList();
+        return names.Count == 0 ? null : $"Checked: {string.Join(", ", names)}.";
+    }
+
+    private static string? DescribePeriod(JsonElement source, DateTimeOffset now)
+    {
+        if (source.ReadTimestamp("from") is not { } from || source.ReadTimestamp("until") is not { } until)
+        {
+            return null;
+        }
+
+        return now - until <= Recently
+            ? $"(since {DisplayFormat.Ago(from, now)})"
+            : $"({DisplayFormat.Duration(until - from)} until {DisplayFormat.Ago(until, now)})";
+    }
+
+    private static string? DescribeUnread(IEnumerable<JsonElement> sources)
+    {
+        var unread = sources
+            .Where(source => source.ReadString("error") is not null)
+            .Select(s => $"{s.ReadString("name")} ({PlainText.Shown(s.ReadString("error")!, 150).TrimEnd('.')})")
+            .ToList();
+        return unread.Count == 0 ? null : $"Not checked: {string.Join("; ", unread)}.";
+    }
+
+    private static string? Label(string noun, List<string> items, string separator) =>
+        items.Count == 0 ? null : $"{noun}{(items.Count == 1 ? "" : "s")}: {string.Join(separator, items)}";
+
+    private static string Join(params string?[] parts) =>
+        string.Join(' ', parts.Where(part => !string.IsNullOrEmpty(part)));
+}

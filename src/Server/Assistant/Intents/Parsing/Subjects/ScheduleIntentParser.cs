@@ -1,0 +1,237 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Jarvis.Server.Assistant.Intents.Calls;
+using Jarvis.Server.Assistant.Intents.Coverage;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Scheduling;
+
+namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
+
+/// <summary>Turns an action with a time, such as "reboot it at 3", into a request for a schedule.</summary>
+internal static partial class ScheduleIntentParser
+{
+    public const string UpdateTool = "safe_update_guest";
+
+    public const string Tool = "create_schedule";
+
+    /// <summary>Returns null if the message is not an action with a time.</summary>
+    /// <param name="message">The message.</param>
+    /// <param name="whole">The interpretation of the message without regard to schedules.</param>
+    /// <param name="parseAction">Interprets the message without its time.</param>
+    /// <param name="now">The current time.</param>
+    /// <param name="canCreateJobs">Whether the user's scope includes Proxmox backup jobs.</param>
+    public static Intent? Parse(
+        Utterance message,
+        Intent whole,
+        Func<Utterance, Intent> parseAction,
+        DateTimeOffset now,
+        bool canCreateJobs = true
+    )
+    {
+        var isImmediate = whole is Intent.ToolCalls { Action: not null } or Intent.Hypothetical;
+        var names = message.NamedResources.Where(m => m.Guest is not null || m.Node is not null).Select(m => m.Called);
+        var isQuestion =
+            message.Tokenized.HasQuestionMark && !message.Tokenized.StartsWithAny("can you", "could you", "would you");
+        Intent? fallback = null;
+        foreach (var sentence in TimedSentence.Split(message.Tokenized.Text))
+        {
+            // The action parser skips "the first", and a guest can be called "sun".
+            if (
+                (isImmediate && !sentence.Time.StartsWith("on the ", StringComparison.OrdinalIgnoreCase))
+                || sentence.Time.Split(' ', ',').Intersect(names, StringComparer.OrdinalIgnoreCase).Any()
+            )
+            {
+                continue;
+            }
+
+            var request = message.WithText(sentence.Action + (isQuestion ? "?" : ""));
+            if (
+                !Description.IsMatch(sentence.Action)
+                && (ParseGuestTask(new ClusterScope(request).RemovePlace()) ?? parseAction(request))
+                    is Intent.ToolCalls
+                    {
+                        Action: not (null or ActionKind.Remember or ActionKind.Forget),
+                        IsExact: true,
+                        BypassesModel: false,
+                        Requests.Count: 1,
+                    } action
+            )
+            {
+                return CreateIntent(message, whole, sentence, action, now, canCreateJobs);
+            }
+
+            if (whole is Intent.Unrecognized { DefersAction: true } || FindGuestTool(request) is not null)
+            {
+                fallback ??= AmbiguousName.AskForCluster(message);
+            }
+
+            if (whole is Intent.Unrecognized { DefersAction: true, Miss.Kind: MissKind.Time } miss)
+            {
+                var example = names.FirstOrDefault() is { } name ? $", such as “reboot {name} tomorrow at 3”" : "";
+                fallback ??= miss with
+                {
+                    Reply =
+                        $"I understood “{sentence.Time}”, but cannot schedule “{sentence.Action}”, so nothing was "
+                        + $"done. A schedule takes one action and one target{example}.",
+                };
+            }
+        }
+
+        return fallback;
+    }
+
+    /// <summary>Parses the update of a VM and the restore drill, which the action parser does not know.</summary>
+    private static Intent.ToolCalls? ParseGuestTask(Utterance request)
+    {
+        if (
+            request is not { NamedResources: [{ Guest: { Template: false } guest, Or: [] } target] }
+            || FindGuestTool(request) is not { } tool
+            || (tool is UpdateTool && guest.Type is GuestType.Container)
+        )
+        {
+            return null;
+        }
+
+        return new([new(tool, TargetArguments.ForGuest(target, request.Clusters))], Topic.Action, IsExact: true)
+        {
+            Target = target,
+            Action = ActionKind.Change,
+        };
+    }
+
+    /// <summary>Returns the tool that the words of an update or a restore drill ask for, whatever their target is.</summary>
+    public static string? FindGuestTool(Utterance request)
+    {
+        var task = GuestTask.Match(string.Join(' ', request.Masked.Words).Trim());
+        if (!task.Success || (request.Tokenized.HasQuestionMark && !task.Groups["polite"].Success))
+        {
+            return null;
+        }
+
+        return task.Groups["update"].Success ? UpdateTool : "test_restore";
+    }
+
+    private static Intent CreateIntent(
+        Utterance message,
+        Intent whole,
+        TimedSentence sentence,
+        Intent.ToolCalls action,
+        DateTimeOffset now,
+        bool canCreateJobs
+    )
+    {
+        try
+        {
+            var schedule = ScheduleReader.ReadFromSentence(sentence.Time, now);
+            var request = action.Requests[0];
+            var isBackup = request.Tool is "backup_guest" || request.Arguments["action"]?.ToString() is "backup";
+            var isRecurringBackup = isBackup && ScheduleReader.Read(schedule, TimeZoneInfo.Utc, now).IsRecurring;
+            var job =
+                isRecurringBackup && canCreateJobs
+                    ? BackupJobRequest.Create(message, action, schedule, sentence.Keep)
+                    : null;
+            if (isBackup && job is null && sentence.Keep is not null)
+            {
+                throw new FormatException(
+                    canCreateJobs
+                        ? "To keep a number of backups, name the guests and a repetition, such as "
+                            + "“every night and keep 7”, or create a job under Backups → Jobs."
+                        : "Keeping a number of backups takes a backup job, which needs access to the whole cluster."
+                );
+            }
+
+            // A template would let "same for paperless" repeat the action without its time.
+            Intent scheduled = action with
+            {
+                Requests = [job ?? CreateSchedule(message, request, sentence, schedule, isRecurringBackup)],
+                Preamble = job is null ? null : BackupJobRequest.Explanation,
+                // A model that may create the job could also run the backup now.
+                BypassesModel = job is not null,
+                Template = null,
+            };
+            return scheduled;
+        }
+        catch (FormatException e)
+        {
+            return new Intent.Unrecognized
+            {
+                Reply =
+                    $"I cannot schedule that for “{sentence.Time}”, so nothing was done. {e.Message} "
+                    + $"To run it now, say “{sentence.Action}”.",
+                Partial = (whole as Intent.Unrecognized)?.Partial,
+                Subject = action.Target,
+                DefersAction = true,
+            };
+        }
+    }
+
+    private static ToolCallRequest CreateSchedule(
+        Utterance message,
+        ToolCallRequest request,
+        TimedSentence sentence,
+        string schedule,
+        bool isRecurringBackup
+    )
+    {
+        var (tool, arguments) = (request.Tool, request.Arguments.DeepClone().AsObject());
+        // Without pruning, every run would be refused once the storage's retention is full.
+        if (isRecurringBackup && tool is "backup_guest")
+        {
+            arguments["prune"] = true;
+        }
+
+        // Today's package lists are out of date when the run is due.
+        if (tool is "upgrade_node" or "upgrade_container")
+        {
+            arguments["refresh"] = true;
+        }
+
+        if (tool is "create_snapshot" || (tool is "bulk_guests" && arguments["action"]?.ToString() is "snapshot"))
+        {
+            tool = "create_scheduled_snapshot";
+            arguments.Remove("action");
+            arguments.Remove("order");
+            arguments.Remove("stop_at_failure");
+            // Drops a name that the action parser generated.
+            if (!sentence.Action.Contains($"{arguments["name"]}", StringComparison.OrdinalIgnoreCase))
+            {
+                arguments.Remove("name");
+            }
+
+            if (sentence.Keep is { } keep)
+            {
+                arguments["keep"] = keep;
+            }
+        }
+        else if (sentence.Keep is not null)
+        {
+            throw new FormatException($"“Keep {sentence.Keep}” applies only to snapshots and backups.");
+        }
+
+        var call = new JsonObject
+        {
+            ["tool"] = tool,
+            ["args"] = arguments,
+            ["schedule"] = schedule,
+        };
+        if (message.TimeZone is not null)
+        {
+            call["time_zone"] = message.TimeZone;
+        }
+
+        return new(Tool, call);
+    }
+
+    [GeneratedRegex(
+        @"\A(?<polite>(?:can|could|would) you )?(?:(?<update>update|upgrade|patch)|(?:(?:run|do) )?(?:an? )?"
+            + @"(?:restore drill|restore test|test restore)(?: of| for| on)?)(?: the)?(?: vm| container| guest)? +·\z"
+    )]
+    private static partial Regex GuestTask { get; }
+
+    // In "restart the VM that crashed at 3", the time is not the time of the action.
+    [GeneratedRegex(
+        @"[,;]|\b(?:that|which|because|since|as|but|and)\b| now\b",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
+    private static partial Regex Description { get; }
+}

@@ -1,0 +1,131 @@
+using System.Collections.Frozen;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
+
+/// <summary>An earlier write call with its description and status.</summary>
+internal sealed record PastAction(string Tool, JsonElement Args, string Description, ToolStatus Status)
+{
+    /// <summary>Whether a user denied the approval request.</summary>
+    public bool WasDenied { get; init; }
+
+    /// <summary>The ID of the memory that the call created.</summary>
+    public long? MemoryId { get; init; }
+
+    /// <summary>The call that restores the previous settings, from the action's result.</summary>
+    public ToolCallRequest? Undo { get; init; }
+}
+
+/// <summary>
+/// Builds the calls that undo the last action of a conversation, or explains why it cannot be undone. Never falls back
+/// to an earlier action.
+/// </summary>
+internal static class UndoIntentParser
+{
+    private static readonly FrozenSet<string> UndoFillers = WordLists.GetSet("undo-fillers");
+
+    private static readonly string[] PolitePrefixes = ["can you", "could you", "would you", "will you"];
+
+    public static bool IsUndoRequest(TokenizedText input) =>
+        input.Words.Count is > 0 and <= 5
+        && (
+            input.Words[0] is "undo"
+            || input.HasPhrase("take that back", "revert that", "undo that", "undo it", "reverse that", "put it back")
+        );
+
+    public static Intent Parse(TokenizedText input, DialogueContext context, bool isHypothetical)
+    {
+        if (input.HasAny("not", "never"))
+        {
+            return new Intent.DirectReply("All right, no action was taken.");
+        }
+
+        // "Undo the backup of nas" may not refer to the last action, and "did you undo that" is not a request.
+        var words = input.Words.Skip(input.StartsWithAny(PolitePrefixes) ? 2 : 0).ToList();
+        var isPlainUndo =
+            words is ["undo" or "take" or "revert" or "reverse" or "put", ..]
+            && words.Skip(1).All(w => UndoFillers.Contains(w));
+        if (context.LastActions.Count == 0)
+        {
+            return new Intent.DirectReply("There is nothing to undo: I have not run any action in this conversation.")
+            {
+                BypassesModel = isPlainUndo,
+            };
+        }
+
+        var inverses = new List<(ToolCallRequest Call, ActionKind Action)>();
+        foreach (var action in context.LastActions.Reverse())
+        {
+            if (action.Status is not ToolStatus.Completed || GetInverse(action) is not { } inverse)
+            {
+                return new Intent.DirectReply(DescribeUndoObstacle(action)) { BypassesModel = isPlainUndo };
+            }
+
+            inverses.Add(inverse);
+        }
+
+        var calls = new Intent.ToolCalls([.. inverses.Select(b => b.Call)], Topic.Action, isPlainUndo)
+        {
+            Target = context.Target,
+            Action = inverses[0].Action,
+            BypassesModel = isPlainUndo,
+        };
+        return isHypothetical || input.HasQuestionMark && !input.StartsWithAny(PolitePrefixes)
+            ? new Intent.Hypothetical(calls) { BypassesModel = isPlainUndo }
+            : calls;
+    }
+
+    private static string DescribeUndoObstacle(PastAction action) =>
+        action.Status switch
+        {
+            ToolStatus.Completed => $"I cannot undo “{action.Description}” automatically. Tell me what to do instead.",
+            ToolStatus.AwaitingApproval =>
+                $"“{DisplayFormat.Capitalize(action.Description)}” is still waiting for approval. Deny the request to cancel it.",
+            ToolStatus.Running or ToolStatus.Queued =>
+                $"“{DisplayFormat.Capitalize(action.Description)}” has not finished yet. Ask again after I report the result.",
+            ToolStatus.Unknown =>
+                $"The outcome of “{action.Description}” is unknown. Check the current state, then tell me what to do.",
+            ToolStatus.Failed => $"“{DisplayFormat.Capitalize(action.Description)}” failed, so I will not undo it.",
+            _ => $"There is nothing to undo: “{action.Description}” was {(action.WasDenied ? "denied" : "not run")}.",
+        };
+
+    private static (ToolCallRequest Call, ActionKind Action)? GetInverse(PastAction action)
+    {
+        var isVm = action.Tool.EndsWith("_vm", StringComparison.Ordinal);
+        return action.Tool switch
+        {
+            _ when action.Undo is { } restore => (restore, ActionKind.Change),
+            "remember" when action.MemoryId is { } id => (new("forget", new() { ["id"] = id }), ActionKind.Forget),
+            "forget" when action.Args.TryGetProperty("undo", out var undo) && undo.ValueKind is JsonValueKind.True => (
+                new("forget", CopyArguments("id")),
+                ActionKind.Forget
+            ),
+            "forget" => (new("forget", new() { ["id"] = GetArgument("id"), ["undo"] = true }), ActionKind.Remember),
+            _ when GetArgument("guest") is null => null,
+            "start_vm" or "start_container" => (
+                new(isVm ? "shutdown_vm" : "shutdown_container", CopyArguments("guest", "cluster")),
+                ActionKind.Shutdown
+            ),
+            "shutdown_vm" or "shutdown_container" or "stop_vm" or "stop_container" => (
+                new(isVm ? "start_vm" : "start_container", CopyArguments("guest", "cluster")),
+                ActionKind.Start
+            ),
+            "suspend_vm" => (new("resume_vm", CopyArguments("guest", "cluster")), ActionKind.Resume),
+            "resume_vm" => (new("suspend_vm", CopyArguments("guest", "cluster")), ActionKind.Suspend),
+            "create_snapshot" => (
+                new("delete_snapshot", CopyArguments("guest", "cluster", "name")),
+                ActionKind.DeleteSnapshot
+            ),
+            _ => null,
+        };
+
+        JsonNode? GetArgument(string name) =>
+            action.Args.TryGetProperty(name, out var value) ? JsonNode.Parse(value.GetRawText()) : null;
+
+        JsonObject CopyArguments(params string[] names) =>
+            new(names.Select(n => KeyValuePair.Create(n, GetArgument(n))).Where(a => a.Value is not null));
+    }
+}
