@@ -32,9 +32,6 @@ internal static class RemediationSetup
             .AddSingleton<FixProposalService>()
             .AddSingleton<IAutonomySetupStatus, AutonomySetupStatus>();
         builder.Services.AddWorker<IncidentReconciler>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, RemediationJson.Default)
-        );
         return builder;
     }
 }

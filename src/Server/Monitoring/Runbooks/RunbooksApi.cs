@@ -1,6 +1,5 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
@@ -339,19 +338,3 @@ internal static class RunbooksApi
             : ApiError.BadRequest("RUNBOOK_TARGET", $"The runbook {name} does not apply to {request.Target}.");
     }
 }
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
-[JsonSerializable(typeof(IncidentPage))]
-[JsonSerializable(typeof(IncidentDetails))]
-[JsonSerializable(typeof(SilenceRequest))]
-[JsonSerializable(typeof(PlannedFix))]
-[JsonSerializable(typeof(MonitorStatus))]
-[JsonSerializable(typeof(AutonomyRequest))]
-[JsonSerializable(typeof(WindowRequest))]
-[JsonSerializable(typeof(IReadOnlyList<MaintenanceWindow>))]
-[JsonSerializable(typeof(List<RunbookView>))]
-[JsonSerializable(typeof(RunbookRequest))]
-[JsonSerializable(typeof(RunbookTarget))]
-[JsonSerializable(typeof(RunbookPlan))]
-[JsonSerializable(typeof(RunbookStarted))]
-internal sealed partial class RemediationJson : JsonSerializerContext;
