@@ -1,7 +1,7 @@
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
-using static Jarvis.Server.Platform.Formatting.DisplayFormat;
+using Jarvis.Server.Platform.Formatting;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Capacity;
@@ -163,7 +163,7 @@ internal sealed class NodeLossPredictor
             if (headroom.IsTooSmallFor(needed))
             {
                 _warnings.Add(
-                    $"{node.Name} may run out of memory: the restarted guests are allocated {Size(needed)}, and "
+                    $"{node.Name} may run out of memory: the restarted guests are allocated {Sizes.Format(needed)}, and "
                         + $"it has {headroom.Describe()}."
                 );
             }

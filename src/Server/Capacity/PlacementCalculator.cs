@@ -1,7 +1,7 @@
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
-using static Jarvis.Server.Platform.Formatting.DisplayFormat;
 
 namespace Jarvis.Server.Capacity;
 
@@ -58,7 +58,7 @@ internal static class PlacementCalculator
         var hasSpace = size.DiskBytes <= storage?.Total - storage?.Used;
         if (size.DiskBytes is not null && !hasSpace)
         {
-            problems.Add($"no storage with {Size(size.DiskBytes)} free");
+            problems.Add($"no storage with {Sizes.Format(size.DiskBytes)} free");
         }
 
         if (view.Header.Quorate is false)
@@ -90,8 +90,8 @@ internal static class PlacementCalculator
         var allocated = view.Guests.Where(g => g.Node == node.Name && g.MayBeRunning()).Sum(g => g.MaxMemory ?? 0);
         if (allocated + size.MemoryBytes > node.MaxMemory)
         {
-            yield return $"memory would be overcommitted, with {Size(allocated + size.MemoryBytes)} allocated of "
-                + Size(node.MaxMemory);
+            yield return $"memory would be overcommitted, with {Sizes.Format(allocated + size.MemoryBytes)} allocated of "
+                + Sizes.Format(node.MaxMemory);
         }
 
         if (headroom.IsEstimate)

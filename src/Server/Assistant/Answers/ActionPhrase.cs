@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.State;
@@ -62,17 +61,12 @@ internal static class ActionPhrase
             return $"to {value} MiB";
         }
 
-        var (amount, unit) = ToUnit(newMib);
         if (currentMib is not { } oldMib)
         {
-            return $"to {amount} {unit}";
+            return $"to {Sizes.FormatMib(newMib)}";
         }
 
-        var (oldAmount, oldUnit) = ToUnit(oldMib);
-        return oldUnit == unit
-            ? $"from {oldAmount} to {amount} {unit}"
-            : $"from {oldAmount} {oldUnit} to {amount} {unit}";
-
-        static (long Amount, string Unit) ToUnit(long mib) => mib % 1024 == 0 ? (mib / 1024, "GiB") : (mib, "MiB");
+        var (before, after) = Sizes.FormatMibChange(oldMib, newMib);
+        return $"from {before} to {after}";
     }
 }

@@ -194,8 +194,8 @@ internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters
     private string FormatNumber(string name, double number) =>
         _units.GetValueOrDefault(name, UnitKind.Count) switch
         {
-            UnitKind.Bytes => $"{(number < 0 ? "-" : "")}{DisplayFormat.Size(Math.Abs(number))}",
-            UnitKind.BytesPerSecond => $"{DisplayFormat.Size(number)}/s",
+            UnitKind.Bytes => $"{(number < 0 ? "-" : "")}{Sizes.Format(Math.Abs(number))}",
+            UnitKind.BytesPerSecond => $"{Sizes.Format(number)}/s",
             UnitKind.Seconds => DisplayFormat.Duration(TimeSpan.FromSeconds(number)),
             UnitKind.Fraction => Invariant($"{number * 100:0.##}%"),
             UnitKind.Percent => Invariant($"{number:0.##}%"),

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Coverage;

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.ToolResults;

@@ -1,4 +1,3 @@
-using Jarvis.Server.Backups.Jobs;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Tools;
 

@@ -93,7 +93,7 @@ internal static partial class ResultValues
         // A configured size, such as 2500 MiB of memory, must stay exact, because changes are computed from it.
         return integer < MaxExactSize && integer % Mib == 0 && integer % (512 * Mib) != 0
             ? string.Create(CultureInfo.InvariantCulture, $"{integer / Mib} MiB")
-            : DisplayFormat.Size(integer);
+            : Sizes.Format(integer);
     }
 
     [GeneratedRegex(@"\A(?<time>[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:]{8})(?:\.[0-9]+)?(?<zone>Z|[+-][0-9:]{5})\z")]

@@ -142,7 +142,7 @@ internal static class DiskAttachments
         }
 
         return Sizes.ParseGib(disk.Size) is { } gib
-            ? $"{SettingText.FormatMib((long)Math.Ceiling(gib * 1024))} on {disk.Storage}"
+            ? $"{Sizes.FormatMib((long)Math.Ceiling(gib * 1024))} on {disk.Storage}"
             : disk.Source;
     }
 

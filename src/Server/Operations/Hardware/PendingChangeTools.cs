@@ -6,6 +6,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Hardware;
@@ -153,7 +154,7 @@ internal sealed class PendingChangeTools(DeviceChangeRunner runner)
     {
         if (key is "memory" or "balloon" or "swap" && long.TryParse(value, CultureInfo.InvariantCulture, out var mib))
         {
-            return SettingText.FormatMib(mib);
+            return Sizes.FormatMib(mib);
         }
 
         return value is null ? null : SecretRedactor.Default.RedactSetting(key, value);

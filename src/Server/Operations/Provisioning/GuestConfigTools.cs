@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Globalization;
 using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
@@ -284,8 +285,8 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         if (balloon > (memoryMib ?? config.MemoryMib))
         {
             throw new WrongStateException(
-                $"The minimum memory ({SettingText.FormatMib(balloon.Value)}) cannot exceed the memory "
-                    + $"({SettingText.FormatMib(memoryMib ?? config.MemoryMib ?? 0)}).",
+                $"The minimum memory ({Sizes.FormatMib(balloon.Value)}) cannot exceed the memory "
+                    + $"({Sizes.FormatMib(memoryMib ?? config.MemoryMib ?? 0)}).",
                 balloonMib is null ? "memory_mib" : "balloon_mib"
             );
         }

@@ -310,7 +310,7 @@ internal sealed class SettingChanges
                 null => Default,
                 JsonValueKind.True => "yes",
                 JsonValueKind.False => "no",
-                JsonValueKind.Number when IsSize => SettingText.FormatMib(value.GetValue<int>()),
+                JsonValueKind.Number when IsSize => Sizes.FormatMib(value.GetValue<int>()),
                 JsonValueKind.Array when Setting is GuestSetting.BootOrder => string.Join(
                     ", ",
                     value.AsArray().Select(device => $"{device}")

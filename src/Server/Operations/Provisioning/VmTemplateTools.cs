@@ -4,7 +4,6 @@ using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
@@ -231,8 +230,8 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
 
         if (settings.TryGetValue("memory", out var memory))
         {
-            var before = config.MemoryMib is { } mib ? SettingText.FormatMib(mib) : null;
-            yield return new("memory", before, SettingText.FormatMib(int.Parse(memory, CultureInfo.InvariantCulture)));
+            var before = config.MemoryMib is { } mib ? Sizes.FormatMib(mib) : null;
+            yield return new("memory", before, Sizes.FormatMib(int.Parse(memory, CultureInfo.InvariantCulture)));
         }
 
         if (overrides.OnBoot is { } onBoot)

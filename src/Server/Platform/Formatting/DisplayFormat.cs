@@ -14,20 +14,10 @@ internal static class DisplayFormat
             ? string.Create(CultureInfo.InvariantCulture, $"{value * 100:0}%")
             : "an unknown percentage";
 
-    public static string Size(double? bytes) =>
-        bytes switch
-        {
-            null => "an unknown size",
-            >= 1L << 40 => string.Create(CultureInfo.InvariantCulture, $"{bytes / (1L << 40):0.##} TiB"),
-            >= 1L << 30 => string.Create(CultureInfo.InvariantCulture, $"{bytes / (1L << 30):0.#} GiB"),
-            >= 1L << 20 => string.Create(CultureInfo.InvariantCulture, $"{bytes / (1L << 20):0} MiB"),
-            _ => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1024:0} KiB"),
-        };
-
     public static string Usage(double? used, double? total) =>
         used is { } usedBytes && total is > 0 and var totalBytes
-            ? $"{Size(usedBytes)} of {Size(totalBytes)} ({Percent(usedBytes / totalBytes)})"
-            : Size(used);
+            ? $"{Sizes.Format(usedBytes)} of {Sizes.Format(totalBytes)} ({Percent(usedBytes / totalBytes)})"
+            : Sizes.Format(used);
 
     public static string Duration(TimeSpan span) =>
         span switch

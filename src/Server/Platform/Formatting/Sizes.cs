@@ -13,12 +13,13 @@ internal static class Sizes
             ? string.Create(CultureInfo.InvariantCulture, $"{value / GibiByte:0.#} GiB")
             : "an unknown size";
 
-    /// <summary>Formats the size of a file, which can be far below one GiB.</summary>
+    /// <summary>Formats a size in the unit that suits it, from KiB to TiB.</summary>
     public static string Format(double? bytes) =>
         bytes switch
         {
             < 1 << 20 => string.Create(CultureInfo.InvariantCulture, $"{bytes / (1 << 10):0.#} KiB"),
             < GibiByte => string.Create(CultureInfo.InvariantCulture, $"{bytes / (1 << 20):0} MiB"),
+            >= 1L << 40 => string.Create(CultureInfo.InvariantCulture, $"{bytes / (1L << 40):0.##} TiB"),
             _ => FormatGib(bytes),
         };
 
@@ -29,10 +30,18 @@ internal static class Sizes
     public static string FormatExactGib(double gib) => string.Create(CultureInfo.InvariantCulture, $"{gib:0.##} GiB");
 
     /// <summary>Formats a memory setting without rounding: "8 GiB", "1.5 GiB" or "1100 MiB".</summary>
-    public static string FormatMib(long mib) =>
-        mib >= MibPerGib && mib % (MibPerGib / 4) == 0
-            ? FormatExactGib(mib / (double)MibPerGib)
-            : string.Create(CultureInfo.InvariantCulture, $"{mib} MiB");
+    public static string FormatMib(long mib)
+    {
+        var (number, unit) = SelectUnit(mib);
+        return $"{number} {unit}";
+    }
+
+    /// <summary>Formats a change of a memory setting, and names a shared unit once: "8" and "12 GiB".</summary>
+    public static (string Before, string After) FormatMibChange(long beforeMib, long afterMib)
+    {
+        var before = SelectUnit(beforeMib);
+        return (before.Unit == SelectUnit(afterMib).Unit ? before.Number : FormatMib(beforeMib), FormatMib(afterMib));
+    }
 
     /// <summary>Parses a Proxmox size such as 32G. Returns null for any other format.</summary>
     public static double? ParseGib(string? text) =>
@@ -47,4 +56,9 @@ internal static class Sizes
                 _ => null,
             }
             : null;
+
+    private static (string Number, string Unit) SelectUnit(long mib) =>
+        mib >= MibPerGib && mib % (MibPerGib / 4) == 0
+            ? ((mib / (double)MibPerGib).ToString("0.##", CultureInfo.InvariantCulture), "GiB")
+            : (mib.ToString(CultureInfo.InvariantCulture), "MiB");
 }

@@ -156,7 +156,7 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
         var count = (int?)backup.ReadNumber("backups") is 1
             ? "is 1 backup"
             : $"are {backup.ReadNumber("backups")} backups";
-        var size = DisplayFormat.Size(backup.ReadNumber("bytes"));
+        var size = Sizes.Format(backup.ReadNumber("bytes"));
         return $"{guest.Name} was last backed up {age}, to {storage} ({size}); there {count}.";
     }
 }

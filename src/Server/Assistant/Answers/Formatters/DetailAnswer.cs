@@ -77,7 +77,7 @@ internal static class DetailAnswer
             "lock" when status.ReadString("lock") is null => $"{name} is not locked.",
             "free"
                 when status.ReadString("status") is "running" && status.ReadBoolean("memoryIsHostUsage") is not true =>
-                $"{name} has {DisplayFormat.Size(status.ReadNumber("maxMemoryBytes") - status.ReadNumber("memoryBytes"))} of memory free.",
+                $"{name} has {Sizes.Format(status.ReadNumber("maxMemoryBytes") - status.ReadNumber("memoryBytes"))} of memory free.",
             _ => null,
         };
     }
@@ -88,7 +88,7 @@ internal static class DetailAnswer
         return detail switch
         {
             "free" =>
-                $"{name} has {DisplayFormat.Size(node.ReadNumber("maxMemory") - node.ReadNumber("memory"))} of memory free.",
+                $"{name} has {Sizes.Format(node.ReadNumber("maxMemory") - node.ReadNumber("memory"))} of memory free.",
             "swap" when node.ReadNumber("swap") is null => $"The swap usage of {name} is unknown.",
             "swap" when node.ReadNumber("maxSwap") is 0 => $"{name} has no swap.",
             "swap" =>
@@ -97,7 +97,7 @@ internal static class DetailAnswer
                 $"{name} has {node.ReadString("maxCpu")} CPU threads ({node.ReadString("cpuModel") ?? "unknown model"}).",
             "iowait" => $"The IO delay of {name} is {DisplayFormat.Percent(node.ReadNumber("ioWait"))}.",
             "arc" when node.ReadNumber("arcSize") is null => $"The ZFS ARC size of {name} is unknown.",
-            "arc" => $"The ZFS ARC uses {DisplayFormat.Size(node.ReadNumber("arcSize"))} of memory on {name}.",
+            "arc" => $"The ZFS ARC uses {Sizes.Format(node.ReadNumber("arcSize"))} of memory on {name}.",
             "load" when node.ReadRows("load") is { Count: > 0 } load =>
                 $"The load average of {name} is {string.Join(", ", load.Select(FormatLoad))}.",
             _ => null,

@@ -34,7 +34,7 @@ internal sealed class GuestConfigFormatter(Intent.ToolCalls intent)
         var memory =
             GetSetting("memory") is { } m
             && double.TryParse(m, NumberStyles.Integer, CultureInfo.InvariantCulture, out var mib)
-                ? DisplayFormat.Size(mib * 1048576)
+                ? Sizes.Format(mib * 1048576)
                 : "default";
         var nets = settings
             .Where(s => s.Key.StartsWith("net", StringComparison.Ordinal))
@@ -54,7 +54,7 @@ internal sealed class GuestConfigFormatter(Intent.ToolCalls intent)
             {
                 [.. var amount, var unit and ('K' or 'M' or 'G' or 'T')] => $"{amount} {unit}iB",
                 // A size without a unit is in bytes.
-                var size when long.TryParse(size, CultureInfo.InvariantCulture, out var bytes) => DisplayFormat.Size(
+                var size when long.TryParse(size, CultureInfo.InvariantCulture, out var bytes) => Sizes.Format(
                     bytes
                 ),
                 _ => "an unknown size",

@@ -24,7 +24,7 @@ internal sealed class GuestFormatter(Intent.ToolCalls intent)
         switch (intent.Topic)
         {
             case Topic.Memory when running && result.ReadBoolean("memoryIsHostUsage") is true:
-                return $"{name} uses {DisplayFormat.Size(memory)} of host memory. "
+                return $"{name} uses {Sizes.Format(memory)} of host memory. "
                     + $"Usage inside the VM is unknown because no balloon driver reports it.";
             case Topic.Memory when running:
                 return $"{name} uses {DisplayFormat.Usage(memory, maxMemory)} of memory.";
@@ -37,7 +37,7 @@ internal sealed class GuestFormatter(Intent.ToolCalls intent)
             case Topic.Full:
                 return $"The disk usage of {name} is not available{(running ? FormatUnknownReason(result) : $": it is {status}")}.";
             case Topic.Memory:
-                return $"{name} is {status}. It has {DisplayFormat.Size(maxMemory)} of memory assigned.";
+                return $"{name} is {status}. It has {Sizes.Format(maxMemory)} of memory assigned.";
             case Topic.Cpu or Topic.Network:
                 return $"{name} is {status} and uses no resources.";
             case Topic.Place:
@@ -64,7 +64,7 @@ internal sealed class GuestFormatter(Intent.ToolCalls intent)
             : "";
         if (running && result.ReadBoolean("memoryIsHostUsage") is true)
         {
-            usage = $", using {DisplayFormat.Percent(cpu)} CPU and {DisplayFormat.Size(memory)} of host memory";
+            usage = $", using {DisplayFormat.Percent(cpu)} CPU and {Sizes.Format(memory)} of host memory";
         }
 
         var fullFileSystems = result
@@ -86,7 +86,7 @@ internal sealed class GuestFormatter(Intent.ToolCalls intent)
         var used = fileSystem.ReadNumber("usedBytes");
         var total = fileSystem.ReadNumber("totalBytes");
         return $"{fileSystem.ReadString("mountPoint")} is {DisplayFormat.Percent(used / total)} full "
-            + $"({DisplayFormat.Size(total - used)} free)";
+            + $"({Sizes.Format(total - used)} free)";
     }
 
     private static string DescribeAddresses(JsonElement result, string name, string status)

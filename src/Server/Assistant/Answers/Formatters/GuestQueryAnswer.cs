@@ -137,7 +137,7 @@ internal sealed class GuestQueryAnswer(GuestQuery query, IReadOnlyList<ClusterVi
         query.Property switch
         {
             GuestProperty.Cores => string.Create(CultureInfo.InvariantCulture, $"{value:0.#}"),
-            GuestProperty.Memory => DisplayFormat.Size(value),
+            GuestProperty.Memory => Sizes.Format(value),
             _ => DisplayFormat.Duration(TimeSpan.FromSeconds(value ?? 0)),
         };
 

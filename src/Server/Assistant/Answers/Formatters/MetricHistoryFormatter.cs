@@ -29,8 +29,8 @@ internal sealed class MetricHistoryFormatter(Intent.ToolCalls intent)
                 : metric switch
                 {
                     "cpu" => DisplayFormat.Percent(value),
-                    "memory" or "disk" => DisplayFormat.Size(value),
-                    _ => $"{DisplayFormat.Size(value)}/s",
+                    "memory" or "disk" => Sizes.Format(value),
+                    _ => $"{Sizes.Format(value)}/s",
                 };
         if (result.ReadNumber("points") is null or 0)
         {

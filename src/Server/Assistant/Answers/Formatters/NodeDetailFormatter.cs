@@ -138,7 +138,7 @@ internal static class NodeDetailFormatter
             var life = row.ReadNumber("lifeLeftPercent") is { } percent
                 ? string.Create(CultureInfo.InvariantCulture, $", {percent:0}% of its life left")
                 : "";
-            var size = DisplayFormat.Size(row.ReadNumber("sizeBytes"));
+            var size = Sizes.Format(row.ReadNumber("sizeBytes"));
             return $"{row.ReadString("device")} ({row.ReadString("model")}, {size}{life})";
         }
     }

@@ -53,12 +53,12 @@ internal sealed class RankingFormatter(Intent.ToolCalls intent)
         {
             if (focus.Measure is Topic.Network or Topic.Disks)
             {
-                return $"{DisplayFormat.Size(r.ReadNumber(field))}/s";
+                return $"{Sizes.Format(r.ReadNumber(field))}/s";
             }
 
             if (focus.Measure is Topic.Memory && r.ReadNumber("memoryBytes") is { } bytes)
             {
-                return $"{DisplayFormat.Size(bytes)} ({DisplayFormat.Percent(r.ReadNumber(field))})";
+                return $"{Sizes.Format(bytes)} ({DisplayFormat.Percent(r.ReadNumber(field))})";
             }
 
             return DisplayFormat.Percent(r.ReadNumber(field));
@@ -81,7 +81,7 @@ internal sealed class RankingFormatter(Intent.ToolCalls intent)
                 .ToList();
             var limit = threshold.IsFraction
                 ? DisplayFormat.Percent(threshold.Value)
-                : DisplayFormat.Size(threshold.Value);
+                : Sizes.Format(threshold.Value);
             var condition = $"{(threshold.IsUpperLimit ? "less" : "more")} than {limit} of {metricName}";
             if (matching.Count == 0)
             {
@@ -104,8 +104,8 @@ internal sealed class RankingFormatter(Intent.ToolCalls intent)
             {
                 var others = free.Skip(1)
                     .Take(3)
-                    .Select(r => $"{r.ReadLabelledName()} with {DisplayFormat.Size(GetFreeMemory(r))}");
-                return $"{free[0].ReadLabelledName()} has the most memory free: {DisplayFormat.Size(GetFreeMemory(free[0]))}."
+                    .Select(r => $"{r.ReadLabelledName()} with {Sizes.Format(GetFreeMemory(r))}");
+                return $"{free[0].ReadLabelledName()} has the most memory free: {Sizes.Format(GetFreeMemory(free[0]))}."
                     + (free.Count > 1 ? $" Next: {DisplayFormat.List(others)}." : "");
             }
         }

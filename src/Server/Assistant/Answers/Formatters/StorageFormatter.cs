@@ -39,7 +39,7 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
                 .ReadRows()
                 .OrderByDescending(r => r.ReadNumber("sizeBytes"))
                 .Select(r =>
-                    $"{(r.ReadString("volume") ?? "").Split('/')[^1]} ({DisplayFormat.Size(r.ReadNumber("sizeBytes"))})"
+                    $"{(r.ReadString("volume") ?? "").Split('/')[^1]} ({Sizes.Format(r.ReadNumber("sizeBytes"))})"
                 );
             return $"On {result.ReadString("storage")}{result.InCluster()}: {DisplayFormat.List(volumes, DisplayFormat.MaxListed, result.CountOmittedRows())}."
                 + (result.ReadString("partial") is { } partial ? $" {partial}" : "");
@@ -51,7 +51,7 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
         var uses = result.ReadRows().ToLookup(use => use.ReadString("kind") is "snapshot");
         var largest = uses[false]
             .Select(use =>
-                $"{GetPrefix(use)}{use.ReadString("description")} with {DisplayFormat.Size(use.ReadNumber("sizeBytes"))}"
+                $"{GetPrefix(use)}{use.ReadString("description")} with {Sizes.Format(use.ReadNumber("sizeBytes"))}"
             );
         var snapshots = uses[true]
             .Select(use =>
@@ -109,7 +109,7 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
         var total = row.ReadNumber("totalBytes");
         return row.ReadString("status") is "available"
             ? $"{FormatStorageName(row)} is {DisplayFormat.Percent(used / total)} full: "
-                + $"{DisplayFormat.Size(used)} of {DisplayFormat.Size(total)}, {DisplayFormat.Size(total - used)} free."
+                + $"{Sizes.Format(used)} of {Sizes.Format(total)}, {Sizes.Format(total - used)} free."
             : $"{FormatStorageName(row)} is not available.";
     }
 
@@ -132,7 +132,7 @@ internal sealed class StorageFormatter(Intent.ToolCalls intent)
             var used = row.ReadNumber("usedBytes");
             var total = row.ReadNumber("totalBytes");
             return row.ReadString("status") is "available"
-                ? $"{DisplayFormat.Percent(used / total)} ({DisplayFormat.Size(total - used)} free of {DisplayFormat.Size(total)})"
+                ? $"{DisplayFormat.Percent(used / total)} ({Sizes.Format(total - used)} free of {Sizes.Format(total)})"
                 : "(not available)";
         }
     }

@@ -85,8 +85,8 @@ internal static class CapacityQuery
         }
 
         var subject = guest is null
-            ? $"A guest with {DisplayFormat.Size(required)} of memory"
-            : $"{guest.Name} ({DisplayFormat.Size(required)})";
+            ? $"A guest with {Sizes.Format(required)} of memory"
+            : $"{guest.Name} ({Sizes.Format(required)})";
         var othersSubject = nodes.Contains(true) ? "It" : subject;
         string?[] sentences =
         [
@@ -114,12 +114,12 @@ internal static class CapacityQuery
         var list = nodes.Select(r =>
             GetFreeMemory(r) is { } bytes
                 ? $"{r.ReadLabelledName()} (online, CPU {DisplayFormat.Percent(r.ReadNumber("cpuFraction"))}, "
-                    + $"memory {DisplayFormat.Percent(r.ReadNumber("memoryFraction"))}, {DisplayFormat.Size(bytes)} free)"
+                    + $"memory {DisplayFormat.Percent(r.ReadNumber("memoryFraction"))}, {Sizes.Format(bytes)} free)"
                 : $"{r.ReadLabelledName()} ({r.ReadString("status")})"
         );
         var total =
             known.Count > 1
-                ? $" The online nodes use {DisplayFormat.Usage(used, size)} of memory, and {DisplayFormat.Size(free)} is free."
+                ? $" The online nodes use {DisplayFormat.Usage(used, size)} of memory, and {Sizes.Format(free)} is free."
                 : "";
         return $"{DisplayFormat.List(list)}.{total}";
     }
@@ -129,7 +129,7 @@ internal static class CapacityQuery
         string?[] details =
         [
             node.ReadBoolean("fits") is true
-                ? $"{DisplayFormat.Size(node.ReadNumber("availableMemoryBytes"))} available"
+                ? $"{Sizes.Format(node.ReadNumber("availableMemoryBytes"))} available"
                 : null,
             node.ReadBoolean("fits") is true && node.ReadString("storage") is { } storage ? $"disk on {storage}" : null,
             .. node.ReadRows("problems").Concat(node.ReadRows("warnings")).Select(text => text.ToString()),
