@@ -11,6 +11,9 @@ public sealed class RunEndingTests
     [InlineData("""{"text":"It was stopped: person:ann cancelled it."}""", CauseCode.Cancelled, "person:ann")]
     [InlineData("""{"text":"The server ended while it ran."}""", CauseCode.Interrupted, null)]
     [InlineData("""{"text":"The task failed."}""", null, null)]
-    public void Only_the_rows_of_earlier_releases_are_read_by_their_text(string payload, CauseCode? cause, string? actor) =>
-        Assert.Equal(new(cause, actor), RunEnding.Read(JsonNode.Parse(payload)!.AsObject()));
+    public void Only_the_rows_of_earlier_releases_are_read_by_their_text(
+        string payload,
+        CauseCode? cause,
+        string? actor
+    ) => Assert.Equal(new(cause, actor), RunEnding.Read(JsonNode.Parse(payload)!.AsObject()));
 }

@@ -395,11 +395,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         var storage = NodeStorages.Find(handle.Cluster, handle.Guest.Node, volume.Storage ?? "");
         var sizeText = volume.Options["size"];
         Change change = Sizes.ParseGib(sizeText) is { } size
-            ? new(
-                disk,
-                size.ToString("0.##", CultureInfo.InvariantCulture),
-                Sizes.FormatExactGib(size + addGib)
-            )
+            ? new(disk, size.ToString("0.##", CultureInfo.InvariantCulture), Sizes.FormatExactGib(size + addGib))
             : new(disk, sizeText, $"{sizeText} + {addGib} GiB");
         var free = storage?.Total - storage?.Used;
         return new()
