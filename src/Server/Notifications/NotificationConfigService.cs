@@ -6,7 +6,6 @@ using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Notifications;
 

@@ -1,7 +1,6 @@
 using System.Reflection;
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search.Manual;

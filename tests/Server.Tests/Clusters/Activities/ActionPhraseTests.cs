@@ -43,7 +43,7 @@ public sealed class ActionPhraseTests
             tool.Tier is not Tier.Black && (tool.Tier is not Tier.Green || tool.CanBeRaised)
         );
 
-        Assert.Empty(tools.Select(tool => tool.Name).Where(name => ToolFacts.Get(name).Phrases.Count == 0));
+        Assert.DoesNotContain(tools.Select(tool => tool.Name), name => ToolFacts.Get(name).Phrases.Count == 0);
     }
 
     [Fact]
