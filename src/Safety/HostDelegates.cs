@@ -95,4 +95,34 @@ public sealed record Notice(NoticeKind Kind, string? Id, string Text)
 
     /// <summary>The targets of a new approval request.</summary>
     public IReadOnlyList<TargetState> Targets { get; init; } = [];
+
+    /// <summary>The <see cref="Caller.Actor"/> that the text names, or null. It can contain the name of an API key.</summary>
+    public string? Actor { get; init; }
+
+    /// <summary>The user on whose behalf the actor acts, if known.</summary>
+    public string? Person { get; init; }
+
+    /// <summary>The run of <see cref="Tool"/>.</summary>
+    public NoticeRun? Run { get; init; }
+
+    /// <summary>Whether a request was withdrawn because its actor's API key was revoked.</summary>
+    public bool IsKeyRevoked { get; init; }
+
+    /// <summary>The limit of approval requests that the actor exceeded.</summary>
+    public int? RequestsPerMinute { get; init; }
+}
+
+/// <summary>The run that a notice is about.</summary>
+public sealed record NoticeRun(RunState State)
+{
+    public Verification? Verification { get; init; }
+
+    /// <summary>The targets in words, if the run has no audit record that lists them.</summary>
+    public string? Targets { get; init; }
+
+    /// <summary>How a run ended whose result was unknown. It can name an actor.</summary>
+    public string? Detail { get; init; }
+
+    /// <summary>Returns a sentence with the host's name for the tool.</summary>
+    public string DescribeEnd(string toolName) => ToolExecutor.DescribeEnd(toolName, State, Verification);
 }

@@ -227,7 +227,13 @@ public sealed class SafetyKernel : IDisposable
             var verification = result.State is RunState.Completed ? GetReconciledVerification(run.Tool) : null;
             FinishRun(run, result.State, AuditPart.Reconciled, text, ApprovalState.Consumed, verification);
             var summary = $"{ToolExecutor.DescribeEnd(run.Tool, result.State, verification)} {text}";
-            _context.Host.Tell(new Notice(NoticeKind.RunEnded, run.AuditId, summary) { Tool = run.Tool });
+            _context.Host.Tell(
+                new Notice(NoticeKind.RunEnded, run.AuditId, summary)
+                {
+                    Tool = run.Tool,
+                    Run = new(result.State) { Verification = verification, Detail = text },
+                }
+            );
             resolvedCount++;
         }
 

@@ -35,6 +35,11 @@ internal sealed class RequestLimit(KernelContext context)
                 $"Approval requests from {PlainText.Shown(caller.Actor, 100)} exceeded the limit of "
                     + $"{context.Rules.Options.RequestsPerMinute} per minute and were refused. Check the audit log."
             )
+            {
+                Actor = caller.Actor,
+                Person = caller.Person,
+                RequestsPerMinute = context.Rules.Options.RequestsPerMinute,
+            }
         );
     }
 

@@ -362,6 +362,9 @@ internal sealed class ToolExecutor(KernelContext context)
                     )
                     {
                         Tool = call.Tool.Name,
+                        Actor = caller.Actor,
+                        Person = caller.Person,
+                        Run = new(state) { Targets = call.TargetsText },
                     }
                 );
             }
@@ -376,6 +379,7 @@ internal sealed class ToolExecutor(KernelContext context)
                 )
                 {
                     Tool = call.Tool.Name,
+                    Run = new(state) { Verification = outcome.Verification },
                 }
             );
         }

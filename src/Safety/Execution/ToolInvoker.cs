@@ -403,6 +403,9 @@ public sealed class ToolInvoker
                 )
                 {
                     Tool = call.Tool.Name,
+                    Actor = caller.Actor,
+                    Person = caller.Person,
+                    Run = new(RunState.Running) { Targets = call.TargetsText },
                 }
             );
         }

@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using System.Text.RegularExpressions;
 using Jarvis.Server.Platform.Callers;
 
 namespace Jarvis.Server.Events;
@@ -8,7 +7,7 @@ namespace Jarvis.Server.Events;
 /// <param name="User">The signed-in user, who sees the events of their own account. Null for an API key.</param>
 /// <param name="IsOperator">Whether the reader has at least the operator role.</param>
 /// <param name="IsAdmin">Whether the reader is an administrator.</param>
-public sealed partial record EventAudience(string? User, bool IsOperator, bool IsAdmin)
+public sealed record EventAudience(string? User, bool IsOperator, bool IsAdmin)
 {
     /// <summary>The families of events that contain sign-ins, client addresses, accounts, credentials or file names.</summary>
     private static readonly string[] AdminFamilies =
@@ -69,15 +68,12 @@ public sealed partial record EventAudience(string? User, bool IsOperator, bool I
             return null;
         }
 
-        // Operators see the names of keys anyway, in the requests that they approve.
+        // The data has the names of keys. Operators see those anyway, in the requests that they approve.
         return !IsOperator && family is "approval" or "run" or "safety"
             ? row with
             {
-                Event = row.Event with { Summary = KeyActor().Replace(row.Event.Summary, "a program"), Data = null },
+                Event = row.Event with { Summary = LegacyEventReader.HideKeyNames(row.Event.Summary), Data = null },
             }
             : row;
     }
-
-    [GeneratedRegex(@"\b(?:key|mcp):\S+")]
-    private static partial Regex KeyActor();
 }

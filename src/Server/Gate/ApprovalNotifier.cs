@@ -26,7 +26,10 @@ internal sealed class ApprovalNotifier() : EventNotifier("approval")
             IsResolved = row.Event.Type is "approval.decided",
             Severity = Severity.Warning,
         };
-        if (row.Event.Data?.Deserialize(NotificationsJson.Default.ApprovalEventData) is not { } request)
+        if (
+            notification.IsResolved
+            || row.Event.Data?.Deserialize(NotificationsJson.Default.ApprovalEventData) is not { } request
+        )
         {
             return notification;
         }

@@ -42,9 +42,7 @@ internal sealed partial class SafetyEventPublisher(
             return;
         }
 
-        var request = notice is { Kind: NoticeKind.ApprovalAsked, Approval: { } approval }
-            ? ApprovalDescriber.Describe(approval, notice.Targets)
-            : null;
+        var (summary, data) = Describe(notice);
         events.TryPost(
             new()
             {
@@ -57,10 +55,8 @@ internal sealed partial class SafetyEventPublisher(
                     _ => Severity.Info,
                 },
                 Source = Source.System,
-                Summary = request is null ? GetSummary(notice) : $"Waiting for approval: {request.Action}",
-                Data = request is null
-                    ? null
-                    : JsonSerializer.SerializeToElement(request, GateJson.Default.ApprovalEventData),
+                Summary = summary,
+                Data = data,
                 Correlation = notice.Id,
             }
         );
@@ -90,20 +86,20 @@ internal sealed partial class SafetyEventPublisher(
         return action?.EndedAt is not null;
     }
 
-    private static string GetSummary(Notice notice)
+    private static (string Summary, JsonElement? Data) Describe(Notice notice)
     {
-        if (notice.Tool is { } tool && notice.Text.Split(tool, 2) is [var before, var after])
+        if (notice is { Kind: NoticeKind.ApprovalAsked, Approval: { } approval })
         {
-            return $"{before}“{ApprovalDescriber.GetTitle(tool)}”{after}";
+            var request = ApprovalDescriber.Describe(approval, notice.Targets);
+            return (
+                $"Waiting for approval: {request.Action}",
+                JsonSerializer.SerializeToElement(request, GateJson.Default.ApprovalEventData)
+            );
         }
 
-        if (notice.Approval is not { } decided)
-        {
-            return notice.Text;
-        }
-
-        var decision = decided.State is ApprovalState.Denied ? "denied" : "approved";
-        return $"{decided.DecidedBy} {decision} the request “{ApprovalDescriber.GetTitle(decided.Tool)}”.";
+        var summary = NoticeDescriber.Describe(notice, forOperators: false);
+        var fullSummary = NoticeDescriber.Describe(notice, forOperators: true);
+        return (summary, fullSummary == summary ? null : new NoticeEventData(fullSummary).ToData());
     }
 
     // Progress updates are streamed and are not events.

@@ -7,6 +7,9 @@ namespace Jarvis.Server.Gate;
 
 internal sealed class SafetyNotifier() : EventNotifier("safety")
 {
-    public override Notification? Create(EventRow row) =>
-        CreateIfProblem(row, DashboardLinks.Activity(row.Event.Cluster));
+    public override Notification? Create(EventRow row)
+    {
+        var detailed = row.Event with { Summary = NoticeEventData.GetSummary(row.Event) };
+        return CreateIfProblem(row with { Event = detailed }, DashboardLinks.Activity(row.Event.Cluster));
+    }
 }

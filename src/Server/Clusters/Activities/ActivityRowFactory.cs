@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Tools;
@@ -21,20 +22,8 @@ internal sealed partial class ActivityRowFactory(
     /// <summary>These events only repeat the state or the result that the row's sentence has.</summary>
     private static readonly string[] RoutineFamilies = ["approval", "guest", "node", "run", "storage"];
 
-    [GeneratedRegex(@"\((?:VM|container) (?<vmid>[0-9]+)\)")]
-    private static partial Regex GuestWithType { get; }
-
-    [GeneratedRegex(@" by \S+![\w.-]+(?=\.$)")]
-    private static partial Regex ByToken { get; }
-
-    [GeneratedRegex(@"(?<= by )(?<kind>person|model):")]
-    private static partial Regex ActorPrefix { get; }
-
     [GeneratedRegex(@"(?:task )?UPID:\S+:")]
     private static partial Regex TaskId { get; }
-
-    [GeneratedRegex(@"(?<=^|\s)[a-z]+(?:_[a-z]+)+(?=\s)")]
-    private static partial Regex ToolName { get; }
 
     /// <param name="cause">What the events have in common.</param>
     /// <param name="rows">The events, oldest first. An action can have none.</param>
@@ -56,7 +45,7 @@ internal sealed partial class ActivityRowFactory(
 
         // The row names the user behind the API token.
         string GetSummary(NewEvent part) =>
-            Reword(cause.Action is null ? part.Summary : ByToken.Replace(part.Summary, ""));
+            Reword(cause.Action is null ? NoticeEventData.GetSummary(part) : DescribeWithoutToken(part));
     }
 
     /// <summary>The names of keys are for operators who see the requests of all users.</summary>
@@ -147,7 +136,7 @@ internal sealed partial class ActivityRowFactory(
             Id = id,
             At = rows[0].At,
             Severity = first.Severity,
-            Text = first.Summary,
+            Text = NoticeEventData.GetSummary(first),
             Note = FindProblemSummary(first),
             User = first.Actor,
             Cluster = first.Cluster,
@@ -163,7 +152,7 @@ internal sealed partial class ActivityRowFactory(
         var requester = approval is null
             ? request?.Requester
             : ActorNames.Describe(approval.Actor, approval.Person, request is not null);
-        var decision = rows.LastOrDefault(e => e.Event.Type is "approval.decided")?.Event.Summary;
+        var decision = rows.LastOrDefault(e => e.Event.Type is "approval.decided")?.Event;
         var isOpen = (approval?.ExpiresAt ?? request?.ExpiresAt) > time.GetUtcNow();
         return row with
         {
@@ -178,7 +167,7 @@ internal sealed partial class ActivityRowFactory(
                 ApprovalState.Requested or ApprovalState.Expired => ActivityStatus.Expired,
                 _ => null,
             },
-            Note = decision,
+            Note = decision is null ? null : NoticeEventData.GetSummary(decision),
             User = approval?.Person,
             Cluster = request?.Cluster,
         };
@@ -204,13 +193,16 @@ internal sealed partial class ActivityRowFactory(
         }
     }
 
-    /// <summary>Events cannot be edited, and those of earlier releases have tool names and other forms of a guest's name.</summary>
-    private static string Reword(string text)
+    private static string DescribeWithoutToken(NewEvent part)
     {
-        text = TaskId.Replace(GuestWithType.Replace(text, "(${vmid})"), "the Proxmox task");
-        text = ActorPrefix.Replace(text, match => match.Groups["kind"].Value is "model" ? "the assistant of " : "");
-        return ToolName.Replace(text, match =>
-            ToolFacts.Get(match.Value).Phrases.Count > 0 ? $"“{ToolTitles.Describe(match.Value)}”" : match.Value
-        );
+        if (TaskEventData.Read(part) is not { } task)
+        {
+            return LegacyEventReader.RemoveToken(NoticeEventData.GetSummary(part));
+        }
+
+        var isStartedByToken = part.Type is "task.started" && part.Actor?.Contains('!') is true;
+        return isStartedByToken ? task.DescribeStart(part.Node, user: null) : part.Summary;
     }
+
+    private static string Reword(string text) => LegacyEventReader.Reword(TaskId.Replace(text, "the Proxmox task"));
 }

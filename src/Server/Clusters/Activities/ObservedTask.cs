@@ -1,12 +1,12 @@
-using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 
 namespace Jarvis.Server.Clusters.Activities;
 
 /// <summary>A Proxmox task, as far as the event log has seen it.</summary>
-internal sealed partial class ObservedTask(string cluster, Upid upid, IReadOnlyList<EventRow> rows, bool isRunning)
+internal sealed class ObservedTask(string cluster, Upid upid, IReadOnlyList<EventRow> rows, bool isRunning)
 {
     /// <summary>Proxmox refreshes its guest list every 10 seconds, and the poller reads that list as often.</summary>
     public static readonly TimeSpan MaxObservationDelay = TimeSpan.FromSeconds(30);
@@ -28,7 +28,9 @@ internal sealed partial class ObservedTask(string cluster, Upid upid, IReadOnlyL
 
     /// <summary>The name that the guest had at the time.</summary>
     public string? GuestName =>
-        GuestInSummary.Match(rows[^1].Event.Summary) is { Success: true } match ? match.Groups["guest"].Value : null;
+        TaskEventData.Read(rows[^1].Event) is { } data
+            ? data.GuestName
+            : LegacyEventReader.FindGuestOfTask(rows[^1].Event.Summary);
 
     public ActivityStatus Status =>
         rows[^1].Event.Type switch
@@ -37,9 +39,6 @@ internal sealed partial class ObservedTask(string cluster, Upid upid, IReadOnlyL
             "task.failed" => ActivityStatus.Failed,
             _ => isRunning ? ActivityStatus.Running : ActivityStatus.Unknown,
         };
-
-    [GeneratedRegex(@" of (?<guest>\S+ \((?:VM |container )?[0-9]+\)) (?:started|finished|failed) on ")]
-    private static partial Regex GuestInSummary { get; }
 
     /// <summary>Whether the task can have caused a guest's state change. Pass the events oldest first.</summary>
     public bool Explains(EventRow row)

@@ -381,13 +381,16 @@ internal static class ChangeEventFactory
                 continue;
             }
 
-            var taskName = TaskNames.Describe(task.Type, FormatTaskTarget(change.Before.View, task));
+            var guestName = FindGuestName(change.Before.View, task);
+            var taskName = TaskNames.Describe(task.Type, guestName ?? task.Target);
+            var wasAlreadyRunning = task.ExitStatus?.EndsWith(" already running", StringComparison.Ordinal) is true;
+            var data = new TaskEventData(taskName, guestName, wasAlreadyRunning);
             var newEvent = task.State switch
             {
                 TaskState.Running => CreateEvent(
                     "task.started",
                     Severity.Info,
-                    $"{taskName} started on {task.Node} by {task.User}."
+                    data.DescribeStart(task.Node, task.User)
                 ),
                 TaskState.Ok => CreateEvent("task.finished", Severity.Info, $"{taskName} finished on {task.Node}."),
                 TaskState.Warning => CreateEvent(
@@ -406,18 +409,19 @@ internal static class ChangeEventFactory
                 Node = task.Node,
                 Target = $"task/{task.Upid}",
                 Actor = task.User,
+                Data = data.ToData(),
                 Correlation = task.Upid,
             };
         }
     }
 
     /// <summary>Names the guest of a task. The numeric target of a Ceph task is an OSD, not a guest.</summary>
-    private static string FormatTaskTarget(ClusterView view, TaskView task) =>
+    private static string? FindGuestName(ClusterView view, TaskView task) =>
         !task.Type.StartsWith("ceph", StringComparison.Ordinal)
         && int.TryParse(task.Target, CultureInfo.InvariantCulture, out var vmid)
         && view.Guests.FirstOrDefault(g => g.Vmid == vmid && !g.Missing) is { } guest
             ? FormatGuest(guest)
-            : task.Target;
+            : null;
 
     private static NewEvent CreateEvent(string type, Severity severity, string summary) =>
         new()

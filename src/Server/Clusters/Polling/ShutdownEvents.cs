@@ -20,8 +20,7 @@ internal static class ShutdownEvents
             "node.unknown" or "storage.unavailable" or "storage.unknown" or "guest.unknown" when isNodeExpectedOff =>
                 change.Summary,
             // Jarvis and the node's "Start at boot" can start the same guest at the same moment.
-            "task.failed"
-                when isNodeExpectedOff && change.Summary.EndsWith(" already running", StringComparison.Ordinal) =>
+            "task.failed" when isNodeExpectedOff && TaskEventData.Read(change) is { WasAlreadyRunning: true } =>
                 change.Summary,
             _ => null,
         };

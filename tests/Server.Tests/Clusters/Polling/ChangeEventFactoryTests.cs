@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
@@ -260,6 +261,32 @@ public sealed class ChangeEventFactoryTests
             ["quorum.regained"],
             ChangeEventFactory.Create(cluster.Publish(WithQuorum(view, true))!).Select(t => t.Type)
         );
+    }
+
+    [Theory]
+    [InlineData("VM 100 already running", Severity.Info)]
+    [InlineData("start failed", Severity.Error)]
+    public void The_data_of_a_task_event_decides_and_not_its_summary(string exitStatus, Severity expected)
+    {
+        const string upid = "UPID:pve1:00000001:00000001:69A20000:qmstart:100:root@pam:";
+        var cluster = new LiveCluster(new("lab", "Lab", false, ClusterOrigin.Configuration), 10);
+        var view = Build(Reading(0, Node("pve1"), Guest(100)));
+        view = view with { Header = view.Header with { ObservedAt = Start } };
+        TaskView task = new(upid, "pve1", "qmstart", "100", "root@pam", Start, Start, TaskState.Failed, exitStatus);
+        cluster.Publish(view);
+
+        var failed = Assert.Single(ChangeEventFactory.Create(cluster.Publish(view with { Tasks = [task] })!));
+        var reworded = failed with { Summary = "Reworded." };
+
+        OpenShutdown shutdown = new("", new HashSet<string> { "pve1" });
+        var observed = new ObservedTask(
+            "lab",
+            Jarvis.Proxmox.Upid.Parse(upid),
+            [new(1, Start, reworded)],
+            isRunning: false
+        );
+        Assert.Equal(expected, ShutdownEvents.Explain(reworded, shutdown, "Lab").Severity);
+        Assert.Equal("guest-100 (100)", observed.GuestName);
     }
 
     private static ClusterView WithQuorum(ClusterView view, bool quorate) =>

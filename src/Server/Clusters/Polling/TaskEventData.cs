@@ -1,0 +1,22 @@
+using System.Text.Json;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Clusters.Polling;
+
+/// <summary>The data of a <c>task.*</c> event. It is stored, so its properties must not be renamed.</summary>
+/// <param name="TaskName">The task and its target, in words.</param>
+/// <param name="GuestName">The name that the task's guest had at the time, or null.</param>
+/// <param name="WasAlreadyRunning">Whether Proxmox refused to start a guest that was running.</param>
+internal sealed record TaskEventData(string TaskName, string? GuestName, bool WasAlreadyRunning)
+{
+    /// <summary>Returns null for any other event, and for one of data formats 1 to 3.</summary>
+    public static TaskEventData? Read(NewEvent change) =>
+        change.Type.StartsWith("task.", StringComparison.Ordinal)
+            ? change.Data?.Deserialize<TaskEventData>(JsonSerializerOptions.Web)
+            : null;
+
+    public string DescribeStart(string? node, string? user) =>
+        user is null ? $"{TaskName} started on {node}." : $"{TaskName} started on {node} by {user}.";
+
+    public JsonElement ToData() => JsonSerializer.SerializeToElement(this, JsonSerializerOptions.Web);
+}
