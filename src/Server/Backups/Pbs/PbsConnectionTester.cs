@@ -14,12 +14,9 @@ internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester)
     /// <summary>Extracts <c>USER@REALM!TOKENID:SECRET</c> from pasted text.</summary>
     public static ApiResult<string> ParseToken(string text)
     {
-        if (!ApiToken.TryParse(text, out var token, out var error))
+        if (!ApiToken.TryParse(text, out var token, out var error, separator: ':'))
         {
-            return ApiError.Unprocessable(
-                "TOKEN_FORMAT",
-                error.Replace("=SECRET", ":SECRET", StringComparison.Ordinal)
-            );
+            return ApiError.Unprocessable("TOKEN_FORMAT", error);
         }
 
         return string.Join(':', token.Split('=', 2));

@@ -89,7 +89,6 @@ internal static class PbsJobs
             ("keep-weekly", row.KeepWeekly),
             ("keep-monthly", row.KeepMonthly),
             ("keep-yearly", row.KeepYearly),
-            ("max-depth", row.MaxDepth),
         ];
         var text = string.Join(
             ", ",
@@ -97,7 +96,10 @@ internal static class PbsJobs
                 .Where(setting => setting.Value is not null)
                 .Select(setting => string.Create(CultureInfo.InvariantCulture, $"{setting.Name}={setting.Value}"))
         );
-        return text.Length == 0 ? "keep-all" : text;
+        var rules = text.Length == 0 ? "keep-all" : text;
+        return row.MaxDepth is { } depth
+            ? string.Create(CultureInfo.InvariantCulture, $"{rules}, max-depth={depth}")
+            : rules;
     }
 
     private static string DescribeSync(PbsJobRow row)

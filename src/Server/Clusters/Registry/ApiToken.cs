@@ -8,16 +8,22 @@ namespace Jarvis.Server.Clusters.Registry;
 internal static partial class ApiToken
 {
     public const int MaxTextLength = 4096;
-    private const string Expected = "Expected USER@REALM!TOKENID=SECRET.";
 
     /// <summary>On success, the token is <c>USER@REALM!TOKENID=SECRET</c>. The error never contains the text.</summary>
-    public static bool TryParse(string text, [NotNullWhen(true)] out string? token, out string error)
+    /// <remarks>The separator is only for the format in the error. Proxmox Backup Server uses a colon.</remarks>
+    public static bool TryParse(
+        string text,
+        [NotNullWhen(true)] out string? token,
+        out string error,
+        char separator = '='
+    )
     {
+        var expected = $"Expected USER@REALM!TOKENID{separator}SECRET.";
         token = null;
         error = "";
         if (text.Length > MaxTextLength)
         {
-            error = $"The text is longer than {MaxTextLength} characters. {Expected}";
+            error = $"The text is longer than {MaxTextLength} characters. {expected}";
             return false;
         }
 
@@ -44,7 +50,7 @@ internal static partial class ApiToken
             (1, 0) => "The secret is missing or incomplete.",
             _ => "The text contains more than one token.",
         };
-        error = $"{cause} {Expected}";
+        error = $"{cause} {expected}";
         return false;
     }
 

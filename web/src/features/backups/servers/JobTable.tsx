@@ -54,10 +54,10 @@ const getColumns = (server: string): readonly Column<PbsJobView>[] => [
   {
     id: 'details',
     header: 'Datastore',
-    value: ({ datastore, namespace, details }) =>
+    value: ({ type, datastore, namespace, details }) =>
       [
         namespace ? `${datastore}/${namespace}` : datastore,
-        details?.startsWith('keep-') ? `keeps ${formatRetention(details)}` : details,
+        type === 'prune' && details ? `keeps ${formatRetention(details)}` : details,
       ]
         .filter(Boolean)
         .join(': '),
