@@ -91,7 +91,7 @@ internal sealed class SilentWatcherMonitor(
         ));
         return new(Kind, ResourceRef.Cluster, null, cluster.Entry.Name, AlertSeverity.Warning, summary, evidence)
         {
-            Causes = silent.ConvertAll(watcher => $"{watcher.Name}, since"),
+            Causes = silent.ConvertAll(watcher => new AlertCause(watcher.Name)),
         };
     }
 }

@@ -76,18 +76,15 @@ internal static class AppConditions
                 guest.Guest.DisplayName,
                 kind is AlertKinds.AppUnhealthy ? AlertSeverity.Warning : AlertSeverity.Critical,
                 Summarize(kind, names, guest.Guest.DisplayName),
-                apps.ConvertAll(app => new Evidence("app", $"{GetCause(app)}: {app.Detail}"))
+                apps.ConvertAll(app => new Evidence("app", $"“{app.Name}”: {app.Detail}"))
             )
             {
                 Parent = outage is null ? null : (outage.Kind, outage.Target),
-                Causes = apps.ConvertAll(GetCause),
+                Causes = apps.ConvertAll(app => app.ToCause()),
                 Facts = AlertFacts.Write(new AppAlertFacts(apps)),
             };
         }
     }
-
-    /// <summary>The app as it appears in evidence. The quotes keep one name from matching the start of another.</summary>
-    private static string GetCause(AlertedApp app) => $"“{app.Name}”";
 
     private static bool Remains(CurrentGuestApps guest, string kind, AlertedApp entry)
     {

@@ -42,7 +42,8 @@ internal sealed class AppIncidentUpdater(AlertStore alerts, IncidentStore incide
     private static Incident Update(Incident incident, Alert alert)
     {
         var updated = incident with { Summary = alert.Summary };
-        if (alert.Evidence.All(incident.Evidence.Contains))
+        var apps = alert.GetFacts<AppAlertFacts>()?.Apps ?? [];
+        if (apps.All(app => app.ToCause().IsListedIn(incident.CauseKeys, incident.Evidence)))
         {
             return updated;
         }

@@ -265,7 +265,7 @@ internal sealed class BackupAlertBuilder(
             AlertSeverity.Warning,
             $"{job}{DescribeTarget(runs[0].Storage)} on {node} failed: {BackupErrors.Describe(error)}.{affected}",
             [
-                .. tasks.Select(task => new Evidence("backup job", task.Error, "OK", task.EndedAt)),
+                .. tasks.Select(task => Evidence.ForFailure("backup job", task.Error, task.EndedAt)),
                 new("task", tasks[0].Upid),
                 .. Evidence.FromExplanation(BackupErrors.Explain(error)),
             ]
@@ -286,7 +286,10 @@ internal sealed class BackupAlertBuilder(
 
     private static List<Evidence> GetEvidence(BackupAttempt failure)
     {
-        List<Evidence> evidence = [new("backup", BackupErrors.Shorten(failure.Error!), "OK", failure.StartedAt)];
+        List<Evidence> evidence =
+        [
+            Evidence.ForFailure("backup", BackupErrors.Shorten(failure.Error!), failure.StartedAt),
+        ];
         if (failure.Upid is { } upid)
         {
             // The dashboard shows it as a link to the task's log.

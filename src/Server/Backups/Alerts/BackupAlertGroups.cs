@@ -22,7 +22,7 @@ internal sealed class BackupAlertGroups(ClusterView view)
         var raised = parent with { Severity = overdue.Append(parent).Max(condition => condition.Severity) };
         var oldest = overdue
             .SelectMany(condition => condition.Evidence)
-            .Where(evidence => evidence.Label is BackupAgeCheck.LastBackupLabel)
+            .Where(evidence => evidence.Kind is EvidenceKind.LastBackup)
             .MinBy(evidence => evidence.At);
         if (oldest?.At is not { } at)
         {
@@ -33,7 +33,7 @@ internal sealed class BackupAlertGroups(ClusterView view)
         return raised with
         {
             Summary = $"{parent.Summary} The oldest last backup is from {date}.",
-            Evidence = [.. parent.Evidence, oldest with { Label = "oldest last backup" }],
+            Evidence = [.. parent.Evidence, oldest with { Label = "oldest last backup", Kind = EvidenceKind.Fact }],
         };
     }
 
@@ -81,17 +81,17 @@ internal sealed class BackupAlertGroups(ClusterView view)
             AlertKinds.BackupOverdue => AddOverdue(
                 Create(
                     $"The backups of {names} on {storage.Name} are overdue.",
-                    new Evidence(Evidence.AdviceLabel, "Check that the backup job is enabled and runs, then run it.")
+                    Evidence.ForAdvice("Check that the backup job is enabled and runs, then run it.")
                 ),
                 members
             ),
             BackupDamageCheck.VerificationKind => Create(
                 $"Backups of {names} on {storage.Name} failed verification.",
-                new Evidence(Evidence.AdviceLabel, "Check the disks of the backup server, then back up the guests.")
+                Evidence.ForAdvice("Check the disks of the backup server, then back up the guests.")
             ),
             _ => Create(
                 BackupDamageCheck.DescribeMissingKey(names, storage.Name),
-                new Evidence(Evidence.AdviceLabel, BackupDamageCheck.KeyAdvice)
+                Evidence.ForAdvice(BackupDamageCheck.KeyAdvice)
             ),
         };
     }

@@ -34,10 +34,10 @@ internal sealed class BackupChecks : IAuditCheckSet
             ForGuests("backup-disk-excluded", null, (_, g) =>
                 g
                     .Volumes.Where(disk => disk is { CanBeBackedUp: true, IsBackedUp: false })
-                    .Select(disk => new Evidence(disk.Slot, disk.Source))
+                    .Select(disk => Evidence.ForDisk(disk.Slot, disk.Source))
             ),
             ForGuests("backup-bind-mount", GuestType.Container, (_, g) =>
-                    g.DataDisks.Where(disk => disk.IsHostPath).Select(disk => new Evidence(disk.Slot, disk.Source))
+                    g.DataDisks.Where(disk => disk.IsHostPath).Select(disk => Evidence.ForDisk(disk.Slot, disk.Source))
                 )
                 .Merged(),
         ];

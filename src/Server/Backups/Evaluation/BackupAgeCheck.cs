@@ -10,9 +10,6 @@ namespace Jarvis.Server.Backups.Evaluation;
 /// <summary>Decides whether a guest's newest backup is overdue, by the schedules of its backup jobs.</summary>
 internal static class BackupAgeCheck
 {
-    /// <summary>The label of the evidence whose time is that of the overdue backup.</summary>
-    public const string LastBackupLabel = "last backup";
-
     /// <summary>The age at which a backup is reported although its jobs were disabled on purpose.</summary>
     private const double DisabledJobDays = 30;
 
@@ -148,14 +145,12 @@ internal static class BackupAgeCheck
                 $"The last backup of {name} is {Plural.Format(age, "day")} old."
             ),
             [
-                new(
-                    LastBackupLabel,
-                    backups[0].ToString("u", CultureInfo.InvariantCulture),
+                DescribeLastBackup(
+                    backups[0],
                     string.Create(
                         CultureInfo.InvariantCulture,
                         $"{(severity is AlertSeverity.Critical ? threshold.Critical : threshold.Warning) * intervalDays:0.#} days"
-                    ),
-                    backups[0]
+                    )
                 ),
                 new("usual backup interval", string.Create(CultureInfo.InvariantCulture, $"{intervalDays:0.#} days")),
             ]
@@ -236,7 +231,7 @@ internal static class BackupAgeCheck
             severity,
             $"The last backup of {name}{place} is {ageText} old{remark}.",
             [
-                new(LastBackupLabel, last.ToString("u", CultureInfo.InvariantCulture), null, last),
+                DescribeLastBackup(last, null),
                 .. jobs.Take(4).Select(job => new Evidence($"backup job \"{job.Name}\"", Describe(job))),
             ]
         )
@@ -244,6 +239,12 @@ internal static class BackupAgeCheck
             HasVolatileSummary = true,
         };
     }
+
+    private static Evidence DescribeLastBackup(DateTimeOffset at, string? threshold) =>
+        new("last backup", at.ToString("u", CultureInfo.InvariantCulture), threshold, at)
+        {
+            Kind = EvidenceKind.LastBackup,
+        };
 
     private static string Describe(ScheduledBackup job) =>
         job switch

@@ -55,7 +55,7 @@ internal static class BackupDamageCheck
             DescribeMissingKey(guest.DisplayName, backup.Storage),
             [
                 new("key of the backup", backup.Volume.Encrypted ?? "", null, backup.CreatedAt),
-                new(Evidence.AdviceLabel, KeyAdvice),
+                Evidence.ForAdvice(KeyAdvice),
             ]
         );
 

@@ -216,12 +216,12 @@ internal sealed class PbsAlertConditions(PbsServerState server, IReadOnlyList<Al
             PbsJobStatus.Failed => Create(
                 JobFailedKind,
                 Explain($"The {name} failed", job.LastResult),
-                new("error", job.LastResult ?? "", "OK", job.LastRunAt)
+                Evidence.ForFailure("error", job.LastResult ?? "", job.LastRunAt)
             ),
             PbsJobStatus.Unknown => Create(
                 JobFailedKind,
                 $"The {name} ended without a result.",
-                new("result", "unknown", "OK", job.LastRunAt)
+                Evidence.ForFailure("result", "unknown", job.LastRunAt)
             ),
             // On the first refresh, Jarvis cannot know whether the server has just started.
             PbsJobStatus.Overdue when server.IsRepeated => CreateOverdue(),
@@ -240,7 +240,7 @@ internal sealed class PbsAlertConditions(PbsServerState server, IReadOnlyList<Al
             Create(
                 JobOverdueKind,
                 Explain($"The {name} is overdue", job.Reason),
-                new(
+                Evidence.ForMismatch(
                     "last run",
                     job.LastRunAt?.ToString("u", CultureInfo.InvariantCulture) ?? "none",
                     job.Schedule,

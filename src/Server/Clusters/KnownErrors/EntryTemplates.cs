@@ -21,6 +21,13 @@ internal sealed partial class EntryTemplates
         }
     }
 
+    /// <summary>Returns the captures that a template uses, ordered by name so that its wording does not matter.</summary>
+    public IEnumerable<string> GetValues(string template) =>
+        FindNames(template)
+            .Distinct()
+            .Order(StringComparer.Ordinal)
+            .Select(name => _captures.GetValueOrDefault(name, ""));
+
     /// <summary>Users copy what is between backticks to a root shell, so only identifiers are inserted there.</summary>
     public string Fill(string template) =>
         Placeholder()

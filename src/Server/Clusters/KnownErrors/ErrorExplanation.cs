@@ -24,6 +24,9 @@ internal sealed record ErrorExplanation(
     ErrorFix? Fix = null
 )
 {
+    /// <summary>The entry's ID and the values in its cause, such as a disk. Empty without a match.</summary>
+    public string CauseKey { get; init; } = "";
+
     /// <summary>The position of <see cref="Line"/> in the lines that were passed in.</summary>
     public int LineIndex { get; init; }
 

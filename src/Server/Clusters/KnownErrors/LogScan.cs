@@ -164,6 +164,7 @@ internal sealed partial class LogScan
             templates.Fill(entry.Fix)
         )
         {
+            CauseKey = string.Join('/', templates.GetValues(entry.Cause).Prepend(entry.Id)),
             LineIndex = first,
             LastLineIndex = last,
             MinCount = entry.MinCount,

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using Jarvis.Safety;
-using Jarvis.Server.Events;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Platform.Tools;
@@ -27,7 +26,7 @@ internal sealed class InvestigationEvidenceReader(
                 run,
                 [
                     $"{incident.OpenedAt:u} {incident.Summary}",
-                    .. incident.Evidence.Select(e => $"{e.At:u} {EvidenceText.Format(e.Label, e.Value, e.Expected)}"),
+                    .. incident.Evidence.Select(e => $"{e.At:u} {e.Describe()}"),
                 ]
             );
         }

@@ -46,6 +46,10 @@ public sealed record Alert : IProjectedEntry<Alert>, IAcknowledgeable
     /// <summary>Data for the monitor's own use. Its content depends on the kind.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public JsonElement? Facts { get; init; }
+
+    /// <summary>Identifies the unrelated causes that share this alert, such as apps or sensors. Missing in data formats 1 to 3.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? CauseKeys { get; init; }
     public required DateTimeOffset RaisedAt { get; init; }
     public DateTimeOffset? ClearedAt { get; init; }
     public string? AcknowledgedBy { get; init; }
@@ -80,7 +84,7 @@ public sealed record Alert : IProjectedEntry<Alert>, IAcknowledgeable
 
     internal static bool IsDeviceCluster(string? cluster) => DeviceClusters.Contains(cluster);
 
-    /// <summary>Drops evidence first, then the facts.</summary>
+    /// <summary>Drops evidence first, then the facts and the cause keys.</summary>
     public Alert? Shrink()
     {
         if (Evidence.Count > 0)
@@ -88,7 +92,12 @@ public sealed record Alert : IProjectedEntry<Alert>, IAcknowledgeable
             return this with { Evidence = [.. Evidence.Take(Evidence.Count / 2)] };
         }
 
-        return Facts is null ? null : this with { Facts = null };
+        if (Facts is not null)
+        {
+            return this with { Facts = null };
+        }
+
+        return CauseKeys is null ? null : this with { CauseKeys = null };
     }
 
     internal TFacts? GetFacts<TFacts>()

@@ -48,12 +48,12 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
     /// <summary>Leaves out what the summary already says, advice, and nearby events, which may be unrelated.</summary>
     internal static IEnumerable<string> FormatEvidence(IReadOnlyList<Evidence>? evidence, string summary) =>
         (evidence ?? [])
-            .Where(item => item.IsFact && item.Label is not (Evidence.EventLabel or Evidence.FreeSpaceLabel))
+            .Where(item => item.IsFact && item.Kind is not (EvidenceKind.Event or EvidenceKind.FreeSpaceAdvice))
             .Where(item => !IsOutcome(item) || !summary.Contains(item.Value, StringComparison.Ordinal))
             .Take(MaxEvidence)
-            .Select(f => EvidenceText.Format(f.Label, f.Value, f.Expected));
+            .Select(item => item.Describe());
 
-    private static bool IsOutcome(Evidence item) => item.Expected is "OK" || item.Label is "state";
+    private static bool IsOutcome(Evidence item) => item.Kind is EvidenceKind.Failure or EvidenceKind.State;
 
     private static Notification Create(EventRow row, AlertEventData alert) =>
         CreateBasic(row, alert.ProblemId ?? alert.Id, NotificationKind.Problem, DashboardLinks.Alert(alert.Id)) with

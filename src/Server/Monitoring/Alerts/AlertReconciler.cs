@@ -117,6 +117,7 @@ internal sealed class AlertReconciler(
                             Summary = condition.Summary,
                             Evidence = condition.Evidence,
                             Facts = condition.Facts,
+                            CauseKeys = condition.CauseKeys,
                             Cause = cause,
                             Node = condition.Node,
                         },
@@ -230,6 +231,7 @@ internal sealed class AlertReconciler(
             Summary = condition.Summary,
             Evidence = condition.Evidence,
             Facts = condition.Facts,
+            CauseKeys = condition.CauseKeys,
             RaisedAt = time.GetUtcNow(),
             Cause = cause,
         };

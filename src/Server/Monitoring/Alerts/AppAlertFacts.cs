@@ -4,4 +4,7 @@ namespace Jarvis.Server.Monitoring.Alerts;
 internal sealed record AppAlertFacts(IReadOnlyList<AlertedApp> Apps) : IAlertFacts<AppAlertFacts>;
 
 /// <summary>An app in an alert. Its name is untrusted text.</summary>
-internal sealed record AlertedApp(string Id, string Name, string Detail);
+internal sealed record AlertedApp(string Id, string Name, string Detail)
+{
+    public AlertCause ToCause() => new(Name);
+}

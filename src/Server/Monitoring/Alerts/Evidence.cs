@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Events;
 
 namespace Jarvis.Server.Monitoring.Alerts;
 
@@ -12,35 +13,100 @@ public sealed record Evidence(
     [property: JsonPropertyName("seen")] string Value,
     [property: JsonPropertyName("limit")] string? Expected = null,
     DateTimeOffset? At = null
-)
+) : IJsonOnDeserializing, IJsonOnDeserialized
 {
-    /// <summary>Its value replaces the general advice for the alert's kind.</summary>
-    internal const string AdviceLabel = "what to do";
+    /// <summary>Null only during deserialization, until the JSON provides a kind.</summary>
+    private EvidenceKind? _kind = EvidenceKind.Fact;
 
-    /// <summary>Its value lists the ways to free space that fit a storage's content.</summary>
-    internal const string FreeSpaceLabel = "to free space";
+    /// <summary>What the value is. The label is only for display.</summary>
+    [JsonInclude]
+    public EvidenceKind Kind
+    {
+        get => _kind.GetValueOrDefault();
+        internal set => _kind = value;
+    }
 
-    /// <summary>Its value is the cause, from the catalog of known errors.</summary>
-    internal const string CauseLabel = "cause";
-
-    /// <summary>Its value is an event of the same target from shortly before the alert.</summary>
-    internal const string EventLabel = "event";
+    /// <summary>The disk that the value describes, such as <c>scsi0</c>. Not stored.</summary>
+    internal string? Slot { get; init; }
 
     /// <summary>A task's ID is for a link to its log, and is never shown as text.</summary>
     internal bool IsTaskId => Value.StartsWith("UPID:", StringComparison.Ordinal);
 
     /// <summary>Whether this is a fact to show, rather than a cause, advice or a link.</summary>
-    internal bool IsFact => !IsTaskId && Label is not (AdviceLabel or CauseLabel);
+    internal bool IsFact => !IsTaskId && Kind is not (EvidenceKind.Advice or EvidenceKind.Cause);
+
+    internal static Evidence ForDisk(string slot, string value) => new(slot, value) { Slot = slot };
+
+    internal static Evidence ForMismatch(string label, string value, string? expected, DateTimeOffset? at = null) =>
+        new(label, value, expected, at) { Kind = EvidenceKind.Mismatch };
+
+    internal static Evidence ForState(string state, string expected, DateTimeOffset? at = null) =>
+        new("state", state, expected, at) { Kind = EvidenceKind.State };
+
+    internal static Evidence ForFailure(string label, string error, DateTimeOffset? at) =>
+        new(label, error, "OK", at) { Kind = EvidenceKind.Failure };
+
+    internal static Evidence ForCause(string cause) => new("cause", cause) { Kind = EvidenceKind.Cause };
+
+    internal static Evidence ForAdvice(string advice) => new("what to do", advice) { Kind = EvidenceKind.Advice };
 
     /// <summary>Returns the cause and the advice as plain text. Empty if the catalog had no match.</summary>
     internal static Evidence[] FromExplanation(ErrorExplanation? explanation) =>
         explanation is { Cause: { } cause, NextStep: { } nextStep }
-            ? [new(CauseLabel, cause.Replace('`', '"')), new(AdviceLabel, nextStep.Replace('`', '"'))]
+            ? [ForCause(cause.Replace('`', '"')), ForAdvice(nextStep.Replace('`', '"'))]
             : [];
 
-    internal static string? FindCause(IEnumerable<Evidence> evidence) =>
-        evidence.FirstOrDefault(item => item.Label is CauseLabel)?.Value;
+    internal static string? Find(IEnumerable<Evidence> evidence, EvidenceKind kind) =>
+        evidence.FirstOrDefault(item => item.Kind == kind)?.Value;
+
+    internal static string? FindCause(IEnumerable<Evidence> evidence) => Find(evidence, EvidenceKind.Cause);
 
     internal static string? FindTaskId(IEnumerable<Evidence> evidence) =>
         evidence.FirstOrDefault(item => item.IsTaskId)?.Value;
+
+    internal string Describe()
+    {
+        if (Expected is null || Kind is EvidenceKind.Failure)
+        {
+            return $"{Label}: {Value}";
+        }
+
+        var comparison = Kind is EvidenceKind.Mismatch or EvidenceKind.State ? "expected" : "threshold";
+        return $"{Label}: {Value} ({comparison} {Expected})";
+    }
+
+    void IJsonOnDeserializing.OnDeserializing() => _kind = null;
+
+    void IJsonOnDeserialized.OnDeserialized() => _kind ??= LegacyAlertReader.GetEvidenceKind(Label, Expected);
+}
+
+[JsonConverter(typeof(CamelCaseEnumConverter<EvidenceKind>))]
+public enum EvidenceKind
+{
+    /// <summary>A measurement or another observation. Its limit, if any, is a threshold.</summary>
+    Fact,
+
+    /// <summary>A value that is not the expected one.</summary>
+    Mismatch,
+
+    /// <summary>The state of the alert's target, which is not the expected one.</summary>
+    State,
+
+    /// <summary>The result of a task or job that did not succeed.</summary>
+    Failure,
+
+    /// <summary>The time of a guest's last backup.</summary>
+    LastBackup,
+
+    /// <summary>An event of the same target from shortly before the alert.</summary>
+    Event,
+
+    /// <summary>The cause, from the catalog of known errors.</summary>
+    Cause,
+
+    /// <summary>Replaces the general advice for the alert's kind.</summary>
+    Advice,
+
+    /// <summary>The ways to free space that fit a storage's content.</summary>
+    FreeSpaceAdvice,
 }

@@ -79,6 +79,6 @@ internal sealed class CephNooutCheck(CephNooutLog nooutLog, CephLocator ceph, Ba
             AlertSeverity.Warning,
             $"Jarvis set Ceph's noout flag to reboot {flag.Node} and could not clear it. "
                 + $"Once the OSDs of {flag.Node} are up, run this on a node: ceph osd unset noout",
-            [new("noout", "set", "not set", flag.SetAt)]
+            [Evidence.ForMismatch("noout", "set", "not set", flag.SetAt)]
         );
 }

@@ -34,7 +34,7 @@ internal sealed class NodeServiceCheck(HealthDataReader healthData, TimeProvider
                     node,
                     AlertSeverity.Warning,
                     $"{string.Join(", ", failed)} failed on {node}.",
-                    [.. failed.Select(f => new Evidence(f, "failed", "active"))]
+                    [.. failed.Select(f => Evidence.ForMismatch(f, "failed", "active"))]
                 ),
             ];
     }

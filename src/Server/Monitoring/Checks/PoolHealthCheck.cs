@@ -43,6 +43,6 @@ internal sealed class PoolHealthCheck(HealthDataReader healthData, TimeProvider 
             cluster.Entry.Name,
             ceph.State is "HEALTH_ERR" ? AlertSeverity.Critical : AlertSeverity.Warning,
             $"Ceph is unhealthy: {ceph.Name}",
-            [new("health", ceph.State, "HEALTH_OK")]
+            [Evidence.ForMismatch("health", ceph.State, "HEALTH_OK")]
         );
 }

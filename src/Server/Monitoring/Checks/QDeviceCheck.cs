@@ -97,11 +97,9 @@ internal sealed class QDeviceCheck(HealthDataReader healthData, TimeProvider tim
             $"The QDevice of {cluster.Entry.Name} is not connected on {nodes} ({reasons}). "
                 + $"The cluster may lose quorum if a node goes down.",
             [
-                .. lost.Select(state => new Evidence(
-                    $"state on {state.Node ?? "a node"}",
-                    Describe(state),
-                    "Connected"
-                )),
+                .. lost.Select(state =>
+                    Evidence.ForMismatch($"state on {state.Node ?? "a node"}", Describe(state), "Connected")
+                ),
                 new("QNetd host", _states.Values.Select(s => s.Host).FirstOrDefault(h => h is not null) ?? "unknown"),
             ]
         );

@@ -107,11 +107,10 @@ internal sealed class SensorCheck(TimeProvider time) : IAlertCheck
             _ => null,
         };
 
-    /// <summary>The sensor as it appears in evidence. The quotes keep one name from matching the start of another.</summary>
-    private static string GetCause(SensorReading sensor) => $"“{sensor.Name}”";
+    private static AlertCause GetCause(SensorReading sensor) => new(sensor.Name);
 
     private static bool Lists(AlertCondition condition, SensorReading sensor) =>
-        condition.Evidence.Any(item => item.Value.Contains(GetCause(sensor), StringComparison.Ordinal));
+        GetCause(sensor).IsListedIn(condition.CauseKeys, condition.Evidence);
 
     private static AlertCondition CreateCondition(string kind, string node, List<SensorReading> sensors)
     {
@@ -138,11 +137,11 @@ internal sealed class SensorCheck(TimeProvider time) : IAlertCheck
     {
         if (sensor.Limits is not { } limits)
         {
-            return new("fan", $"{GetCause(sensor)}: {Format(sensor.Value)} RPM");
+            return new("fan", $"“{sensor.Name}”: {Format(sensor.Value)} RPM");
         }
 
         var limit = sensor.State is SensorState.Critical ? limits.CriticalCelsius : limits.WarningCelsius;
-        return new("temperature", $"{GetCause(sensor)}: {Format(sensor.Value)} °C", $"{Format(limit)} °C");
+        return new("temperature", $"“{sensor.Name}”: {Format(sensor.Value)} °C", $"{Format(limit)} °C");
     }
 
     private static string Format(double? value) => string.Create(CultureInfo.InvariantCulture, $"{value:0}");

@@ -29,10 +29,12 @@ internal sealed record AlertCondition(
     public bool HasVolatileSummary { get; init; }
 
     /// <summary>
-    /// The unrelated causes that share this alert, as they appear in its evidence. An acknowledgement or silence does not
-    /// cover a cause that is added later.
+    /// The unrelated causes that share this alert, or null. An acknowledgement or silence does not cover a cause that is
+    /// added later.
     /// </summary>
-    public IReadOnlyList<string> Causes { get; init; } = [];
+    public IReadOnlyList<AlertCause>? Causes { get; init; }
+
+    public IReadOnlyList<string>? CauseKeys => Causes?.Select(cause => cause.Key).ToList();
 
     /// <summary>Set with <see cref="AlertFacts.Write"/>.</summary>
     public JsonElement? Facts { get; init; }
@@ -45,11 +47,12 @@ internal sealed record AlertCondition(
     public static AlertCondition From(Alert alert) =>
         new(alert.Kind, alert.Target, alert.Node, alert.Name, alert.Severity, alert.Summary, alert.Evidence)
         {
+            Causes = alert.CauseKeys?.Select(key => new AlertCause(key)).ToList(),
             Facts = alert.Facts,
         };
 
     public bool AddsCauseTo(Alert alert) =>
-        Causes.Any(cause => !alert.Evidence.Any(item => item.Value.Contains(cause, StringComparison.Ordinal)));
+        Causes is not null && Causes.Any(cause => !cause.IsListedIn(alert.CauseKeys, alert.Evidence));
 
     public TFacts? GetFacts<TFacts>()
         where TFacts : class, IAlertFacts<TFacts> => AlertFacts.Read<TFacts>(Facts, Evidence);

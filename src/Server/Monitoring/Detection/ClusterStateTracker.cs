@@ -124,7 +124,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
                     view.Header.Name,
                     AlertSeverity.Critical,
                     $"{view.Header.Name} has lost quorum. Nothing can be started or changed until quorum is restored.",
-                    [new("quorate", "no", "yes", view.Header.ObservedAt)]
+                    [Evidence.ForMismatch("quorate", "no", "yes", view.Header.ObservedAt)]
                 )
             );
         }

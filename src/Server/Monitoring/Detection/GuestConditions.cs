@@ -119,7 +119,7 @@ internal static class GuestConditions
                 GetHaltKind(detector.Halt),
                 isFault ? AlertSeverity.Critical : AlertSeverity.Warning,
                 $"{name} is {HaltReasons.Describe(detector.Halt)}{(isFault ? "" : ", and no task requested it")}.",
-                [new("state", detector.Halt ?? HaltReasons.Paused, "running", detector.ChangedAtUtc)],
+                [Evidence.ForState(detector.Halt ?? HaltReasons.Paused, "running", detector.ChangedAtUtc)],
                 AlertFacts.Write(new GuestHaltFacts(detector.Halt ?? HaltReasons.Paused))
             );
         }
@@ -145,7 +145,7 @@ internal static class GuestConditions
 
     private static IReadOnlyList<Evidence> GetStopEvidence(GuestCrashDetector detector) =>
         [
-            new("state", "stopped", "running", detector.ChangedAtUtc),
+            Evidence.ForState("stopped", "running", detector.ChangedAtUtc),
             detector.StopInfo switch
             {
                 { Cause: GuestStopCause.Crashed, Evidence: { } proof } => new("log entry", proof),
@@ -189,7 +189,7 @@ internal static class GuestConditions
                 RestoreStopInfo(crash),
                 context.Elapsed,
                 context.Now,
-                crash.GetFacts<GuestStopFacts>()?.InterruptedBy
+                crash.GetFacts<GuestStopFacts>()
             );
         }
         else if (alertsByKind.ContainsKey(AlertKinds.GuestUnreachable))
@@ -211,7 +211,12 @@ internal static class GuestConditions
     private static JsonElement GetStopFacts(GuestCrashDetector detector)
     {
         var proof = detector.StopInfo?.Cause is GuestStopCause.Crashed ? detector.StopInfo.Evidence : null;
-        return AlertFacts.Write(new GuestStopFacts(proof, detector.StopInfo?.StartsOnBoot, detector.InterruptedBy));
+        return AlertFacts.Write(
+            new GuestStopFacts(proof, detector.StopInfo?.StartsOnBoot, detector.InterruptedBy)
+            {
+                IsAfterNodeBoot = detector.IsAfterNodeBoot,
+            }
+        );
     }
 
     private static GuestStopAnalysis RestoreStopInfo(Alert alert)

@@ -1,5 +1,6 @@
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
 
 namespace Jarvis.Server.Monitoring.Detection;
@@ -16,7 +17,6 @@ namespace Jarvis.Server.Monitoring.Detection;
 internal sealed class GuestCrashDetector
 {
     public const int CrashLoopCount = 3;
-    private const string NodeBootPrefix = "the boot of ";
     public static readonly TimeSpan CrashLoopWindow = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan GraceAfterTask = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan GraceAfterBoot = TimeSpan.FromMinutes(5);
@@ -90,11 +90,11 @@ internal sealed class GuestCrashDetector
         GuestStopAnalysis? stopInfo,
         TimeSpan at,
         DateTimeOffset now,
-        string? interruptedBy = null
+        GuestStopFacts? facts = null
     )
     {
-        InterruptedBy = interruptedBy;
-        IsAfterNodeBoot = interruptedBy?.StartsWith(NodeBootPrefix, StringComparison.Ordinal) is true;
+        InterruptedBy = facts?.InterruptedBy;
+        IsAfterNodeBoot = facts?.IsAfterNodeBoot ?? LegacyAlertReader.IsAfterNodeBoot(InterruptedBy);
         State = state;
         StopInfo = stopInfo;
         ChangedAt = at;
@@ -206,7 +206,7 @@ internal sealed class GuestCrashDetector
                 // A node can reboot between two polls without being seen offline.
                 IsAfterNodeBoot = previous is TrackedGuestState.Unreachable || explanation.IsNodeBoot;
                 InterruptedBy = IsAfterNodeBoot
-                    ? NodeBootPrefix + guest.Node
+                    ? $"the boot of {guest.Node}"
                     : explanation.Description ?? "an HA restart";
                 _graceUntil = at + GetGracePeriod(explanation.Reason);
                 break;

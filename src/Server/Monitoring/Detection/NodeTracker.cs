@@ -100,7 +100,7 @@ internal sealed class NodeTracker(string name, bool wasUp, Alert? alert)
                 AlertKinds.NodeOffline,
                 AlertSeverity.Critical,
                 $"{name} went offline unexpectedly.",
-                new("state", "offline", "online", _since)
+                Evidence.ForState("offline", "online", _since)
             ),
             (false, _, true) => CreateCondition(
                 AlertKinds.NodeNotReporting,

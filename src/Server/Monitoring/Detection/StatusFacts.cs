@@ -9,6 +9,9 @@ namespace Jarvis.Server.Monitoring.Detection;
 internal sealed record GuestStopFacts(string? ProofOfCrash, bool? StartsOnBoot, string? InterruptedBy)
     : IAlertFacts<GuestStopFacts>
 {
+    /// <summary>Whether the interruption was a boot of the guest's node. Missing in data formats 1 to 3.</summary>
+    public bool? IsAfterNodeBoot { get; init; }
+
     public static GuestStopFacts FromLegacyEvidence(IReadOnlyList<Evidence> evidence) =>
         new(
             AlertFacts.FindLegacyValue(evidence, "proof of a crash"),

@@ -301,7 +301,7 @@ internal sealed class ThresholdEvaluator(
                     resource.DisplayName,
                     AlertSeverity.Critical,
                     $"{resource.DisplayName} is in the HA error state. HA has stopped trying to start it.",
-                    [new("state", "error", "started")]
+                    [Evidence.ForState("error", "started")]
                 )
             );
         }
@@ -487,8 +487,7 @@ internal sealed class ThresholdEvaluator(
                     ? $"Storage {storage.Id} is no longer listed."
                     : $"Storage {storage.Id} is not available.",
                 [
-                    new(
-                        "state",
+                    Evidence.ForState(
                         (storage.Missing, isUnknown) switch
                         {
                             (true, _) => "not listed",
@@ -537,7 +536,7 @@ internal sealed class ThresholdEvaluator(
                 storage.Id,
                 AlertSeverity.Critical,
                 $"Storage {storage.Id} is not available on {string.Join(", ", nodes)}.",
-                [.. nodes.Select(node => new Evidence($"state on {node}", "not active", "available"))]
+                [.. nodes.Select(node => Evidence.ForMismatch($"state on {node}", "not active", "available"))]
             )
         );
     }

@@ -65,7 +65,7 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
                 .Items.Where(r => !MonitorEventPrefixes.Any(o => r.Event.Type.StartsWith(o, StringComparison.Ordinal)))
                 .Take(MaxEvents)
                 .Reverse()
-                .Select(r => new Evidence(Evidence.EventLabel, r.Event.Summary, null, r.At));
+                .Select(r => new Evidence("event", r.Event.Summary, null, r.At) { Kind = EvidenceKind.Event });
         }
         catch (EventLogUnavailableException)
         {

@@ -51,6 +51,10 @@ public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
     /// <summary>The facts collected by the monitor, without a language model.</summary>
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
+    /// <summary>The cause keys that the alert had when the evidence was collected. Missing in data formats 1 to 3.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? CauseKeys { get; init; }
+
     /// <summary>Whether the guest agent responded before the problem. Null before the diagnosis, and in data formats 1 and 2.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? HadGuestAgent { get; init; }
@@ -85,6 +89,10 @@ public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
 
     /// <summary>The reason why no fix is running. The monitor rechecks it periodically.</summary>
     public string? Blocked { get; init; }
+
+    /// <summary>Why the incident was last escalated. Missing in data formats 1 to 3.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public EscalationReason? EscalationReason { get; init; }
     public IReadOnlyList<RemediationAttempt> Attempts { get; init; } = [];
 
     /// <summary>The ID of the problem. Missing in data formats 1 and 2.</summary>
@@ -96,10 +104,19 @@ public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
 
     internal string ProblemKey => ProblemId ?? (Alerts is [var first, ..] ? first : Id);
 
+    internal bool IsEscalatedWithoutFix =>
+        State is IncidentState.Escalated
+        && (
+            EscalationReason is { } reason
+                ? reason is Incidents.EscalationReason.NoFix
+                : LegacyAlertReader.MeansNoFix(Blocked)
+        );
+
     Incident IProjectedEntry<Incident>.WithoutDiagnosis() =>
         this with
         {
             Evidence = [],
+            CauseKeys = null,
             LikelyCause = null,
             NextStep = null,
             ModelCause = null,
@@ -107,6 +124,7 @@ public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
             Offers = [],
             Approval = null,
             Blocked = null,
+            EscalationReason = null,
         };
 
     /// <summary>Drops evidence first, then alternative calls, then the causes, related alerts and oldest attempts.</summary>
@@ -125,6 +143,11 @@ public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
         if (LikelyCause is not null || ModelCause is not null)
         {
             return this with { LikelyCause = null, NextStep = null, ModelCause = null };
+        }
+
+        if (CauseKeys is not null)
+        {
+            return this with { CauseKeys = null };
         }
 
         if (Alerts.Count > 1)
@@ -146,6 +169,19 @@ public enum IncidentState
     Verifying,
     Resolved,
     Escalated,
+}
+
+[JsonConverter(typeof(CamelCaseEnumConverter<EscalationReason>))]
+public enum EscalationReason
+{
+    /// <summary>No runbook applies.</summary>
+    NoFix,
+
+    /// <summary>A user rejected the proposed fix.</summary>
+    Declined,
+
+    /// <summary>Automatic fixes were stopped, for example by a guardrail or after a failed attempt.</summary>
+    Stopped,
 }
 
 /// <summary>A tool call with its JSON arguments and a description (<c>inWords</c>) in the imperative.</summary>

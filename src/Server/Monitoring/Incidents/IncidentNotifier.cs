@@ -141,7 +141,7 @@ internal sealed record IncidentEventData
 
     [JsonIgnore]
     public string? FreeSpaceAdvice =>
-        Evidence?.FirstOrDefault(item => item.Label is Monitoring.Alerts.Evidence.FreeSpaceLabel)?.Value;
+        Evidence?.FirstOrDefault(item => item.Kind is EvidenceKind.FreeSpaceAdvice)?.Value;
 
     /// <summary>No fix is proposed or running.</summary>
     [JsonIgnore]

@@ -3,7 +3,6 @@ using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Platform.Formatting;
@@ -69,7 +68,7 @@ internal sealed class IncidentTools(
                         a.AcknowledgedBy,
                         a.SilencedUntil,
                         a.Cause,
-                        [.. a.Evidence.Select(w => EvidenceText.Format(w.Label, w.Value, w.Expected))]
+                        [.. a.Evidence.Select(item => item.Describe())]
                     )),
             ],
             Math.Max(0, rows.Count - FanOutQuery.MaxRows),

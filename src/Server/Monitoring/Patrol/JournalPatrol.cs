@@ -129,13 +129,7 @@ internal sealed class JournalPatrol(
             ]
         )
         {
-            Causes =
-            [
-                .. others
-                    .Prepend(main)
-                    .Select(error => Evidence.FindCause(Evidence.FromExplanation(error)))
-                    .OfType<string>(),
-            ],
+            Causes = [.. others.Prepend(main).Select(AlertCause.FromExplanation)],
             Facts = AlertFacts.Write(new KnownErrorFacts(explainer.CreateOffer(main.Fix, null, node))),
         };
     }

@@ -63,7 +63,6 @@ internal sealed class TaskPatrol(
             .. conditions
                 .OfType<AlertCondition>()
                 .DistinctBy(condition => condition.Key)
-                .Select(c => c with { Causes = Evidence.FindCause(c.Evidence) is { } cause ? [cause] : [] })
                 .Select(c => JoinStaleLock(cluster, c)),
         ];
     }
@@ -180,6 +179,7 @@ internal sealed class TaskPatrol(
             [new("log", error.Line, At: task.EndedAt), new("task", task.Upid), .. Evidence.FromExplanation(error)]
         )
         {
+            Causes = [AlertCause.FromExplanation(error)],
             Facts = AlertFacts.Write(
                 new FailedTaskFacts(task with { ExitStatus = null }, explainer.CreateOffer(error.Fix, guest, task.Node))
             ),

@@ -28,7 +28,7 @@ internal sealed record ProblemKind(string Family, string Advice, int Rank)
 
     /// <summary>Returns the most specific advice: that in an alert's evidence, the diagnosis's, or that for its kind.</summary>
     public static string GetAdvice(string kind, IEnumerable<Evidence> evidence, string? nextStep) =>
-        evidence.FirstOrDefault(item => item.Label is Evidence.AdviceLabel)?.Value ?? nextStep ?? Get(kind).Advice;
+        Evidence.Find(evidence, EvidenceKind.Advice) ?? nextStep ?? Get(kind).Advice;
 
     private static FrozenDictionary<string, ProblemKind> Load()
     {

@@ -114,6 +114,7 @@ internal sealed class FixProposalService(
                     ? i with
                     {
                         State = IncidentState.Escalated,
+                        EscalationReason = EscalationReason.Declined,
                         Approval = null,
                         Blocked = explanation,
                     }

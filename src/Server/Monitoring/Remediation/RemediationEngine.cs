@@ -28,7 +28,6 @@ internal sealed class RemediationEngine(
     TimeProvider time
 )
 {
-    private const string NoFixReason = "Jarvis has no automatic fix for this problem.";
     private static readonly TimeSpan RecheckInterval = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan ProposalRecheckInterval = TimeSpan.FromMinutes(5);
 
@@ -54,7 +53,7 @@ internal sealed class RemediationEngine(
 
         // A guest has one alert for all its failing checks, so a check with a runbook can join an escalated incident.
         if (
-            incident is { State: IncidentState.Escalated, Kind: AlertKinds.ServiceDown, Blocked: NoFixReason }
+            incident is { Kind: AlertKinds.ServiceDown, IsEscalatedWithoutFix: true }
             && runbookResolver.CreateContext(incident, alert) is { } current
             && runbookResolver.FindRunbook(current) is CustomRunbook { Definition.Trigger.Check: { } check }
         )
@@ -241,6 +240,7 @@ internal sealed class RemediationEngine(
                 {
                     State = IncidentState.Diagnosing,
                     Evidence = evidence,
+                    CauseKeys = alert.CauseKeys,
                     HadGuestAgent = evidenceCollector.GetAgentResponseTime(incident.Cluster, context) is not null,
                 },
             null,
@@ -274,14 +274,22 @@ internal sealed class RemediationEngine(
             );
         }
 
+        if (match is null && incident.Kind is AlertKinds.GuestFlapping)
+        {
+            return await EscalateAsync(
+                incident,
+                $"{incident.Name} crashed {GuestCrashDetector.CrashLoopCount} times in "
+                    + $"{GuestCrashDetector.CrashLoopWindow.TotalMinutes:0} minutes. Restarts are paused.",
+                cancellationToken
+            );
+        }
+
         if (match is not { } runbook)
         {
             return await EscalateAsync(
                 incident,
-                incident.Kind is AlertKinds.GuestFlapping
-                    ? $"{incident.Name} crashed {GuestCrashDetector.CrashLoopCount} times in "
-                        + $"{GuestCrashDetector.CrashLoopWindow.TotalMinutes:0} minutes. Restarts are paused."
-                    : NoFixReason,
+                EscalationReason.NoFix,
+                "Jarvis has no automatic fix for this problem.",
                 cancellationToken
             );
         }
@@ -678,6 +686,7 @@ internal sealed class RemediationEngine(
                         {
                             Approval = null,
                             State = IncidentState.Escalated,
+                            EscalationReason = EscalationReason.Declined,
                             Blocked =
                                 $"{approval.DecidedBy} declined{(approval.Reason is null ? "" : $": {approval.Reason}")}.",
                         }
@@ -746,7 +755,15 @@ internal sealed class RemediationEngine(
         return null;
     }
 
-    public async Task<Incident?> EscalateAsync(Incident incident, string reason, CancellationToken cancellationToken)
+    private Task<Incident?> EscalateAsync(Incident incident, string reason, CancellationToken cancellationToken) =>
+        EscalateAsync(incident, EscalationReason.Stopped, reason, cancellationToken);
+
+    private async Task<Incident?> EscalateAsync(
+        Incident incident,
+        EscalationReason code,
+        string reason,
+        CancellationToken cancellationToken
+    )
     {
         await incidents.ChangeAsync(
             incident.Id,
@@ -758,6 +775,7 @@ internal sealed class RemediationEngine(
                     : EndAutomaticSilence(i) with
                     {
                         State = IncidentState.Escalated,
+                        EscalationReason = code,
                         Blocked = reason,
                     },
             null,

@@ -60,7 +60,7 @@ internal static class StorageEvidence
                     .Take(MaxListed)
             )
             .Select(use => new Evidence(GetLabel(use), $"{use.Description}, {DescribeSize(use)}", null, use.At))
-            .Append(new(Evidence.FreeSpaceLabel, string.Join(' ', usage.Advice)));
+            .Append(new("to free space", string.Join(' ', usage.Advice)) { Kind = EvidenceKind.FreeSpaceAdvice });
 
     private static string DescribeSize(StorageUse use) =>
         use switch

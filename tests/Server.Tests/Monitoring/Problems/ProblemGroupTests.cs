@@ -165,7 +165,7 @@ public sealed class ProblemGroupTests
         Assert.True(IsUntrusted([alert with { Kind = "journal-error" }]));
         Assert.True(IsUntrusted([alert with { Kind = "a-kind-of-a-later-release" }]));
         Assert.True(IsUntrusted([alert, Create("b", AlertKinds.AppFailed, "guest/100") with { Cause = alert.Id }]));
-        Assert.True(IsUntrusted([alert with { Evidence = [new(Evidence.CauseLabel, Planted)] }]));
+        Assert.True(IsUntrusted([alert with { Evidence = [Evidence.ForCause(Planted)] }]));
         Assert.True(IsUntrusted([alert with { AcknowledgeReason = Planted }]));
         Assert.True(IsUntrusted([alert with { SilenceReason = Planted, SilencedUntil = Now.AddHours(1) }]));
         Assert.True(IsUntrusted([], incident));

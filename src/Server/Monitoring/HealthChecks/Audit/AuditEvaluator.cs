@@ -49,6 +49,8 @@ internal static class AuditEvaluator
                     {
                         Label = PlainText.Shown(item.Label, MaxTextLength),
                         Value = PlainText.Shown(item.Value, MaxTextLength),
+                        // The finding must equal its stored copy, which has no slot.
+                        Slot = null,
                     }
                 ),
         ];

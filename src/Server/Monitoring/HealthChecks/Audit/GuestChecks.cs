@@ -16,11 +16,11 @@ internal sealed class GuestChecks : IAuditCheckSet
             ForGuests("guest-missing-storage", null, (c, g) =>
                 from drive in g.Volumes
                 where drive is { IsUnused: false, Storage: { } storage } && !IsUsable(c.FindStorage(storage), c.Node)
-                select new Evidence(drive.Slot, drive.Source)
+                select Evidence.ForDisk(drive.Slot, drive.Source)
             ),
             ForGuests("guest-missing-bridge", null, FindMissingBridges),
             ForGuests("guest-unused-disk", null, (_, g) =>
-                g.Volumes.Where(disk => disk.IsUnused).Select(disk => new Evidence(disk.Slot, disk.Source))
+                g.Volumes.Where(disk => disk.IsUnused).Select(disk => Evidence.ForDisk(disk.Slot, disk.Source))
             ),
             ForGuests("guest-no-autostart", null, (c, g) =>
                     When(RunsPermanently(c, g.Guest) && !g["onboot"].IsOn && !IsHaManaged(c, g), "start at boot", "off")
@@ -29,7 +29,7 @@ internal sealed class GuestChecks : IAuditCheckSet
             ForGuests("ha-local-disk", null, (c, g) =>
                 from disk in g.Volumes
                 where disk.IsDisk && IsHaManaged(c, g) && IsOnlyOnItsNode(c, g, disk)
-                select new Evidence(disk.Slot, disk.Source)
+                select Evidence.ForDisk(disk.Slot, disk.Source)
             ),
             ForGuests("ha-passthrough", null, (c, g) => IsHaManaged(c, g) ? FindHostDevices(g) : []),
             ForGuests("container-privileged", GuestType.Container, (_, g) =>

@@ -25,11 +25,13 @@ internal static class HardwareFixes
                 new() { ["sockets"] = 1, ["cores"] = (int?)context.Read(AuditSource.Status)["cpuinfo"]["cpus"].Number }
             ),
             "vm-iothread-ignored" => UseVirtioScsi(guest),
-            "vm-emulated-disk" when GuestDevice.GetKind(evidence.Label) is "scsi" => UseVirtioScsi(guest),
+            "vm-emulated-disk" when evidence.Slot is { } slot && GuestDevice.GetKind(slot) is "scsi" => UseVirtioScsi(
+                guest
+            ),
             "vm-no-efi-disk" => Create("set_firmware", guest, "Add an EFI disk to", new() { ["firmware"] = "uefi" }),
             "vm-no-tpm" => Create("set_firmware", guest, "Add a TPM to", new() { ["tpm"] = true }),
             "vm-pending-changes" => Create("revert_pending_changes", guest, "Revert the pending changes of", []),
-            _ => settings.Volumes.FirstOrDefault(volume => volume.Slot == evidence.Label) is { IsHostPath: false } disk
+            _ => settings.Volumes.FirstOrDefault(volume => volume.Slot == evidence.Slot) is { IsHostPath: false } disk
                 ? FindForDisk(kind, context, guest, disk)
                 : null,
         };

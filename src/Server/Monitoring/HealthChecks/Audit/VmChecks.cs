@@ -16,7 +16,7 @@ internal sealed class VmChecks : IAuditCheckSet
         [
             ForVms("vm-unsafe-cache", vm =>
                 vm.DataDisks.Where(d => d.Options["cache"] is "unsafe")
-                    .Select(d => new Evidence(d.Slot, "cache=unsafe"))
+                    .Select(d => Evidence.ForDisk(d.Slot, "cache=unsafe"))
             ),
             ForGuests("vm-too-many-cpus", GuestType.Vm, FindExcessCpus),
             ForVms("vm-no-kvm", vm => When(vm["kvm"].IsOff && !vm["arch"].Exists, "KVM", "off")),
@@ -38,7 +38,7 @@ internal sealed class VmChecks : IAuditCheckSet
                     from disk in vm.DataDisks
                     where IsOnBus(disk, "scsi") && disk.GetFlag("iothread") is true
                     where vm["scsihw"].Text is not "virtio-scsi-single"
-                    select new Evidence(disk.Slot, "iothread=1")
+                    select Evidence.ForDisk(disk.Slot, "iothread=1")
                 )
                 .Merged(),
             ForVms("vm-no-agent", vm =>
@@ -49,12 +49,12 @@ internal sealed class VmChecks : IAuditCheckSet
                     from disk in vm.DataDisks
                     where disk.Options["discard"] is not "on"
                     where StorageTypes.IsThin(c.FindStorage(disk.Storage ?? "")["type"].Text)
-                    select new Evidence(disk.Slot, "discard off")
+                    select Evidence.ForDisk(disk.Slot, "discard off")
                 )
                 .Merged(),
             ForVms("vm-emulated-disk", vm =>
                     vm.DataDisks.Where(d => SupportsVirtio(vm) && IsEmulated(vm, d))
-                        .Select(d => new Evidence(d.Slot, "emulated"))
+                        .Select(d => Evidence.ForDisk(d.Slot, "emulated"))
                 )
                 .Merged(),
             ForVms("vm-emulated-network", vm =>
@@ -68,7 +68,7 @@ internal sealed class VmChecks : IAuditCheckSet
                     from drive in vm.Volumes
                     where !IsNew(c, vm)
                     where drive.IsCdrom && drive.Source.Contains(":iso/", StringComparison.Ordinal)
-                    select new Evidence(drive.Slot, drive.Source)
+                    select Evidence.ForDisk(drive.Slot, drive.Source)
                 )
                 .Merged(),
         ];
