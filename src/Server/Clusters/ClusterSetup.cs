@@ -99,22 +99,6 @@ internal static class ClusterSetup
             .AddSingleton<JournalRateLimiter>()
             .AddSingleton<FanOutQuery>();
         builder.Services.AddHealthChecks().AddCheck<ClusterHealthCheck>("clusters");
-        builder.Services.ConfigureHttpJsonOptions(o =>
-        {
-            foreach (
-                var context in (System.Text.Json.Serialization.JsonSerializerContext[])
-                    [
-                        ClusterJson.Default,
-                        ClusterRegistryJson.Default,
-                        LookupJson.Default,
-                        GuestDetailJson.Default,
-                        ActivityJson.Default,
-                    ]
-            )
-            {
-                o.SerializerOptions.TypeInfoResolverChain.Insert(0, context);
-            }
-        });
         return builder;
     }
 

@@ -85,9 +85,6 @@ internal static class MonitoringSetup
         builder.AddRemediation();
         builder.AddServiceChecks();
         builder.Services.AddHealthChecks().AddCheck<MonitoringHealthCheck>("monitoring");
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, MonitoringJson.Default)
-        );
         return builder;
     }
 

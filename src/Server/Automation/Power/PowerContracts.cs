@@ -51,7 +51,5 @@ public sealed record PowerReadiness
 public sealed record PowerPlanModeRequest([property: JsonRequired] PowerPlanMode Mode);
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(PowerOverview))]
-[JsonSerializable(typeof(PowerPlanModeRequest))]
-[JsonSerializable(typeof(PowerReadiness))]
+[JsonSerializable(typeof(PowerSequence))]
 internal sealed partial class PowerJson : JsonSerializerContext;

@@ -33,9 +33,6 @@ internal static class PowerSetup
             .AddSingleton<PowerPlanReadiness>()
             .AddSingleton<PowerService>()
             .AddWorker<PowerPlanWorker>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, PowerJson.Default)
-        );
         return builder;
     }
 }

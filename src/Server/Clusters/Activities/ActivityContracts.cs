@@ -56,7 +56,5 @@ internal sealed record TaskActor(string Cluster, string Upid, string Actor);
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(ActionRecord))]
-[JsonSerializable(typeof(ActivityPage))]
 [JsonSerializable(typeof(ApprovalEventData))]
-[JsonSerializable(typeof(IReadOnlyList<TaskActor>))]
 internal sealed partial class ActivityJson : JsonSerializerContext;

@@ -256,13 +256,3 @@ internal static class UptimeCalculator
     public static long? GetSeconds(DateTimeOffset? start, DateTimeOffset? observedAt) =>
         start is { } s && observedAt is { } t ? Math.Max(0, (long)(t - s).TotalSeconds) : null;
 }
-
-[JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
-[JsonSerializable(typeof(ClusterResponse))]
-[JsonSerializable(typeof(IReadOnlyList<ClusterListing>))]
-[JsonSerializable(typeof(GuestDetail))]
-[JsonSerializable(typeof(NodeDetail))]
-[JsonSerializable(typeof(ApiUsageResponse))]
-[JsonSerializable(typeof(MetricsResponse))]
-[JsonSerializable(typeof(HistoricalClusterState))]
-internal sealed partial class ClusterJson : JsonSerializerContext;

@@ -53,12 +53,3 @@ public sealed record TaskLog(string Upid, string? Status, string? Exit, IReadOnl
     /// <summary>Why the task failed. Only the first page has it.</summary>
     public TaskExplanation? Explanation { get; init; }
 }
-
-[JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(GuestConfig))]
-[JsonSerializable(typeof(IReadOnlyList<SnapshotView>))]
-[JsonSerializable(typeof(BackupList))]
-[JsonSerializable(typeof(VolumePage))]
-[JsonSerializable(typeof(TaskLog))]
-[JsonSerializable(typeof(ProxmoxLink))]
-internal sealed partial class LookupJson : JsonSerializerContext;

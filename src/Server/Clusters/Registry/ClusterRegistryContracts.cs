@@ -154,15 +154,3 @@ public sealed record DemoRequest
     ]
     public required string Scenario { get; init; }
 }
-
-[JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
-[JsonSerializable(typeof(ClusterSettings))]
-[JsonSerializable(typeof(ClusterRemoval))]
-[JsonSerializable(typeof(ProbeRequest))]
-[JsonSerializable(typeof(ProbeResponse))]
-[JsonSerializable(typeof(ConnectionTestRequest))]
-[JsonSerializable(typeof(ConnectionTestResponse))]
-[JsonSerializable(typeof(AddClusterRequest))]
-[JsonSerializable(typeof(ChangeClusterRequest))]
-[JsonSerializable(typeof(DemoRequest))]
-internal sealed partial class ClusterRegistryJson : JsonSerializerContext;

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
-
 namespace Jarvis.Server.Clusters.Queries.Guests;
 
 /// <summary>The known addresses of running guests. <c>Pending</c> counts the guests that are still to be read.</summary>
@@ -29,9 +26,3 @@ public sealed record PendingGuestConfig(string? Notes, IReadOnlyList<PendingConf
 /// guest next starts.
 /// </summary>
 public sealed record PendingConfigEntry(string Key, string? Value, string? Pending, bool PendingDelete);
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(GuestAddressList))]
-[JsonSerializable(typeof(GuestSystemInfo))]
-[JsonSerializable(typeof(PendingGuestConfig))]
-internal sealed partial class GuestDetailJson : JsonSerializerContext;
