@@ -193,6 +193,10 @@ public sealed class Approvals
                     id,
                     $"Approval request withdrawn: the API key of {actor} was revoked"
                 )
+                {
+                    Actor = actor,
+                    IsKeyRevoked = true,
+                }
             );
         }
 
@@ -237,6 +241,10 @@ public sealed class Approvals
         {
             _context.Host.Tell(
                 new Notice(NoticeKind.ApprovalDecided, id, $"Approval request withdrawn by {requester.Actor}")
+                {
+                    Actor = requester.Actor,
+                    Person = requester.Person,
+                }
             );
         }
 

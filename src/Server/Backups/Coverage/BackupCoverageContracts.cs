@@ -139,6 +139,9 @@ public sealed record BackupTargetCoverage(
 /// <summary>A gap in a guest's backups. A guest with a current backup can still have some.</summary>
 public sealed record BackupCause(BackupCauseKind Kind, string Message)
 {
+    /// <summary>Whether the message names a job by a comment that is untrusted text.</summary>
+    internal bool QuotesJobComment { get; init; }
+
     /// <summary>The ID of the disabled job.</summary>
     public string? Job { get; init; }
 

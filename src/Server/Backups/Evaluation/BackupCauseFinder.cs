@@ -102,7 +102,10 @@ internal sealed class BackupCauseFinder(ClusterView view, BackupStatus status)
         if (!jobs.Exists(job => job.WillRun))
         {
             yield return jobs.Find(job => !job.Enabled) is { } disabled
-                ? new(BackupCauseKind.JobDisabled, $"Backup job \"{disabled.Name}\" is disabled.") { Job = disabled.Id }
+                ? CreateJobCause(BackupCauseKind.JobDisabled, disabled, "is disabled") with
+                {
+                    Job = disabled.Id,
+                }
                 : new(BackupCauseKind.NoJob, "No backup job includes this guest.");
         }
         else if (status.Config.Error is { } error)
@@ -112,9 +115,10 @@ internal sealed class BackupCauseFinder(ClusterView view, BackupStatus status)
 
         foreach (var job in FindJobsLeftBehind(guest, status.Jobs))
         {
-            yield return new(
+            yield return CreateJobCause(
                 BackupCauseKind.JobOnOtherNode,
-                $"Backup job \"{job.Name}\" runs only on {job.Node}, but the guest is on {guest.Node}."
+                job,
+                $"runs only on {job.Node}, but the guest is on {guest.Node}"
             );
         }
 
@@ -122,10 +126,7 @@ internal sealed class BackupCauseFinder(ClusterView view, BackupStatus status)
         {
             if (FindStorageObstacle(job, guest) is { } obstacle)
             {
-                yield return new(
-                    BackupCauseKind.JobStorage,
-                    $"Backup job \"{job.Name}\" cannot work: {job.Storage} {obstacle}."
-                );
+                yield return CreateJobCause(BackupCauseKind.JobStorage, job, $"cannot work: {job.Storage} {obstacle}");
             }
             // A guest without any backup needs no such remark.
             else if (
@@ -133,13 +134,20 @@ internal sealed class BackupCauseFinder(ClusterView view, BackupStatus status)
                 && targets.Any(target => target.Storage == job.Storage && target.Protection is BackupProtection.None)
             )
             {
-                yield return new(
+                yield return CreateJobCause(
                     BackupCauseKind.NoCopyOnTarget,
-                    $"Backup job \"{job.Name}\" has not stored a backup of this guest on {job.Storage}."
+                    job,
+                    $"has not stored a backup of this guest on {job.Storage}"
                 );
             }
         }
     }
+
+    private static BackupCause CreateJobCause(BackupCauseKind kind, ScheduledBackup job, string predicate) =>
+        new(kind, $"Backup job \"{job.Name}\" {predicate}.")
+        {
+            QuotesJobComment = ScheduledBackup.IsFreeText(job.Comment),
+        };
 
     private string? FindStorageObstacle(ScheduledBackup job, GuestView guest)
     {

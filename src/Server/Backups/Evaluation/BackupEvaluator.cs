@@ -206,11 +206,8 @@ internal sealed class BackupEvaluator(
         && (failure.Storage is null || _visibleStorages.Contains(failure.Storage));
 
     /// <summary>A cause can quote an error, or the comment that names a job.</summary>
-    private bool IsTrusted(BackupCause cause) =>
-        cause.Kind is not (BackupCauseKind.RestoreTestFailed or BackupCauseKind.NotChecked)
-        && !_status.Jobs.Any(job =>
-            ScheduledBackup.IsFreeText(job.Comment) && cause.Message.Contains(job.Name, StringComparison.Ordinal)
-        );
+    private static bool IsTrusted(BackupCause cause) =>
+        cause.Kind is not (BackupCauseKind.RestoreTestFailed or BackupCauseKind.NotChecked) && !cause.QuotesJobComment;
 
     /// <summary>The state is the worst news about the guest, on any storage.</summary>
     private static (BackupCoverageState State, string? Reason) GetState(
