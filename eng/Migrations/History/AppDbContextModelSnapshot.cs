@@ -238,7 +238,7 @@ namespace Jarvis.Migrations.History
                         });
                 });
 
-            modelBuilder.Entity("Jarvis.Server.LanguageModels.Configuration.ModelEntity", b =>
+            modelBuilder.Entity("Jarvis.Server.LanguageModels.Registry.ModelEntity", b =>
                 {
                     b.Property<string>("Name")
                         .HasColumnType("TEXT")

@@ -7,7 +7,7 @@ using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Home;
 using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Platform.Persistence;

@@ -6,7 +6,7 @@ using Jarvis.Server.LanguageModels.ToolResults;
 namespace Jarvis.Server.Assistant.Chat;
 
 /// <summary>Replaces the offer of a guest update with the cause, if the guest's configuration rules the update out.</summary>
-internal sealed class GuestUpdateOfferCheck(LiveClusters clusters, IGuestUpdateObstacles obstacles)
+internal sealed class GuestUpdateOfferCheck(LiveClusters clusters, GuestUpdateObstacles obstacles)
 {
     /// <summary>Returns any other intent unchanged.</summary>
     public async Task<Intent> ApplyAsync(Intent intent, CancellationToken cancellationToken)

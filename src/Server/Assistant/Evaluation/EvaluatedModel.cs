@@ -1,5 +1,5 @@
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Persistence;

@@ -2,7 +2,7 @@ using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Events;
-using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Jarvis.Server.LanguageModels.Spending;

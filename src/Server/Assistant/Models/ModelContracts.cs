@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Providers;
 
 namespace Jarvis.Server.Assistant.Models;

@@ -1,5 +1,5 @@
 using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Providers;
 using Microsoft.Extensions.AI;
 

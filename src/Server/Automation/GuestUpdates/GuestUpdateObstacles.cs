@@ -7,7 +7,7 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Automation.GuestUpdates;
 
 /// <summary>Applies the planner's rule for unsupported guests before the chat offers an update.</summary>
-internal sealed class GuestUpdateObstacles(TargetResolver resolver) : IGuestUpdateObstacles
+internal sealed class GuestUpdateObstacles(TargetResolver resolver)
 {
     public async Task<string?> FindAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
     {

@@ -15,7 +15,7 @@ internal static class GuestUpdatesSetup
             .Services.AddClusterData<GuestUpdateStore>()
             .AddSingleton<GuestUpdateReporter>()
             .AddSingleton<GuestUpdatePlanner>()
-            .AddSingleton<IGuestUpdateObstacles, GuestUpdateObstacles>()
+            .AddSingleton<GuestUpdateObstacles>()
             .AddSingleton<GuestAptRunner>()
             .AddSingleton<GuestUpdateSteps>()
             .AddSingleton<GuestUpdater>()

@@ -5,7 +5,7 @@ using Anthropic.Core;
 using Anthropic.Exceptions;
 using Anthropic.Models.Messages;
 using Anthropic.Models.Models;
-using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Microsoft.Extensions.AI;
 using static Jarvis.Server.LanguageModels.Providers.JsonFields;

@@ -1,4 +1,4 @@
-using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;
 

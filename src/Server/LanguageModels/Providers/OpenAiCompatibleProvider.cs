@@ -1,4 +1,4 @@
-using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Platform.Inputs;

@@ -1,5 +1,5 @@
 using System.Data.Common;
-using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Secrets;

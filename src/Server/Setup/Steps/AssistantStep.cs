@@ -1,4 +1,4 @@
-using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Registry;
 
 namespace Jarvis.Server.Setup.Steps;
 

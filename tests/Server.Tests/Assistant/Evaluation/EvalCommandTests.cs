@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Jarvis.Server.Assistant.Evaluation;
-using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Cli;

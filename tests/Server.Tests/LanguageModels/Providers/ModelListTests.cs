@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Tests.Assistant.Support;

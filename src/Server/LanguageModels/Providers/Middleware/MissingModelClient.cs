@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Jarvis.Server.LanguageModels.Configuration;
+using Jarvis.Server.LanguageModels.Registry;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.LanguageModels.Providers.Middleware;

@@ -2,7 +2,7 @@ using Jarvis.Server.LanguageModels.Providers;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace Jarvis.Server.LanguageModels.Configuration;
+namespace Jarvis.Server.LanguageModels.Registry;
 
 /// <summary>A model that was added in Settings.</summary>
 internal sealed class ModelEntity

@@ -4,7 +4,7 @@ using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.EntityFrameworkCore;
 
-namespace Jarvis.Server.LanguageModels.Configuration;
+namespace Jarvis.Server.LanguageModels.Registry;
 
 /// <summary>The API through which a model is called.</summary>
 public enum ModelKind

@@ -4,7 +4,7 @@ using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.Platform.Outbound;
 using static Jarvis.Server.LanguageModels.Providers.JsonFields;
 
-namespace Jarvis.Server.LanguageModels.Configuration;
+namespace Jarvis.Server.LanguageModels.Registry;
 
 /// <summary>A model that a provider offers. Prices are US dollars per million tokens. Null means not reported.</summary>
 public sealed record AvailableModel(

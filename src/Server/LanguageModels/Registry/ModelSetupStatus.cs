@@ -1,6 +1,6 @@
 using Jarvis.Server.LanguageModels.Providers;
 
-namespace Jarvis.Server.LanguageModels.Configuration;
+namespace Jarvis.Server.LanguageModels.Registry;
 
 /// <summary>Reports whether any model is configured, for features that need no further details.</summary>
 internal sealed class ModelSetupStatus(ProviderList providers)
