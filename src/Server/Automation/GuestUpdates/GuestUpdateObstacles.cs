@@ -9,6 +9,7 @@ namespace Jarvis.Server.Automation.GuestUpdates;
 /// <summary>Applies the planner's rule for unsupported guests before the chat offers an update.</summary>
 internal sealed class GuestUpdateObstacles(TargetResolver resolver)
 {
+    /// <summary>Returns null if the guest's configuration allows an update, or cannot be read.</summary>
     public async Task<string?> FindAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
     {
         var type = LookupService.GetApiGuestType(guest);

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Tools;
 
@@ -25,7 +23,3 @@ public sealed record DeletedGuest(
 
 /// <summary>Deleted guests, newest first.</summary>
 public sealed record DeletedGuestList(IReadOnlyList<DeletedGuest> Items);
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(DeletedGuestList))]
-internal sealed partial class DeletedGuestJson : JsonSerializerContext;

@@ -19,9 +19,6 @@ internal static class GuestDeletionSetup
             .AddSingleton<IRunReconciler, DeletionReconciler>()
             // Lazy, because some of these services need the safety gate, which is built from the tools.
             .AddSingleton(services => new Lazy<IEnumerable<IGuestData>>(services.GetServices<IGuestData>));
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, DeletedGuestJson.Default)
-        );
         return builder;
     }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
@@ -55,7 +54,3 @@ public sealed record RestoreDrill(
 
 /// <summary>Restore tests, newest first.</summary>
 public sealed record RestoreDrillList(IReadOnlyList<RestoreDrill> Items);
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(RestoreDrillList))]
-internal sealed partial class RestoreDrillJson : JsonSerializerContext;

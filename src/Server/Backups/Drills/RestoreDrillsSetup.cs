@@ -31,9 +31,6 @@ internal static class RestoreDrillsSetup
                 services.GetRequiredService<SafetyKernel>().KillSwitch
             ))
             .AddWorker<DrillCleanupWorker>();
-        builder.Services.ConfigureHttpJsonOptions(o =>
-            o.SerializerOptions.TypeInfoResolverChain.Insert(0, RestoreDrillJson.Default)
-        );
         return builder;
     }
 }
