@@ -3,7 +3,6 @@ using System.Text.Json.Serialization;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Problems;
 
 namespace Jarvis.Server.Monitoring;
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Clusters.Queries;
