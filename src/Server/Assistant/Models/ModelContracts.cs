@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Registry;
 
 namespace Jarvis.Server.Assistant.Models;
 

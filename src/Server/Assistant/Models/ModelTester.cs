@@ -1,6 +1,6 @@
 using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Registry;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Models;

@@ -4,7 +4,6 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Activities;
 

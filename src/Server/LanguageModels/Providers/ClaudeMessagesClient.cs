@@ -5,8 +5,8 @@ using Anthropic.Core;
 using Anthropic.Exceptions;
 using Anthropic.Models.Messages;
 using Anthropic.Models.Models;
-using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Providers.Middleware;
+using Jarvis.Server.LanguageModels.Registry;
 using Microsoft.Extensions.AI;
 using static Jarvis.Server.LanguageModels.Providers.JsonFields;
 

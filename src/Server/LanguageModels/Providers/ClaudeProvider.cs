@@ -1,5 +1,5 @@
-using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Providers.Middleware;
+using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.AI;

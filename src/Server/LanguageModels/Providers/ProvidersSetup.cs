@@ -1,6 +1,6 @@
-using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Jarvis.Server.LanguageModels.Providers.Pseudonymization;
+using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.LanguageModels.Selection;
 using Jarvis.Server.LanguageModels.Spending;

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Tests.Assistant.Support;
 using Microsoft.Extensions.DependencyInjection;
