@@ -20,7 +20,7 @@ export interface ProblemDetails {
   /** The tool argument or policy field that the error concerns. */
   readonly argument?: string
   /** The reason for a refusal of the safety gate. */
-  readonly cause?: CauseCode
+  readonly cause?: CauseCode | null
   /** Commands that fix the error when run on a node. */
   readonly cure?: readonly string[]
   /** Sent with `SECOND_FACTOR_REQUIRED`. */

@@ -11285,6 +11285,8 @@ export interface components {
             /** @description The measurements and facts that raised the alert. */
             readonly why: readonly components["schemas"]["Evidence"][];
             readonly facts?: null | components["schemas"]["JsonElement"];
+            /** @description Identifies the unrelated causes that share this alert, such as apps or sensors. Missing in data formats 1 to 3. */
+            readonly causeKeys?: null | readonly string[];
             /** Format: date-time */
             readonly raisedAt: string;
             /** Format: date-time */
@@ -11548,6 +11550,8 @@ export interface components {
             readonly run: null | string;
             /** @description Whether the plan deletes or discards data. */
             readonly destructive: boolean;
+            /** @description The text of `why` without saying that approval is needed. Empty if the tier is the only reason. */
+            readonly bareReason: string;
         };
         /** @description One action in the audit log: a call with its approval and outcome, or a change of a safety setting. */
         readonly AuditAction: {
@@ -11975,6 +11979,8 @@ export interface components {
             readonly dailyFixed: boolean;
             readonly monthlyFixed: boolean;
         };
+        /** @enum {string} */
+        readonly CauseCode: "targetUnreadable" | "storeUnavailable" | "targetsChanged" | "runInProgress" | "guestLocked" | "nodeOffline" | "noQuorum" | "storageUnavailable" | "sideEffect" | "unknownTool" | "forbiddenTool" | "sshNotSetUp" | "sshUnreachable" | "sshRejected" | "snapshotsBlock" | "cancelled" | "interrupted";
         /** @description Two words shown in the web UI. Saying them next approves one tool call. */
         readonly Challenge: {
             readonly approvalId: string;
@@ -11986,6 +11992,10 @@ export interface components {
             readonly what: string;
             readonly before: null | string;
             readonly after: null | string;
+            /** @description Whether the row quotes untrusted text, such as a guest's notes. A model must receive it wrapped. */
+            readonly isUntrusted?: boolean;
+            /** @description Whether the row only shows the name of the plan's subject, so that a model does not need it. */
+            readonly namesSubject?: boolean;
         };
         /** @description Changes to a cluster. Null values are left unchanged. */
         readonly ChangeClusterRequest: {
@@ -12627,6 +12637,8 @@ export interface components {
             /** Format: int32 */
             readonly total: number;
         };
+        /** @enum {string} */
+        readonly EscalationReason: "noFix" | "declined" | "stopped";
         /**
          * @description A page of events, newest first. Pass `next` as `before` to get the next page. `newest` is the ID of
          *     the last event in the log when the page was read.
@@ -12649,7 +12661,11 @@ export interface components {
             readonly limit: null | string;
             /** Format: date-time */
             readonly at: null | string;
+            /** @description What the value is. The label is only for display. */
+            readonly kind: components["schemas"]["EvidenceKind"];
         };
+        /** @enum {string} */
+        readonly EvidenceKind: "fact" | "mismatch" | "state" | "failure" | "lastBackup" | "event" | "cause" | "advice" | "freeSpaceAdvice";
         /**
          * @description Documents the body of `POST /api/tools/execute`. The real body is parsed manually to preserve the raw
          *     arguments.
@@ -13373,6 +13389,8 @@ export interface components {
             readonly quiet: boolean;
             /** @description The facts collected by the monitor, without a language model. */
             readonly evidence: readonly components["schemas"]["Evidence"][];
+            /** @description The cause keys that the alert had when the evidence was collected. Missing in data formats 1 to 3. */
+            readonly causeKeys?: null | readonly string[];
             /** @description Whether the guest agent responded before the problem. Null before the diagnosis, and in data formats 1 and 2. */
             readonly hadGuestAgent?: null | boolean;
             /** @description The cause that the diagnosis found without a language model. */
@@ -13389,6 +13407,7 @@ export interface components {
             readonly approval: null | string;
             /** @description The reason why no fix is running. The monitor rechecks it periodically. */
             readonly blocked: null | string;
+            readonly escalationReason?: null | components["schemas"]["EscalationReason"];
             readonly attempts: readonly components["schemas"]["RemediationAttempt"][];
             /** @description The ID of the problem. Missing in data formats 1 and 2. */
             readonly problemId?: null | string;
@@ -13949,6 +13968,19 @@ export interface components {
              * @description When nodes and guests were last evaluated, or null before the first evaluation.
              */
             readonly lookedAt: null | string;
+        };
+        /** @description A target with its name at the time of the call, as plans and the audit log record it. */
+        readonly NamedTarget: {
+            /** @description Null for a target outside any cluster. */
+            readonly cluster: null | string;
+            /** @description The kind of resource. */
+            readonly kind: components["schemas"]["Kind"];
+            /** @description The ID within the cluster. */
+            readonly id: string;
+            /** @description Null if the target has no name besides its ID. */
+            readonly name: null | string;
+            /** @description The node that the target is on. Null if it has none, and in records of earlier releases. */
+            readonly node: null | string;
         };
         /** @description A newly created API key with its secret, which is shown only once. */
         readonly NewApiKey: {
@@ -14616,6 +14648,16 @@ export interface components {
             /** Format: date-time */
             readonly since: null | string;
             readonly why: null | string;
+        };
+        /** @description A guest, which need not exist anymore, or another item such as a backup job. */
+        readonly PlanSubject: {
+            /** @description The name, which can be untrusted text. */
+            readonly name: string;
+            /**
+             * Format: int32
+             * @description Null unless it is a guest.
+             */
+            readonly vmid: null | number;
         };
         /** @description The approval request for a proposed fix. Read and decide it under `/api/approvals`. */
         readonly PlannedFix: {
@@ -15842,9 +15884,14 @@ export interface components {
             readonly tier: components["schemas"]["Tier"];
             readonly raisedBecause: null | string;
             readonly summary: string;
+            /** @description False for a call without a plan, whose summary is the tool's name and its description for models. */
+            readonly hasOwnSummary: boolean;
+            readonly subject: null | components["schemas"]["PlanSubject"];
             readonly changes: readonly components["schemas"]["Change"][];
             readonly targets: readonly components["schemas"]["ShownTarget"][];
             readonly warnings: readonly string[];
+            /** @description The same warnings with their severities. Those of an earlier release have the default severity. */
+            readonly warningDetails: readonly components["schemas"]["ShownWarning"][];
             readonly duration: null | string;
             readonly undo: null | string;
             /** @description The sources of untrusted text that were read before the call was requested. */
@@ -15856,6 +15903,20 @@ export interface components {
             readonly text: string;
             readonly effect: components["schemas"]["Effect"];
             readonly holds: readonly string[];
+            readonly target: null | components["schemas"]["NamedTarget"];
+            /** @description The dependents that stop with the target. */
+            readonly dependents: readonly components["schemas"]["NamedTarget"][];
+        };
+        /** @description A warning as it is shown to the approver. */
+        readonly ShownWarning: {
+            readonly text: string;
+            readonly severity: components["schemas"]["WarningSeverity"];
+            readonly cause: null | components["schemas"]["CauseCode"];
+            /**
+             * Format: int32
+             * @description The guest that the call selects but the plan leaves out, if the warning is about one.
+             */
+            readonly skippedVmid: null | number;
         };
         /** @description A cluster's settings for every shutdown. */
         readonly ShutdownSettings: {
@@ -16330,6 +16391,7 @@ export interface components {
             readonly verification: null | components["schemas"]["Verification"];
             /** @description The reason why the call failed, needs approval or has an unknown outcome. */
             readonly why: null | string;
+            readonly cause: null | components["schemas"]["CauseCode"];
             /** @description The argument that caused the refusal of a dry run, in snake_case. */
             readonly argument: null | string;
             readonly approval: null | components["schemas"]["ApprovalView"];
@@ -16837,6 +16899,11 @@ export interface components {
             /** Format: date-time */
             readonly expiresAt: null | string;
         };
+        /**
+         * @description How much a warning matters for the decision to approve a plan.
+         * @enum {string}
+         */
+        readonly WarningSeverity: "note" | "warning" | "dataLoss";
         readonly WatchableCluster: {
             readonly key: string;
             readonly name: string;
@@ -17227,6 +17294,7 @@ export type CamerasView = components['schemas']['CamerasView'];
 export type CapabilityKind = components['schemas']['CapabilityKind'];
 export type CapsRequest = components['schemas']['CapsRequest'];
 export type CapsView = components['schemas']['CapsView'];
+export type CauseCode = components['schemas']['CauseCode'];
 export type Challenge = components['schemas']['Challenge'];
 export type Change = components['schemas']['Change'];
 export type ChangeClusterRequest = components['schemas']['ChangeClusterRequest'];
@@ -17302,9 +17370,11 @@ export type EarlierIncident = components['schemas']['EarlierIncident'];
 export type EditMemoryRequest = components['schemas']['EditMemoryRequest'];
 export type Effect = components['schemas']['Effect'];
 export type EntityPage = components['schemas']['EntityPage'];
+export type EscalationReason = components['schemas']['EscalationReason'];
 export type EventPageView = components['schemas']['EventPageView'];
 export type EventView = components['schemas']['EventView'];
 export type Evidence = components['schemas']['Evidence'];
+export type EvidenceKind = components['schemas']['EvidenceKind'];
 export type ExecuteBody = components['schemas']['ExecuteBody'];
 export type ExportRequest = components['schemas']['ExportRequest'];
 export type ExposedEntity = components['schemas']['ExposedEntity'];
@@ -17423,6 +17493,7 @@ export type MonitorSettings = components['schemas']['MonitorSettings'];
 export type MonitorSettingsInput = components['schemas']['MonitorSettingsInput'];
 export type MonitorStatus = components['schemas']['MonitorStatus'];
 export type MonitoredCluster = components['schemas']['MonitoredCluster'];
+export type NamedTarget = components['schemas']['NamedTarget'];
 export type NewApiKey = components['schemas']['NewApiKey'];
 export type NewOAuthClient = components['schemas']['NewOAuthClient'];
 export type NewWallToken = components['schemas']['NewWallToken'];
@@ -17485,6 +17556,7 @@ export type PendingGuestConfig = components['schemas']['PendingGuestConfig'];
 export type PendingGuestUpdateList = components['schemas']['PendingGuestUpdateList'];
 export type PendingGuestUpdates = components['schemas']['PendingGuestUpdates'];
 export type PersonView = components['schemas']['PersonView'];
+export type PlanSubject = components['schemas']['PlanSubject'];
 export type PlannedFix = components['schemas']['PlannedFix'];
 export type Policy = components['schemas']['Policy'];
 export type PolicyInput = components['schemas']['PolicyInput'];
@@ -17593,6 +17665,7 @@ export type Severity = components['schemas']['Severity'];
 export type SharedPower = components['schemas']['SharedPower'];
 export type ShownPlan = components['schemas']['ShownPlan'];
 export type ShownTarget = components['schemas']['ShownTarget'];
+export type ShownWarning = components['schemas']['ShownWarning'];
 export type ShutdownSettings = components['schemas']['ShutdownSettings'];
 export type ShutdownSettingsInput = components['schemas']['ShutdownSettingsInput'];
 export type SignInPolicy = components['schemas']['SignInPolicy'];
@@ -17689,6 +17762,7 @@ export type VolumeView = components['schemas']['VolumeView'];
 export type WakeAdvice = components['schemas']['WakeAdvice'];
 export type WallSignInRequest = components['schemas']['WallSignInRequest'];
 export type WallTokenView = components['schemas']['WallTokenView'];
+export type WarningSeverity = components['schemas']['WarningSeverity'];
 export type WatchableCluster = components['schemas']['WatchableCluster'];
 export type WatcherChannel = components['schemas']['WatcherChannel'];
 export type WatcherCheckIn = components['schemas']['WatcherCheckIn'];

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Collections.Frozen;
 using System.Reflection;
 using System.Text.Json;
@@ -15,11 +14,9 @@ internal sealed record NumberField(string Name, Type DeclaringType, UnitKind? Un
 /// <summary>Reads the units that a tool's result type declares with <see cref="UnitAttribute"/>.</summary>
 internal static class ResultUnits
 {
-    private static readonly ConcurrentDictionary<Type, FrozenDictionary<string, UnitKind>> Cache = new();
-
     /// <summary>Returns the units by field name. Within one result, a name has one unit.</summary>
     public static IReadOnlyDictionary<string, UnitKind> Get(Type? resultType) =>
-        resultType is null ? FrozenDictionary<string, UnitKind>.Empty : Cache.GetOrAdd(resultType, Read);
+        resultType is null ? FrozenDictionary<string, UnitKind>.Empty : Read(resultType);
 
     /// <summary>Lists the numbers of a result type, including those of its nested types and lists.</summary>
     public static IEnumerable<NumberField> ListNumbers(Type resultType) => ListNumbers(GetItemType(resultType), []);

@@ -11,7 +11,10 @@ export function ActionError({ error }: { readonly error: unknown }) {
   const { code, message, commands } = describeError(error)
   return (
     <ErrorMessage
-      error={{ message: commands.length > 0 ? message : formatDenial({ code, message, cause: getCause(error) }), commands }}
+      error={{
+        message: commands.length > 0 ? message : formatDenial({ code, message, cause: getCause(error) }),
+        commands,
+      }}
     />
   )
 }

@@ -13,7 +13,9 @@ export const EvidenceList = ({ items }: { readonly items: readonly Evidence[] })
         <dt>{capitalize(label)}</dt>
         <dd>
           {value}
-          {limit !== null && kind !== 'failure' && <span className="dim"> ({describeLimit(limit, kind)})</span>}
+          {limit !== null && kind !== 'failure' && (
+            <span className="dim"> ({describeLimit(limit, kind)})</span>
+          )}
           {at !== null && (
             <time className="dim" dateTime={at}>
               {' · '}

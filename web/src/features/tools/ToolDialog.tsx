@@ -50,10 +50,7 @@ function ToolDialogForm({ tool, args, onClose }: { readonly tool: ToolView } & O
       }
     },
   })
-  const refusal =
-    check.data &&
-    !isPermitted(check.data) &&
-    formatRefusedPlan(check.data, tool.name)
+  const refusal = check.data && !isPermitted(check.data) && formatRefusedPlan(check.data, tool.name)
   return (
     <Form
       submitLabel={title}

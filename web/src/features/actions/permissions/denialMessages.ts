@@ -28,7 +28,7 @@ interface Denial {
   readonly code: string
   readonly message: string
   readonly cause?: CauseCode | null
-  readonly tool?: string
+  readonly tool?: string | undefined
 }
 
 /** The server's message, followed by the next step. A missing privilege already names its next step. */

@@ -1,4 +1,9 @@
-import type { ApprovalView, CauseCode, DecisionRequest, ToolCallResponse } from '../../../contract/rest.gen.ts'
+import type {
+  ApprovalView,
+  CauseCode,
+  DecisionRequest,
+  ToolCallResponse,
+} from '../../../contract/rest.gen.ts'
 import { describeError } from '../../../lib/api/errors.ts'
 import { ApiError, getCause } from '../../../lib/api/http.ts'
 import { sleep } from '../../../lib/async/sleep.ts'
@@ -67,7 +72,9 @@ function parseArguments(json: string): ToolRequest['args'] {
 
 /** Keeps quoted commands in the text, where the tray finds them. */
 const formatError = (error: unknown, tool?: string): string =>
-  error instanceof ApiError ? formatDenial({ code: error.code, message: error.message, cause: error.causeCode, tool }) : describeError(error).message
+  error instanceof ApiError
+    ? formatDenial({ code: error.code, message: error.message, cause: error.causeCode, tool })
+    : describeError(error).message
 
 function reportRefusal(run: ToolRun, error: unknown): void {
   setToolRun({ ...run, outcome: 'refused', message: formatError(error, run.tool) })
@@ -99,7 +106,18 @@ async function readStatus(auditId: string, previous: RunStatus): Promise<RunStat
 
 function showStatus(
   run: ToolRun,
-  { outcome, auditId, why: reason, progress, result, snapshot, approval, verification, upid, cause }: RunStatus,
+  {
+    outcome,
+    auditId,
+    why: reason,
+    progress,
+    result,
+    snapshot,
+    approval,
+    verification,
+    upid,
+    cause,
+  }: RunStatus,
 ): void {
   if (outcome === 'waiting' && approval?.twoPersons) {
     setToolRun({
