@@ -105,7 +105,7 @@ internal static class HaApi
                 where !node.Missing && node.Name != guest.Node
                 select new ReplicationTarget(
                     node.Name,
-                    ReplicationRules.FindTargetObstacle(view, guest, volumes, node, jobs)
+                    ReplicationRules.FindTargetObstacle(view, guest, volumes, node, jobs)?.Reason
                 ),
             ]
         );

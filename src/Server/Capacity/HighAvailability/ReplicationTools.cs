@@ -204,15 +204,12 @@ internal sealed class ReplicationTools(TargetResolver resolver, TargetRefresher 
         var jobs = await handle.Client.GetReplicationJobsNowAsync(cancellationToken);
         var targetObstacle = handle.Cluster.Current.Node(targetNode.Value) is { Missing: false } target
             ? ReplicationRules.FindTargetObstacle(view, handle.Guest, volumes, target, jobs)
-            : $"the cluster has no node {targetNode}";
+            : new($"the cluster has no node {targetNode}");
         if (targetObstacle is not null)
         {
-            throw new WrongStateException($"Cannot replicate {name}: {targetObstacle}.", "target_node")
+            throw new WrongStateException($"Cannot replicate {name}: {targetObstacle.Reason}.", "target_node")
             {
-                Cause = handle.Cluster.Current.Node(targetNode.Value)
-                    is { Missing: false, Status: not NodeStatus.Online }
-                    ? CauseCode.NodeOffline
-                    : null,
+                Cause = targetObstacle.Cause,
             };
         }
 

@@ -62,6 +62,9 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
     /// <summary>The VMID in the call's result.</summary>
     public string? ResultVmid { get; init; }
 
+    [GeneratedRegex(@"\A[\w.+-]+\z")]
+    private static partial Regex PlainName { get; }
+
     /// <summary>A plain name, or the name in an app's ID.</summary>
     [GeneratedRegex(@"\A(?:[a-z0-9-]+~[0-9]+~[a-z]+~)?(?<name>[A-Za-z0-9_.@-]+)(?:~[0-9a-f]+)?\z")]
     private static partial Regex AppName { get; }
@@ -140,6 +143,10 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
         return string.IsNullOrEmpty(text) ? null : PlainText.Shown(text, MaxValueLength);
     }
 
+    /// <summary>Returns an argument that accepts any text only to its author, unless it is a plain name.</summary>
+    private string? GetName(string argument) =>
+        GetArgument(argument) is { } value && (IsOwn || PlainName.IsMatch(value)) ? value : null;
+
     private string? DescribeSelector()
     {
         if (Arguments["selector"] is not JsonObject selector)
@@ -151,8 +158,8 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
         return selector.FirstOrDefault(field => field.Value is not null).Key switch
         {
             "node" => $"all guests on {values.GetArgument("node")}",
-            "tag" => $"all guests tagged {values.GetArgument("tag")}",
-            "pool" => $"all guests in the pool {values.GetArgument("pool")}",
+            "tag" when values.GetName("tag") is { } tag => $"all guests tagged {tag}",
+            "pool" when values.GetName("pool") is { } pool => $"all guests in the pool {pool}",
             "names" when selector["names"] is JsonArray names => DisplayFormat.List(
                 names.Select(name => PlainText.Shown($"{name}", MaxValueLength))
             ),

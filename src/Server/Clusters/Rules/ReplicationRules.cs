@@ -1,9 +1,13 @@
 using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Clusters.Rules;
+
+/// <summary>Why a node cannot receive a replica. <c>Reason</c> is a clause.</summary>
+internal sealed record ReplicaObstacle(string Reason, CauseCode? Cause = null);
 
 /// <summary>When a replication job counts as failing, and which guests Proxmox can replicate to which nodes.</summary>
 internal static class ReplicationRules
@@ -71,8 +75,8 @@ internal static class ReplicationRules
             : "its disks are on shared storage, which needs no replication";
     }
 
-    /// <summary>Returns why a node cannot receive a new replica of the guest, as a clause; null if it can.</summary>
-    public static string? FindTargetObstacle(
+    /// <summary>Returns why a node cannot receive a new replica of the guest; null if it can.</summary>
+    public static ReplicaObstacle? FindTargetObstacle(
         ClusterView view,
         GuestView guest,
         IReadOnlyList<GuestVolume> volumes,
@@ -82,17 +86,17 @@ internal static class ReplicationRules
     {
         if (target.Name == guest.Node)
         {
-            return $"the guest is on {target.Name}";
+            return new($"the guest is on {target.Name}");
         }
 
         if (jobs.Any(job => job.Guest == guest.Vmid && job.Target == target.Name))
         {
-            return $"a replication job to {target.Name} already exists";
+            return new($"a replication job to {target.Name} already exists");
         }
 
         if (target.Status is not NodeStatus.Online)
         {
-            return $"{target.Name} is not online";
+            return new($"{target.Name} is not online", CauseCode.NodeOffline);
         }
 
         // Proxmox accepts a job without this check, and every run then fails.
@@ -102,12 +106,15 @@ internal static class ReplicationRules
             var storage = FindStorage(view, volume, target.Name);
             if (storage is null)
             {
-                return $"{target.Name} has no ZFS storage named {volume.Storage}";
+                return new($"{target.Name} has no ZFS storage named {volume.Storage}");
             }
 
             if (!storage.CanStore(target.Name, content))
             {
-                return $"the storage {storage.Name} is not available on {target.Name}";
+                return new(
+                    $"the storage {storage.Name} is not available on {target.Name}",
+                    CauseCode.StorageUnavailable
+                );
             }
         }
 

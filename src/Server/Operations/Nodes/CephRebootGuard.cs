@@ -324,7 +324,10 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
             throw new WrongStateException(
                 $"Cannot reboot {node}: Ceph's health is {state.Status.Health?.Status ?? "unknown"} "
                     + $"({state.HealthChecks}). Fix Ceph first, or reboot the node in Proxmox."
-            );
+            )
+            {
+                Cause = CauseCode.StorageUnavailable,
+            };
         }
 
         await Parallel.ForEachAsync(
@@ -337,7 +340,10 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
                     throw new WrongStateException(
                         $"Cannot reboot {node}: Ceph reports that stopping {daemon.Service}.{daemon.Id} is not safe "
                             + $"({check.Status ?? "no reason given"}). Wait for Ceph to recover, or reboot the node in Proxmox."
-                    );
+                    )
+                    {
+                        Cause = CauseCode.StorageUnavailable,
+                    };
                 }
             }
         );

@@ -91,6 +91,21 @@ public sealed class ActionPhraseTests
     }
 
     [Theory]
+    [InlineData("media", false, "start all guests tagged media")]
+    [InlineData("https://example.com/?key=1", false, "start guests")]
+    [InlineData("https://example.com/?key=1", true, "start all guests tagged https://example.com/?key=1")]
+    public void Free_text_in_a_selector_is_shown_only_to_its_author(string tag, bool isOwn, string expected)
+    {
+        JsonObject arguments = new()
+        {
+            ["action"] = "start",
+            ["selector"] = new JsonObject { ["tag"] = tag },
+        };
+
+        Assert.Equal(expected, ActionPhrases.Create("bulk_guests", new(arguments, []) { IsOwn = isOwn }));
+    }
+
+    [Theory]
     [InlineData("model:ann", "ann", true, "The assistant, on behalf of ann, is stopping db.")]
     [InlineData("schedule:5f", "ann", true, "A schedule of ann is stopping db.")]
     [InlineData("runbook:restart:5f", null, true, "An automatic fix is stopping db.")]
