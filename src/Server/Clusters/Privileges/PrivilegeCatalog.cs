@@ -78,7 +78,7 @@ internal static class PrivilegeCatalog
 
     private static readonly OptionalRole InstallMedia = new(
         "JarvisInstallMedia",
-        "Delete ISO images and container templates",
+        "Edit backup jobs, and delete ISO images and container templates",
         ["Datastore.Allocate"],
         "Datastore.Allocate also allows deleting any volume, and changing or removing storages."
     );

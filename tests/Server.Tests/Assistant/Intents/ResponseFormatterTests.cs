@@ -22,7 +22,7 @@ public sealed class ResponseFormatterTests
         string expectedSuffix
     ) =>
         Assert.Equal(
-            $"Upgraded the packages of pve2. 3 packages changed, 1 kept back.{expectedSuffix}",
+            $"Installed updates on pve2. 3 packages changed, 1 kept back.{expectedSuffix}",
             FormatAnswer(
                 "upgrade pve2",
                 new UpgradeReport(
@@ -89,19 +89,19 @@ public sealed class ResponseFormatterTests
     }
 
     [Theory]
-    [InlineData("shutdown_node", "db (101) is protected.", true)]
-    [InlineData("shutdown_cluster", "db (101) is protected.", true)]
-    [InlineData("shutdown_node", "The cluster loses quorum. Only a signed-in user can do this directly.", false)]
-    [InlineData("reboot_node", "db (101) is protected.", false)]
+    [InlineData("shutdown_node", null, true)]
+    [InlineData("shutdown_cluster", null, true)]
+    [InlineData("shutdown_node", CauseCode.SideEffect, false)]
+    [InlineData("reboot_node", null, false)]
     public void A_shutdown_that_a_protected_target_blocks_refers_to_the_Power_page(
         string tool,
-        string reason,
+        CauseCode? cause,
         bool hasHint
     )
     {
         var call = new ToolCallRequest(tool, new JsonObject { ["node"] = "pve1" });
         var formatter = new ActionFormatter(new([call], Topic.Action, true), Lab.Clusters);
-        var verdict = new Verdict(VerdictCode.DenyProtected, reason);
+        var verdict = new Verdict(VerdictCode.DenyProtected, "Refused.") { Cause = cause };
         var refusal = new ToolOutcome.Refused { AuditId = "", Verdict = verdict };
 
         var text = formatter.DescribeOutcome(ToolAnswer.FromOutcome(refusal, tool, null), call);

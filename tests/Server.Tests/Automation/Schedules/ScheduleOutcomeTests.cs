@@ -27,6 +27,7 @@ public sealed class ScheduleOutcomeTests
             AuditId = "run",
             Verdict = new(VerdictCode.AllowLogged, "Allowed."),
             Verification = Verification.NotConfirmed(detail),
+            IsReconciled = detail is Interrupted,
         };
 
         var (status, message) = ScheduleRunRecorder.Summarize(tool, outcome);
