@@ -143,8 +143,8 @@ internal sealed partial class DemoShell(
         }
 
         // Tests whether namespaces work. The test node exits as soon as it is created, because its standard input is
-        // closed.
-        var namespaceTest = await RunProcessAsync(script, ["make", "trial"], cancellationToken);
+        // closed. Linux cannot execute the new file itself while a concurrent fork still has it open for writing.
+        var namespaceTest = await RunProcessAsync("/bin/sh", [script, "make", "trial"], cancellationToken);
         var terminalOnlyReason =
             namespaceTest.Code == 0
                 ? null
