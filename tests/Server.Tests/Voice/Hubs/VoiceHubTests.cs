@@ -67,7 +67,7 @@ public sealed class VoiceHubTests
         await rig.WithClockAsync(device.UntilAsync(() => device.SpeechEndCount == 2));
         Assert.InRange(device.DecodeSpeech().Length.TotalSeconds, 0.5, 4);
         Assert.Equal(
-            "Backed up cache. Verified: nfs has a new backup of cache (103).",
+            "Backed up cache (103). Verified: nfs has a new backup of cache (103).",
             (await rig.Cluster.RequestAsync($"/api/chat/sessions/{device.Session}"))
                 .GetProperty("lines")
                 .EnumerateArray()
