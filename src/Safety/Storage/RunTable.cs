@@ -52,7 +52,8 @@ internal sealed class RunTable(StatementCache sql)
         $"""
         {Columns},
         (SELECT p.text FROM audit a JOIN payloads p ON p.seq = a.seq
-            WHERE a.id = runs.audit AND a.part = {(int)AuditPart.Outcome} AND json_valid(p.text)),
+            WHERE a.id = runs.audit AND a.part = {(int)AuditPart.Outcome} AND json_valid(p.text)
+            ORDER BY a.seq DESC LIMIT 1),
         EXISTS (SELECT 1 FROM audit a WHERE a.id = runs.audit AND a.part = {(int)AuditPart.Reconciled})
         """
     );

@@ -157,7 +157,7 @@ public sealed class RunOutcomeTests : IDisposable
         Assert.False(_tools.Cancelled);
         Assert.Equal(ApprovalState.Unknown, Assert.Single(_kernel.Approvals.List(openOnly: false)).State);
         Assert.Equal(
-            """{"outcome":"Unknown","milliseconds":30000,"upid":"UPID:pve1:101\\n","text":"The action was stopped while running: it timed out after 30 s."}""",
+            """{"outcome":"Unknown","milliseconds":30000,"upid":"UPID:pve1:101\\n","text":"The action was stopped while running: it timed out after 30 s.","cause":null}""",
             _kernel.Audit.Of(id)[1].Text
         );
         Assert.Equal(

@@ -54,9 +54,7 @@ internal sealed class GuestConfigFormatter(Intent.ToolCalls intent)
             {
                 [.. var amount, var unit and ('K' or 'M' or 'G' or 'T')] => $"{amount} {unit}iB",
                 // A size without a unit is in bytes.
-                var size when long.TryParse(size, CultureInfo.InvariantCulture, out var bytes) => Sizes.Format(
-                    bytes
-                ),
+                var size when long.TryParse(size, CultureInfo.InvariantCulture, out var bytes) => Sizes.Format(bytes),
                 _ => "an unknown size",
             };
     }

@@ -79,9 +79,7 @@ internal sealed class RankingFormatter(Intent.ToolCalls intent)
                     threshold.IsUpperLimit ? GetSortValue(r) < threshold.Value : GetSortValue(r) > threshold.Value
                 )
                 .ToList();
-            var limit = threshold.IsFraction
-                ? DisplayFormat.Percent(threshold.Value)
-                : Sizes.Format(threshold.Value);
+            var limit = threshold.IsFraction ? DisplayFormat.Percent(threshold.Value) : Sizes.Format(threshold.Value);
             var condition = $"{(threshold.IsUpperLimit ? "less" : "more")} than {limit} of {metricName}";
             if (matching.Count == 0)
             {
