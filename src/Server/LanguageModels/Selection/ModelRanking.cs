@@ -12,7 +12,7 @@ internal sealed class ModelRanking(IReadOnlyList<ProviderChainEntry> models, IEn
 
     /// <summary>
     /// The models that may read the conversation, strongest first. No provider reports a model's strength, so its price
-    /// and then its context size stand in for it.
+    /// and then its context size are used instead.
     /// </summary>
     public IEnumerable<ProviderChainEntry> ByStrength => SortByStrength(onlyFree: StaysFree);
 
