@@ -17,6 +17,19 @@ public sealed class RestContractTests(ApiDocumentFixture fixture) : IClassFixtur
     public async Task TypeScript_matches_the_OpenAPI_document() =>
         Golden.Matches("../../web/src/contract/rest.gen.ts", await GenerateTypeScriptAsync());
 
+    [Fact]
+    public void The_OpenAPI_document_has_plain_integers_and_named_enum_values()
+    {
+        Assert.Equal("integer", Schemas["SignInResponse"]!["properties"]!["expiresIn"]!["type"]!.GetValue<string>());
+        Assert.Equal(
+            ["device", "viewer", "operator", "admin"],
+            Schemas["Role"]!["enum"]!.AsArray().GetValues<string>()
+        );
+        Assert.All(_document["paths"]!.AsObject(), path =>
+            Assert.StartsWith("/api/", path.Key, StringComparison.Ordinal)
+        );
+    }
+
     // The framework describes a handler that declares nothing as 200 without content, so that does not count.
     [Fact]
     public void Every_endpoint_declares_a_success_response() =>

@@ -225,32 +225,6 @@ public sealed class HttpResponseTests(SharedServers shared) : IClassFixture<Shar
     }
 
     [Fact]
-    public async Task The_OpenAPI_document_has_plain_integers_and_named_enum_values()
-    {
-        var server = await shared.GetServerAsync();
-        var document = await server.Http.GetFromJsonAsync<JsonElement>("/openapi/v1.json", Cancellation);
-        var signedIn = document
-            .GetProperty("components")
-            .GetProperty("schemas")
-            .GetProperty("SignInResponse")
-            .GetProperty("properties");
-        Assert.Equal("integer", signedIn.GetProperty("expiresIn").GetProperty("type").GetString());
-        Assert.Equal(
-            ["device", "viewer", "operator", "admin"],
-            document
-                .GetProperty("components")
-                .GetProperty("schemas")
-                .GetProperty("Role")
-                .GetProperty("enum")
-                .EnumerateArray()
-                .Select(v => v.GetString())
-        );
-        Assert.All(document.GetProperty("paths").EnumerateObject(), p =>
-            Assert.StartsWith("/api/", p.Name, StringComparison.Ordinal)
-        );
-    }
-
-    [Fact]
     public async Task The_API_reference_loads_no_external_resources()
     {
         var server = await shared.GetServerAsync();
