@@ -60,11 +60,14 @@ internal sealed class ServiceCheckWorker(
     {
         await SeedDemoAsync(cancellationToken);
         _runs.RemoveAll(run => run.IsCompleted);
+        List<TrackedCheck> checks = [];
         foreach (var cluster in Clusters)
         {
-            StartDueChecks(await ListEnabledAsync(cluster, cancellationToken), cancellationToken);
+            checks.AddRange(await ListEnabledAsync(cluster, cancellationToken));
         }
 
+        Supervisor.ForgetOtherSubjects(Job, checks.Select(GetSubject));
+        StartDueChecks(checks, cancellationToken);
         await UpdateAlertsAsync(cancellationToken);
         await history.FlushIfDueAsync(cancellationToken);
     }
@@ -107,7 +110,6 @@ internal sealed class ServiceCheckWorker(
     {
         var now = time.GetTimestamp();
         var firstRuns = 0;
-        Supervisor.ForgetOtherSubjects(Job, checks.Select(GetSubject));
         foreach (var check in checks.Where(c => c.ScheduledRun.IsCompleted))
         {
             var isDue = check.StartedAt is { } startedAt

@@ -7,6 +7,7 @@ using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Monitoring.ServiceChecks.Probes;
 using Jarvis.Server.Monitoring.ServiceChecks.Storage;
+using Jarvis.Server.Platform.Workers;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -288,6 +289,34 @@ public sealed class ServiceCheckScenarioTests
         Assert.Empty((await history.ReadAsync(id, Cancellation)).Hours);
     }
 
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_check_that_throws_stays_a_failing_job_beside_another_cluster()
+    {
+        const string job = "service checks";
+        await using var rig = await RemediationRig.StartAsync(
+            level: 1,
+            clusterCount: 2,
+            adjust: builder => builder.Services.AddSingleton<ISimulatedServices>(new ThrowingServices())
+        );
+        var supervisor = rig.Cluster.Server.Services.GetRequiredService<WorkerSupervisor>();
+        var settings = new
+        {
+            name = "Unit",
+            kind = "systemd",
+            target = "nginx",
+        };
+        var id = await AddAsync(rig, 100, settings, "lab1");
+        await rig.WaitUntilAsync(() => supervisor.FailingJobs.Contains(job), "the failure of the check");
+
+        // The worker ticks several times, but does not run the check again.
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(20));
+        Assert.Contains(job, supervisor.FailingJobs);
+
+        await rig.SendAsync(HttpMethod.Delete, $"{Route}/{id}", null, HttpStatusCode.NoContent);
+        await rig.WaitUntilAsync(() => !supervisor.FailingJobs.Contains(job), "the end of the failure");
+    }
+
     private static async Task<string> AddAsync(RemediationRig rig, int vmid, object settings, string? cluster = null) =>
         (
             await rig.SendAsync(
@@ -302,4 +331,9 @@ public sealed class ServiceCheckScenarioTests
                 HttpStatusCode.Created
             )
         ).GetProperty("id").GetString()!;
+
+    private sealed class ThrowingServices : ISimulatedServices
+    {
+        public bool? AreUp(string cluster, int vmid) => throw new InvalidOperationException("The probe is broken.");
+    }
 }
