@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace Jarvis.Server.Events;
 
 /// <summary>
@@ -17,4 +19,12 @@ internal sealed record ApprovalEventData(
     string? Cluster,
     string? Target,
     DateTimeOffset ExpiresAt
-);
+)
+{
+    /// <summary>Returns the requested action, also to a reader who gets no data. Null for any other event.</summary>
+    public static string? ReadAction(EventRow row) =>
+        row.Event is { Type: "approval.asked", Data: { ValueKind: JsonValueKind.Object } data }
+        && data.TryGetProperty("action", out var action)
+            ? action.GetString()
+            : row.RequestedAction;
+}

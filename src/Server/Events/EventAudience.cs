@@ -68,12 +68,19 @@ public sealed record EventAudience(string? User, bool IsOperator, bool IsAdmin)
             return null;
         }
 
+        if (IsOperator || family is not ("approval" or "run" or "safety"))
+        {
+            return row;
+        }
+
         // The data has the names of keys. Operators see those anyway, in the requests that they approve.
-        return !IsOperator && family is "approval" or "run" or "safety"
-            ? row with
-            {
-                Event = row.Event with { Summary = LegacyEventReader.HideKeyNames(row.Event.Summary), Data = null },
-            }
-            : row;
+        var summary = NoticeEventData.Read(row.Event) is null
+            ? LegacyEventReader.HideKeyNames(row.Event.Summary)
+            : row.Event.Summary;
+        return row with
+        {
+            Event = row.Event with { Summary = summary, Data = null },
+            RequestedAction = ApprovalEventData.ReadAction(row),
+        };
     }
 }

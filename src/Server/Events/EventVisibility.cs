@@ -7,7 +7,7 @@ namespace Jarvis.Server.Events;
 internal sealed class EventVisibility(IRecordVisibility? records)
 {
     /// <summary>Replaces the summary of an incident's event that the caller may not read.</summary>
-    public const string HiddenSummary = "The incident was updated.";
+    private const string HiddenSummary = "The incident was updated.";
 
     /// <summary>Limits the work for a caller who can see few events. The cursor continues from there.</summary>
     private const int MaxPagesSearched = 20;
@@ -32,8 +32,9 @@ internal sealed class EventVisibility(IRecordVisibility? records)
             return row;
         }
 
-        var summary = row.Event.Type is "incident.opened" or "incident.resolved" ? row.Event.Summary : HiddenSummary;
-        return row with { Event = row.Event with { Summary = summary, Data = null } };
+        var isRedacted = row.Event.Type is not ("incident.opened" or "incident.resolved");
+        var summary = isRedacted ? HiddenSummary : row.Event.Summary;
+        return row with { Event = row.Event with { Summary = summary, Data = null }, IsRedacted = isRedacted };
     }
 
     /// <summary>Reads a page of the events that the caller can see.</summary>

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Events;
 
@@ -24,23 +23,16 @@ internal static partial class LegacyEventReader
     [GeneratedRegex(@"(?<= by )(?<kind>person|model):")]
     private static partial Regex ActorPrefix { get; }
 
-    [GeneratedRegex(@"(?<=^|\s)[a-z]+(?:_[a-z]+)+(?=\s)")]
-    private static partial Regex ToolName { get; }
-
     public static string HideKeyNames(string summary) => KeyActor.Replace(summary, "a program");
 
     public static string? FindGuestOfTask(string summary) =>
-        GuestOfTask.Match(summary) is { Success: true } match ? match.Groups["guest"].Value : null;
+        GuestOfTask.Match(summary) is { Success: true } match ? Reword(match.Groups["guest"].Value) : null;
 
     public static string RemoveToken(string summary) => ByToken.Replace(summary, "");
 
-    /// <summary>Replaces tool names, the gate's names of callers, and other forms of a guest's name.</summary>
-    public static string Reword(string text)
-    {
-        text = GuestWithType.Replace(text, "(${vmid})");
-        text = ActorPrefix.Replace(text, match => match.Groups["kind"].Value is "model" ? "the assistant of " : "");
-        return ToolName.Replace(text, match =>
-            ToolFacts.Get(match.Value).Phrases.Count > 0 ? $"“{ToolTitles.Describe(match.Value)}”" : match.Value
+    /// <summary>Replaces the gate's names of callers, and other forms of a guest's name.</summary>
+    public static string Reword(string text) =>
+        ActorPrefix.Replace(GuestWithType.Replace(text, "(${vmid})"), match =>
+            match.Groups["kind"].Value is "model" ? "the assistant of " : ""
         );
-    }
 }

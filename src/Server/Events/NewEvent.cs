@@ -47,7 +47,14 @@ public enum Source
 }
 
 /// <summary>A stored event.</summary>
-public sealed record EventRow(long Id, DateTimeOffset At, NewEvent Event);
+public sealed record EventRow(long Id, DateTimeOffset At, NewEvent Event)
+{
+    /// <summary>Whether the summary is a placeholder, because the reader may not see the event's content.</summary>
+    internal bool IsRedacted { get; init; }
+
+    /// <summary>The <see cref="ApprovalEventData.Action"/> of a request whose data is hidden from the reader.</summary>
+    internal string? RequestedAction { get; init; }
+}
 
 internal sealed class CamelCaseEnumConverter<T>()
     : JsonStringEnumConverter<T>(JsonNamingPolicy.CamelCase, allowIntegerValues: false)

@@ -6,11 +6,16 @@ namespace Jarvis.Server.Events;
 /// <param name="FullSummary">The summary with the name of the API key, or with the error of the run.</param>
 internal sealed record NoticeEventData(string FullSummary)
 {
+    /// <summary>Returns null for an event without this data.</summary>
+    public static NoticeEventData? Read(NewEvent notice) =>
+        notice.Data is { ValueKind: JsonValueKind.Object } data
+        && data.TryGetProperty("fullSummary", out var summary)
+        && summary.GetString() is { } text
+            ? new(text)
+            : null;
+
     /// <summary>Returns the most detailed summary that the event's reader may see.</summary>
-    public static string GetSummary(NewEvent notice) =>
-        notice.Data is { ValueKind: JsonValueKind.Object } data && data.TryGetProperty("fullSummary", out var summary)
-            ? summary.GetString() ?? notice.Summary
-            : notice.Summary;
+    public static string GetSummary(NewEvent notice) => Read(notice)?.FullSummary ?? notice.Summary;
 
     public JsonElement ToData() => JsonSerializer.SerializeToElement(this, JsonSerializerOptions.Web);
 }

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Gate;
@@ -72,6 +73,21 @@ public sealed class SafetyEventTests
             (true, "An API key of otto withdrew the approval request."),
             (notification.IsResolved, notification.Title)
         );
+    }
+
+    [Fact]
+    public void A_viewer_gets_the_action_of_a_request_without_its_data()
+    {
+        var data = new ApprovalEventData("Stop web (100).", Key, null, "lab", "guest/100", DateTimeOffset.UnixEpoch);
+        var request = EventLogFixture.CreateEvent("Reworded.", "approval.asked") with
+        {
+            Data = JsonSerializer.SerializeToElement(data, JsonSerializerOptions.Web),
+        };
+
+        var row = EventAudience.Everyone.Filter(new(1, DateTimeOffset.UnixEpoch, request))!;
+
+        Assert.Null(row.Event.Data);
+        Assert.Equal("Stop web (100).", ApprovalEventData.ReadAction(row));
     }
 
     private static Notice Create(NoticeKind kind) =>

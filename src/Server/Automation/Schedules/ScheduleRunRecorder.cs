@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Tools;
@@ -78,9 +77,7 @@ internal sealed partial class ScheduleRunRecorder(
     /// <summary>Removes the task IDs and the tool's name from a message of the gate.</summary>
     public static string ToUserText(string tool, string message)
     {
-        var text = TaskId.Replace(message, match =>
-            match.Groups["noun"].Success ? "a Proxmox task" : "The Proxmox task"
-        );
+        var text = InternalNames.ReplaceTaskIds(message);
         var hasInternalName = tool.Contains('_', StringComparison.Ordinal);
         return PlainText.Shown(
             hasInternalName ? text.Replace(tool, $"“{ToolTitles.Describe(tool)}”", StringComparison.Ordinal) : text,
@@ -196,9 +193,6 @@ internal sealed partial class ScheduleRunRecorder(
             return true;
         }
     }
-
-    [GeneratedRegex(@"(?<noun>task )?UPID:\S+:")]
-    private static partial Regex TaskId { get; }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Could not save a run of schedule {Id}: {Reason}")]
     private partial void LogNotSaved(string id, string reason);

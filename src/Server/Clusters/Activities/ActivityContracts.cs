@@ -44,6 +44,9 @@ internal sealed record ActivityRow
 
     /// <summary>The row's events on this page, oldest first.</summary>
     public IReadOnlyList<ActivityEvent> Events { get; init; } = [];
+
+    /// <inheritdoc cref="EventRow.IsRedacted"/>
+    internal bool IsRedacted { get; init; }
 }
 
 internal sealed record ActivityEvent(long Id, DateTimeOffset At, string Type, string Summary);

@@ -1,28 +1,24 @@
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Activities;
 
 /// <summary>Words the row for a cause and its events.</summary>
-internal sealed partial class ActivityRowFactory(
+internal sealed class ActivityRowFactory(
     ActionRecordReader reader,
     ActionHistory history,
     LiveClusters clusters,
     TimeProvider time
 )
 {
-    private const string RequestPrefix = "Waiting for approval: ";
     private const int MaxNoteLength = 500;
 
     /// <summary>These events only repeat the state or the result that the row's sentence has.</summary>
     private static readonly string[] RoutineFamilies = ["approval", "guest", "node", "run", "storage"];
-
-    [GeneratedRegex(@"(?:task )?UPID:\S+:")]
-    private static partial Regex TaskId { get; }
 
     /// <param name="cause">What the events have in common.</param>
     /// <param name="rows">The events, oldest first. An action can have none.</param>
@@ -37,14 +33,14 @@ internal sealed partial class ActivityRowFactory(
         };
         return row with
         {
-            Text = Reword(row.Text),
-            Note = row.Note is null ? null : PlainText.Shown(Reword(row.Note), MaxNoteLength),
-            Events = [.. rows.Select(e => new ActivityEvent(e.Id, e.At, e.Event.Type, GetSummary(e.Event)))],
+            Text = HideInternalNames(row.Text),
+            Note = row.Note is null ? null : PlainText.Shown(HideInternalNames(row.Note), MaxNoteLength),
+            Events = [.. rows.Select(e => new ActivityEvent(e.Id, e.At, e.Event.Type, Describe(e.Event)))],
         };
 
         // The row names the user behind the API token.
-        string GetSummary(NewEvent part) =>
-            Reword(cause.Action is null ? NoticeEventData.GetSummary(part) : DescribeWithoutToken(part));
+        string Describe(NewEvent part) =>
+            HideInternalNames(cause.Action is null ? GetSummary(part) : DescribeWithoutToken(part));
     }
 
     /// <summary>The names of keys are for operators who see the requests of all users.</summary>
@@ -80,7 +76,7 @@ internal sealed partial class ActivityRowFactory(
         string?[] notes =
         [
             action.ApprovedBy is null || isOwnApproval ? null : $"Approved by {action.ApprovedBy}.",
-            error ?? warning?.Summary,
+            error ?? (warning is null ? null : GetSummary(warning)),
         ];
         var note = string.Join(' ', notes.OfType<string>());
         var severity = GetSeverity(action.Status);
@@ -120,7 +116,7 @@ internal sealed partial class ActivityRowFactory(
             Severity = last.Severity,
             Text = ActionPhrases.CreateSentence(subject, phrase + place, task.Status),
             Status = task.Status,
-            Note = last.Severity > Severity.Info ? last.Summary : null,
+            Note = last.Severity > Severity.Info ? GetSummary(last) : null,
             User = cause.Action is null ? task.Upid.User : cause.Action.User,
             Cluster = task.Cluster,
             Tasks = [task.Upid.ToString()],
@@ -135,10 +131,11 @@ internal sealed partial class ActivityRowFactory(
             Id = id,
             At = rows[0].At,
             Severity = first.Severity,
-            Text = NoticeEventData.GetSummary(first),
+            Text = GetSummary(first),
             Note = FindProblemSummary(first),
             User = first.Actor,
             Cluster = first.Cluster,
+            IsRedacted = rows[0].IsRedacted,
         };
         if (first.Type is not "approval.asked")
         {
@@ -153,12 +150,10 @@ internal sealed partial class ActivityRowFactory(
             : ActorNames.Describe(approval.Actor, approval.Person, request is not null);
         var decision = rows.LastOrDefault(e => e.Event.Type is "approval.decided")?.Event;
         var isOpen = (approval?.ExpiresAt ?? request?.ExpiresAt) > time.GetUtcNow();
+        var action = ApprovalEventData.ReadAction(rows[0]);
         return row with
         {
-            Text =
-                requester is not null && first.Summary.StartsWith(RequestPrefix, StringComparison.Ordinal)
-                    ? $"{requester} requested approval: {first.Summary[RequestPrefix.Length..]}"
-                    : first.Summary,
+            Text = requester is null || action is null ? row.Text : $"{requester} requested approval: {action}",
             Status = approval?.State switch
             {
                 ApprovalState.Denied => ActivityStatus.Denied,
@@ -166,7 +161,7 @@ internal sealed partial class ActivityRowFactory(
                 ApprovalState.Requested or ApprovalState.Expired => ActivityStatus.Expired,
                 _ => null,
             },
-            Note = decision is null ? null : NoticeEventData.GetSummary(decision),
+            Note = decision is null ? null : GetSummary(decision),
             User = approval?.Person,
             Cluster = request?.Cluster,
         };
@@ -196,12 +191,24 @@ internal sealed partial class ActivityRowFactory(
     {
         if (TaskEventData.Read(part) is not { } task)
         {
-            return LegacyEventReader.RemoveToken(NoticeEventData.GetSummary(part));
+            var isOldTask = part.Type.StartsWith("task.", StringComparison.Ordinal);
+            return isOldTask ? LegacyEventReader.RemoveToken(GetSummary(part)) : GetSummary(part);
         }
 
         var isStartedByToken = part.Type is "task.started" && part.Actor?.Contains('!') is true;
         return isStartedByToken ? task.DescribeStart(part.Node, user: null) : part.Summary;
     }
 
-    private static string Reword(string text) => LegacyEventReader.Reword(TaskId.Replace(text, "the Proxmox task"));
+    private static string GetSummary(NewEvent part)
+    {
+        if (NoticeEventData.Read(part) is { } notice)
+        {
+            return notice.FullSummary;
+        }
+
+        return TaskEventData.Read(part) is null ? LegacyEventReader.Reword(part.Summary) : part.Summary;
+    }
+
+    private static string HideInternalNames(string text) =>
+        InternalNames.ReplaceToolNames(InternalNames.ReplaceTaskIds(text));
 }

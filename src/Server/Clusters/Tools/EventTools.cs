@@ -75,7 +75,7 @@ internal sealed class EventTools(
         };
         var page = await events.ReadAsync(query, cancellationToken);
         var rows = (await feed.ReadAsync(query, audience, cancellationToken))
-            .Items.Where(row => row.Text is not EventVisibility.HiddenSummary)
+            .Items.Where(row => !row.IsRedacted)
             .ToList();
         var activities = rows.Take(Math.Min(limit, MaxActivities))
             .Select(row => new EventActivity(
