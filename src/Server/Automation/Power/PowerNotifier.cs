@@ -16,15 +16,12 @@ internal sealed class PowerNotifier() : EventNotifier("power")
             return null;
         }
 
-        var summary = row.Event.Summary;
-        var titleLength = summary.IndexOf(". ", StringComparison.Ordinal) is >= 0 and var end
-            ? end + 1
-            : summary.Length;
+        var message = PowerEventData.Read(row.Event) ?? new(row.Event.Summary, "");
         var kind = isProblem ? NotificationKind.Problem : NotificationKind.Message;
         return CreateBasic(row, GetThread(row.Id), kind, DashboardLinks.Power(row.Event.Cluster)) with
         {
-            Title = summary[..titleLength],
-            Text = summary[titleLength..],
+            Title = message.Title,
+            Text = message.Text,
             Urgent = isProblem,
         };
     }

@@ -62,11 +62,12 @@ internal sealed class PowerReporter(
         };
         try
         {
-            var message = CreateEvent(
+            var message = CreateMessage(
                 "power.shutting-down",
                 severity,
                 sequence.Cluster,
-                $"Shutting down {sequence.GetSubject(session.Cluster)}{cause}. {outlook}"
+                $"Shutting down {sequence.GetSubject(session.Cluster)}{cause}.",
+                outlook
             );
             await WaitForDeliveryAsync(await events.AppendAsync(message, cancellationToken), cancellationToken);
         }
@@ -94,27 +95,26 @@ internal sealed class PowerReporter(
     public void PublishSummary(PowerSequence sequence)
     {
         var severity = sequence.StartProblems.Count == 0 ? Severity.Info : Severity.Warning;
-        string?[] sentences = [sequence.Message, .. sequence.StartProblems, .. sequence.ShutdownProblems];
-        events.TryPost(CreateEvent(SummaryEvent, severity, sequence.Cluster, string.Join(' ', sentences)));
+        var problems = string.Join(' ', sequence.StartProblems.Concat(sequence.ShutdownProblems));
+        events.TryPost(CreateMessage(SummaryEvent, severity, sequence.Cluster, sequence.Message ?? "", problems));
     }
 
-    public void PublishFailure(PowerSequence sequence, string message, bool isRetried)
+    public void PublishFailure(PowerSequence sequence, string title, string cause, bool isRetried)
     {
-        var failure = (sequence.Id, message);
+        var failure = (sequence.Id, $"{title} {cause}");
         if (isRetried && _lastFailures.GetValueOrDefault(sequence.Cluster) == failure)
         {
             return;
         }
 
         _lastFailures[sequence.Cluster] = failure;
-        var summary = string.Join(' ', sequence.StartProblems.Prepend(message));
-        events.TryPost(
-            CreateEvent("power.failed", isRetried ? Severity.Critical : Severity.Warning, sequence.Cluster, summary)
-        );
+        var severity = isRetried ? Severity.Critical : Severity.Warning;
+        var text = string.Join(' ', sequence.StartProblems.Prepend(cause));
+        events.TryPost(CreateMessage("power.failed", severity, sequence.Cluster, title, text));
     }
 
-    public void PublishRefusal(string cluster, string message) =>
-        events.TryPost(CreateEvent("power.refused", Severity.Critical, cluster, message));
+    public void PublishRefusal(string cluster, string title, string refusal) =>
+        events.TryPost(CreateMessage("power.refused", Severity.Critical, cluster, title, refusal));
 
     public void PublishWouldStop(string cluster, IReadOnlyList<string> guests) =>
         events.TryPost(
@@ -128,12 +128,12 @@ internal sealed class PowerReporter(
 
     public void PublishWouldShutDown(LiveCluster cluster, string reason) =>
         events.TryPost(
-            CreateEvent(
+            CreateMessage(
                 "power.would-shut-down",
                 Severity.Critical,
                 cluster.Key,
-                $"The power plan would shut down {cluster.Entry.Name} now, because {reason}. "
-                    + "It only reports, so nothing is shut down. "
+                $"The power plan would shut down {cluster.Entry.Name} now, because {reason}.",
+                "It only reports, so nothing is shut down. "
                     + "Arm it on the Power page, or shut down the cluster yourself."
             )
         );
@@ -144,10 +144,9 @@ internal sealed class PowerReporter(
         if (outage.IsShutdownReported)
         {
             var duration = UpsText.FormatDuration((now - outage.StartedAt).TotalSeconds);
-            var summary =
-                $"The power is back after {duration}. "
-                + $"The power plan would start {cluster.Entry.Name} again once the battery has recovered.";
-            events.TryPost(CreateEvent(SummaryEvent, Severity.Info, cluster.Key, summary));
+            var title = $"The power is back after {duration}.";
+            var text = $"The power plan would start {cluster.Entry.Name} again once the battery has recovered.";
+            events.TryPost(CreateMessage(SummaryEvent, Severity.Info, cluster.Key, title, text));
         }
     }
 
@@ -159,6 +158,13 @@ internal sealed class PowerReporter(
                 Actor = user,
             }
         );
+
+    /// <summary>Creates an event that <see cref="PowerNotifier"/> sends with this title and text.</summary>
+    private static NewEvent CreateMessage(string type, Severity severity, string cluster, string title, string text) =>
+        CreateEvent(type, severity, cluster, $"{title} {text}".TrimEnd()) with
+        {
+            Data = new PowerEventData(title, ShortText.Truncate(text, MaxSummaryLength)).ToData(),
+        };
 
     private static NewEvent CreateEvent(string type, Severity severity, string cluster, string summary) =>
         new()

@@ -253,10 +253,11 @@ internal sealed class PowerPlanWorker(
         }
 
         var action = step is PowerPlanStep.Start ? "start" : "shut down";
-        var message = $"The power plan cannot {action} {cluster.Entry.Name}. {refusal}";
+        var title = $"The power plan cannot {action} {cluster.Entry.Name}.";
+        var message = $"{title} {refusal}";
         if (message != outage.ReportedRefusal)
         {
-            reporter.PublishRefusal(cluster.Key, message);
+            reporter.PublishRefusal(cluster.Key, title, refusal);
         }
 
         return outage with

@@ -175,10 +175,11 @@ internal sealed class PowerSequenceRunner(
         }
         catch (Exception e)
         {
-            var cause = e is OperationCanceledException ? longRun.DescribeCancellation() : e.Message;
-            var message = run.Redact($"The {activity} of {sequence.GetSubject(cluster)} did not finish. {cause}");
+            var title = run.Redact($"The {activity} of {sequence.GetSubject(cluster)} did not finish.");
+            var cause = run.Redact(e is OperationCanceledException ? longRun.DescribeCancellation() : e.Message);
+            var message = $"{title} {cause}";
             await TrySaveMessageAsync(session, message);
-            reporter.PublishFailure(session.Sequence, message, run.Caller is Caller.PowerPlan);
+            reporter.PublishFailure(session.Sequence, title, cause, run.Caller is Caller.PowerPlan);
             throw new TaskFailedException(string.Join(' ', session.Sequence.StartProblems.Prepend(message)));
         }
         finally
