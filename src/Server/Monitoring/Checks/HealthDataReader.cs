@@ -44,8 +44,6 @@ internal sealed partial class HealthDataReader(
 )
 {
     private const int MaxPools = 20;
-    private const string PoolCheck = "ZFS pool ";
-    private const string DiskCheck = "SMART data of ";
     private const string UpdatesCheck = "package updates";
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(30);
 
@@ -93,7 +91,7 @@ internal sealed partial class HealthDataReader(
         }
 
         uncheckedItems.Remove(cluster, target, check =>
-            check.StartsWith(PoolCheck, StringComparison.Ordinal) && pools.All(p => PoolCheck + p.Name != check)
+            check.Kind is CheckKind.ZfsPool && pools.All(p => p.Name != check.Subject)
         );
         List<ComponentHealth> results = [];
         foreach (var pool in pools)
@@ -103,7 +101,7 @@ internal sealed partial class HealthDataReader(
                     ? await reader.CheckAsync(
                         cluster,
                         target,
-                        PoolCheck + pool.Name,
+                        CheckName.ForZfsPool(pool.Name),
                         1,
                         client => client.GetZfsPoolAsync(node, pool.Name, CancellationToken.None),
                         cancellationToken
@@ -138,12 +136,12 @@ internal sealed partial class HealthDataReader(
         }
 
         uncheckedItems.Remove(cluster, target, check =>
-            check.StartsWith(DiskCheck, StringComparison.Ordinal) && disks.All(d => DiskCheck + d.DevPath != check)
+            check.Kind is CheckKind.Smart && disks.All(d => d.DevPath != check.Subject)
         );
         List<ComponentHealth> results = [];
         foreach (var disk in disks.Where(d => includeHardDisks || d.Type is "ssd" or "nvme"))
         {
-            var check = DiskCheck + disk.DevPath;
+            var check = CheckName.ForSmart(disk.DevPath);
             var smart = includeHardDisks
                 ? new SmartHealth { Health = disk.Health ?? "UNKNOWN", Wearout = disk.Wearout }
                 : await reader.CheckAsync(
@@ -396,11 +394,11 @@ internal sealed partial class HealthDataReader(
                 [missing],
                 isRead: true
             );
-            uncheckedItems.Add(cluster, target, UncheckedItems.OrphanedDisks, denial.Message, isError: false);
+            uncheckedItems.Add(cluster, target, CheckName.OrphanedDisks, denial.Message, isError: false);
             return null;
         }
 
-        uncheckedItems.Record(cluster, target, UncheckedItems.OrphanedDisks, null);
+        uncheckedItems.Record(cluster, target, CheckName.OrphanedDisks, null);
         var volumes = await reader.QueryAsync(
             cluster,
             $"content {storage.Id}",

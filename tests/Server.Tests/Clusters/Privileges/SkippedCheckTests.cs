@@ -53,7 +53,7 @@ public sealed class SkippedCheckTests
         Assert.Null(await checks.FindOrphanedDisksAsync(cluster, storage, CheckHarness.Cancellation));
 
         var updates = Assert.Single(lab.Unchecked, item => item.Check == "package updates");
-        var disks = Assert.Single(lab.Unchecked, item => item.Check == UncheckedItems.OrphanedDisks);
+        var disks = Assert.Single(lab.Unchecked, item => item.Check == CheckName.OrphanedDisks.Text);
         Assert.Equal(("node/pve1", false, false), (updates.Target, updates.IsError, disks.IsError));
         Assert.Matches("lacks Sys.Modify on /nodes/pve1.*`pveum role add JarvisUpdates .*`$", updates.Reason);
         Assert.Matches("lacks VM.Config.Disk on /vms.*`pveum role add JarvisDisks .*`$", disks.Reason);

@@ -29,7 +29,7 @@ internal sealed class BackgroundReader(LookupService lookupService, UncheckedIte
     public async Task<T?> CheckAsync<T>(
         LiveCluster cluster,
         string target,
-        string check,
+        CheckName check,
         int calls,
         Func<ProxmoxClient, Task<T>> read,
         CancellationToken cancellationToken
@@ -41,7 +41,7 @@ internal sealed class BackgroundReader(LookupService lookupService, UncheckedIte
             () =>
                 lookupService.QueryAsync(
                     cluster,
-                    $"check {check} of {target}",
+                    $"check {check.Text} of {target}",
                     CacheDuration,
                     calls,
                     read,

@@ -27,14 +27,11 @@ public sealed record UncheckedItem(
 /// <summary>Tracks the checks whose last attempt failed, so that "could not be checked" is never taken for healthy.</summary>
 internal sealed class UncheckedItems(TimeProvider clock)
 {
-    public const string OrphanedDisks = "orphaned disks";
-    public const string NodeChecks = "node checks";
-
     // Long enough for a missing privilege with its risk and commands.
     private const int MaxReasonLength = 1_500;
     private readonly ConditionalWeakTable<
         LiveCluster,
-        ConcurrentDictionary<(string Target, string Check), UncheckedItem>
+        ConcurrentDictionary<(string Target, CheckName Check), UncheckedItem>
     > _items = [];
 
     /// <summary>Leaves out targets that are removed or stopped. A node that is not online has one item for all its checks.</summary>
@@ -47,7 +44,8 @@ internal sealed class UncheckedItems(TimeProvider clock)
         [
             .. _items
                 .GetOrCreateValue(cluster)
-                .Values.Where(item => IsChecked(snapshot, item.Target, item.Check))
+                .Where(entry => IsChecked(snapshot, entry.Key.Target, entry.Key.Check.Kind))
+                .Select(entry => entry.Value)
                 .Where(item => cluster.CanSeeRecordsOf(item.Target))
                 .OrderBy(item => item.Target, StringComparer.Ordinal)
                 .ThenBy(item => item.Check, StringComparer.Ordinal),
@@ -55,7 +53,7 @@ internal sealed class UncheckedItems(TimeProvider clock)
     }
 
     /// <summary>Records the result of an attempt; <paramref name="failure"/> is null when it succeeded.</summary>
-    public void Record(LiveCluster cluster, string target, string check, ApiError? failure)
+    public void Record(LiveCluster cluster, string target, CheckName check, ApiError? failure)
     {
         if (failure is null)
         {
@@ -67,7 +65,7 @@ internal sealed class UncheckedItems(TimeProvider clock)
         }
     }
 
-    public void Add(LiveCluster cluster, string target, string check, string reason, bool isError)
+    public void Add(LiveCluster cluster, string target, CheckName check, string reason, bool isError)
     {
         var items = _items.GetOrCreateValue(cluster);
         var now = clock.GetUtcNow();
@@ -76,7 +74,7 @@ internal sealed class UncheckedItems(TimeProvider clock)
         items[(target, check)] = new(
             cluster.Key,
             target,
-            check,
+            check.Text,
             ShortText.Cut(reason, MaxReasonLength),
             since,
             now,
@@ -88,7 +86,7 @@ internal sealed class UncheckedItems(TimeProvider clock)
         }
     }
 
-    public void Remove(LiveCluster cluster, string target, Func<string, bool> matchesCheck)
+    public void Remove(LiveCluster cluster, string target, Func<CheckName, bool> matchesCheck)
     {
         var items = _items.GetOrCreateValue(cluster);
         foreach (var key in items.Keys.Where(k => k.Target == target && matchesCheck(k.Check)))
@@ -119,23 +117,23 @@ internal sealed class UncheckedItems(TimeProvider clock)
             var target = node.Ref;
             if (node.Status is NodeStatus.Online)
             {
-                _items.GetOrCreateValue(cluster).TryRemove((target, NodeChecks), out _);
+                _items.GetOrCreateValue(cluster).TryRemove((target, CheckName.Node), out _);
             }
             else
             {
                 // Not an error: the node has its own alert.
-                Add(cluster, target, NodeChecks, "The node is not online.", isError: false);
+                Add(cluster, target, CheckName.Node, "The node is not online.", isError: false);
             }
         }
     }
 
-    private static bool IsChecked(ClusterSnapshot snapshot, string target, string check) =>
+    private static bool IsChecked(ClusterSnapshot snapshot, string target, CheckKind kind) =>
         ResourceRef.Parse(target) switch
         {
-            { NodeName: { } name } when check == NodeChecks => snapshot.Node(name) is { Missing: false },
+            { NodeName: { } name } when kind is CheckKind.Node => snapshot.Node(name) is { Missing: false },
             { NodeName: { } name } => snapshot.Node(name) is { Status: NodeStatus.Online, Missing: false },
             { StorageId: { } id } => snapshot.Storage(id) is { Missing: false } storage
-                && (check == OrphanedDisks || storage.Content.Contains("backup")),
+                && (kind is CheckKind.OrphanedDisks || storage.Content.Contains("backup")),
             { Vmid: { } vmid } => snapshot.Guest(vmid) is { Status: GuestStatus.Running },
             _ => true,
         };
