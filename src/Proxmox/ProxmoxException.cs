@@ -57,6 +57,13 @@ public sealed partial class ProxmoxException(ProxmoxFailure kind, string message
     /// <summary>The error message from Proxmox.</summary>
     public string? Reason { get; init; }
 
+    /// <summary>The cause for a user: the message without the request's method, path, address and status.</summary>
+    public string Description
+    {
+        get => field ?? Message;
+        internal init;
+    }
+
     /// <summary>The first 500 characters of the response body.</summary>
     public string? Excerpt { get; init; }
 
@@ -78,7 +85,7 @@ public sealed partial class ProxmoxException(ProxmoxFailure kind, string message
     private static readonly IReadOnlyDictionary<string, string> EmptyErrors = new Dictionary<string, string>();
 
     /// <summary>Returns an exception with the same details, and with this exception as its cause.</summary>
-    internal ProxmoxException Wrap(ProxmoxFailure newKind, string newMessage) =>
+    internal ProxmoxException Wrap(ProxmoxFailure newKind, string newMessage, string? newDescription = null) =>
         new(newKind, newMessage, this)
         {
             Endpoint = Endpoint,
@@ -86,6 +93,7 @@ public sealed partial class ProxmoxException(ProxmoxFailure kind, string message
             Path = Path,
             Status = Status,
             Reason = Reason,
+            Description = newDescription ?? newMessage,
             Excerpt = Excerpt,
             Errors = Errors,
             PresentedFingerprint = PresentedFingerprint,

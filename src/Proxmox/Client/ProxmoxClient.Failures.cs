@@ -6,6 +6,7 @@ public sealed partial class ProxmoxClient
 {
     private const string TicketPath = "/access/ticket";
     private const string NodesPath = "/nodes";
+    private const string UnknownOutcome = "It is unknown whether the request took effect";
 
     private static bool IsEndpointFailure(ProxmoxException failure) =>
         failure.Kind is ProxmoxFailure.Unreachable or ProxmoxFailure.Timeout or ProxmoxFailure.Tls;
@@ -27,7 +28,8 @@ public sealed partial class ProxmoxClient
     private static ProxmoxException ToOutcomeUnknown(ProxmoxException failure) =>
         failure.Wrap(
             ProxmoxFailure.OutcomeUnknown,
-            $"It is unknown whether the request took effect: {failure.Message}"
+            $"{UnknownOutcome}: {failure.Message}",
+            $"{UnknownOutcome}: {failure.Description}"
         );
 
     private ProxmoxException ApplyErrorDescription(ProxmoxException failure) =>
@@ -41,9 +43,17 @@ public sealed partial class ProxmoxClient
             .ThenByDescending(failure => failure.Status.HasValue)
             .First();
         // Status 595 concerns the target node, so once it is described, the other endpoints' failures add nothing.
-        return failures.Count == 1 || primary is { Status: 595, InnerException: ProxmoxException }
-            ? primary
-            : primary.Wrap(primary.Kind, string.Join(" | ", failures.Select(failure => failure.Message)));
+        if (failures.Count == 1 || primary is { Status: 595, InnerException: ProxmoxException })
+        {
+            return primary;
+        }
+
+        var causes = failures.Select(failure => failure.Description.TrimEnd('.')).Distinct(StringComparer.Ordinal);
+        return primary.Wrap(
+            primary.Kind,
+            string.Join(" | ", failures.Select(failure => failure.Message)),
+            $"{string.Join("; ", causes)}."
+        );
     }
 
     private TimeoutSource CreateTimeout(TimeSpan timeout, TimeSpan remaining, params CancellationToken[] tokens) =>

@@ -39,7 +39,8 @@ internal static class ProxmoxExceptionFactory
             status,
             reason,
             body,
-            errors
+            errors,
+            description: $"Proxmox reported: {reason}{details}"
         );
     }
 

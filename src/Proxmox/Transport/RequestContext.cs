@@ -11,7 +11,8 @@ internal sealed record RequestContext(HttpMethod Method, ApiPath Path, Endpoint 
         string? reason = null,
         string? excerpt = null,
         IReadOnlyDictionary<string, string>? errors = null,
-        string? presentedFingerprint = null
+        string? presentedFingerprint = null,
+        string? description = null
     )
     {
         var location = $"{Method} {Path.Value} at {Endpoint.Address.Authority}";
@@ -22,6 +23,7 @@ internal sealed record RequestContext(HttpMethod Method, ApiPath Path, Endpoint 
             Path = Path.Value,
             Status = status,
             Reason = reason is null ? null : Redact(reason),
+            Description = $"{Redact(description ?? message).TrimEnd('.')}.",
             Excerpt = excerpt is null || Path.ReturnsSecrets ? null : Redact(ProxmoxExceptionFactory.Excerpt(excerpt)),
             Errors = errors?.ToDictionary(error => error.Key, error => Redact(error.Value)) ?? [],
             PresentedFingerprint = presentedFingerprint,

@@ -165,7 +165,7 @@ internal sealed class BackupLister(LookupService lookupService)
         }
         catch (ProxmoxException failure) when (failure.Kind is not ProxmoxFailure.Forbidden)
         {
-            return ([], new(backupStorage.Id, RequestErrorText.Simplify(failure.Message)));
+            return ([], new(backupStorage.Id, failure.Description));
         }
     }
 

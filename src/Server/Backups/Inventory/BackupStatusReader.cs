@@ -164,7 +164,7 @@ internal sealed class BackupStatusReader(
         {
             _ when cluster.Entry.Paused => $"{cluster.Entry.Name} is paused.",
             { UnreachableSince: not null } header =>
-                $"{header.Name} is unreachable: {RequestErrorText.Simplify(header.Error ?? "no response")}",
+                $"{header.Name} is unreachable: {header.ErrorDescription ?? header.Error ?? "no response"}",
             { ObservedAt: null } header => $"{header.Name} has not been polled yet.",
             { Access: { CanSeeGuests: false } or { CanSeeStorage: false } } =>
                 "The API token needs VM.Audit and Datastore.Audit to see guests and storages.",

@@ -41,7 +41,7 @@ internal sealed class BackupJobService(LookupService lookupService, BackupStatus
             }
             else
             {
-                unavailable.Add(new(cluster.Key, null, RequestErrorText.Simplify(result.Error!.Detail)));
+                unavailable.Add(new(cluster.Key, null, result.Error!.Description ?? result.Error.Detail));
             }
         }
 

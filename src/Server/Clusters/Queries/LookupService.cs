@@ -144,7 +144,10 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
         }
         catch (ProxmoxException failure)
         {
-            return new ApiError(StatusCodes.Status502BadGateway, "PROXMOX_FAILED", failure.Message);
+            return new ApiError(StatusCodes.Status502BadGateway, "PROXMOX_FAILED", failure.Message)
+            {
+                Description = failure.Description,
+            };
         }
         catch (Exception exception)
             when (exception is ObjectDisposedException

@@ -64,7 +64,7 @@ internal sealed class ClusterActivator(
         cluster.Publish(
             view with
             {
-                Header = view.Header with { UnreachableSince = clock.GetUtcNow(), Error = reason },
+                Header = view.Header with { UnreachableSince = clock.GetUtcNow(), Error = reason, ErrorDescription = null },
             }
         );
     }
@@ -89,7 +89,7 @@ internal sealed class ClusterActivator(
         // An error in the connection settings applies whether or not the cluster is paused.
         if (entry.Paused != before.Paused && clients.Find(cluster) is not null)
         {
-            header = header with { UnreachableSince = null, Error = null, Observer = null };
+            header = header with { UnreachableSince = null, Error = null, ErrorDescription = null, Observer = null };
         }
 
         cluster.Publish(cluster.Current.View with { Header = header });

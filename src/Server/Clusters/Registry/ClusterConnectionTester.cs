@@ -320,12 +320,8 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
         );
 
     /// <summary>Returns the error message without the address, which the caller already includes.</summary>
-    private static string DescribeFailure(ProxmoxException failure)
-    {
-        var address = $"{failure.Endpoint?.Authority}: ";
-        var index = failure.Message.IndexOf(address, StringComparison.Ordinal);
-        return (index < 0 ? failure.Message : failure.Message[(index + address.Length)..]).TrimEnd('.');
-    }
+    private static string DescribeFailure(ProxmoxException failure) =>
+        (failure is { Status: { } status, Reason: { } reason } ? $"{status} {reason}" : failure.Description).TrimEnd('.');
 
     private static string FormatAddress(Uri address) => ProxmoxAddress.Format(address);
 

@@ -11,6 +11,9 @@ internal sealed record ApiError(int Status, string Code, string Detail, IReadOnl
     /// <summary>A heading for the message. Null uses the standard title of the status.</summary>
     public string? Title { get; init; }
 
+    /// <summary>The cause alone, if the message also names the request to Proxmox that failed.</summary>
+    public string? Description { get; init; }
+
     public static ApiError Forbidden(string code, string detail) => new(StatusCodes.Status403Forbidden, code, detail);
 
     public static ApiError Unavailable(string code, string detail) =>
