@@ -206,6 +206,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             StateError = GetStateError(call, turn),
             StateErrorArgument = call.StateErrorArgument,
             StateErrorCause = call.StateError is null ? CauseCode.TargetsChanged : call.StateErrorCause,
+            StateErrorObstacle = call.StateErrorObstacle is { } obstacle ? Sanitize(obstacle) : null,
             SecretArgument = call.SecretArgument,
             Tainted = turn.Tainted,
             RequestedByUser = turn.WasRequested(call.Tool.Name, call.Targets),
@@ -228,13 +229,16 @@ internal sealed class CallAuthorizer(KernelContext context)
     {
         if (call.StateError is { } stateError)
         {
-            return PlainText.Shown(context.Rules.Output.Clean(stateError), MaxStateErrorLength);
+            return Sanitize(stateError);
         }
 
         return turn.Seen is { } reviewedDigest && reviewedDigest != call.PreviewDigest
             ? "The targets have changed since the plan was shown. Review the plan again."
             : null;
     }
+
+    private string Sanitize(string stateError) =>
+        PlainText.Shown(context.Rules.Output.Clean(stateError), MaxStateErrorLength);
 
     public StoredRun CreateRun(
         PreparedToolCall call,

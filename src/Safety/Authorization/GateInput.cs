@@ -25,6 +25,8 @@ internal sealed record GateInput
 
     public CauseCode? StateErrorCause { get; init; }
 
+    public string? StateErrorObstacle { get; init; }
+
     /// <summary>The name of a secret argument that has a value, or null.</summary>
     public string? SecretArgument { get; init; }
     public required bool Tainted { get; init; }

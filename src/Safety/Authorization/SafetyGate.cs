@@ -140,7 +140,12 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
 
     private static Verdict? CheckTargetState(GateInput call) =>
         call.StateError is { } reason
-            ? new(VerdictCode.DenyState, reason) { Argument = call.StateErrorArgument, Cause = call.StateErrorCause }
+            ? new(VerdictCode.DenyState, reason)
+            {
+                Argument = call.StateErrorArgument,
+                Cause = call.StateErrorCause,
+                Obstacle = call.StateErrorObstacle,
+            }
             : null;
 
     private static Verdict? CheckBudget(GateInput call)

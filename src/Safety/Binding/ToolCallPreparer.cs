@@ -119,6 +119,7 @@ internal sealed class ToolCallPreparer(
             StateError = stateError?.Message,
             StateErrorArgument = stateError?.Argument,
             StateErrorCause = stateError?.Cause,
+            StateErrorObstacle = stateError?.Obstacle,
         };
     }
 

@@ -127,7 +127,7 @@ public sealed class WrongStateException(string message) : Exception(message), IH
     /// <summary>Set it if the state can end by itself, so that a schedule tries again, or if a client offers a fix.</summary>
     public CauseCode? Cause { get; init; }
 
-    /// <summary>The message without a lead-in such as "Cannot delete web (101): ", for use in another sentence.</summary>
+    /// <summary>The part of the message that another message can quote, such as the cause without the advice.</summary>
     public string? Obstacle { get; init; }
 }
 

@@ -19,7 +19,7 @@ public sealed class ClusterOptions : IValidatableObject
         Required,
         RegularExpression(
             KeyPattern,
-            ErrorMessage = "{0} must be lower-case letters, digits and dashes, at most 32 characters."
+            ErrorMessage = "lower-case letters, digits and dashes, at most 32 characters"
         )
     ]
     public string Key { get; set; } = "";

@@ -21,7 +21,7 @@ public sealed class SshHostOptions : IValidatableObject
         Required,
         RegularExpression(
             @"^[A-Za-z0-9*\-]{1,63}$",
-            ErrorMessage = "{0} must be a node name, in which * matches any characters."
+            ErrorMessage = "a node name, in which * matches any characters"
         )
     ]
     public string Node { get; set; } = "*";
@@ -31,7 +31,7 @@ public sealed class SshHostOptions : IValidatableObject
         Required,
         RegularExpression(
             @"^[A-Za-z0-9.:{}\-]{1,253}$",
-            ErrorMessage = "{0} must be a host name or IP address, in which {{node}} is replaced by the node name."
+            ErrorMessage = "a host name or IP address, in which {{node}} is replaced by the node name"
         )
     ]
     public string Address { get; set; } = NodePlaceholder;
@@ -41,7 +41,7 @@ public sealed class SshHostOptions : IValidatableObject
     public int Port { get; set; } = 22;
 
     /// <summary>The account that runs the commands. Accounts other than root use <c>sudo</c> where needed.</summary>
-    [Required, RegularExpression(@"^[a-z_][a-z0-9_\-]{0,31}$", ErrorMessage = "{0} must be a valid account name.")]
+    [Required, RegularExpression(@"^[a-z_][a-z0-9_\-]{0,31}$", ErrorMessage = "a valid account name")]
     public string User { get; set; } = "jarvis";
 
     /// <summary>
@@ -57,7 +57,7 @@ public sealed class SshHostOptions : IValidatableObject
     /// <summary>The PATH for commands on the node.</summary>
     [
         Required,
-        RegularExpression(@"^/[^\0\n]{0,999}$", ErrorMessage = "{0} must be a colon-separated list of absolute paths.")
+        RegularExpression(@"^/[^\0\n]{0,999}$", ErrorMessage = "a colon-separated list of absolute paths")
     ]
     public string Path { get; set; } = DefaultPath;
 

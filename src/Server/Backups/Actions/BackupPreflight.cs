@@ -74,10 +74,13 @@ internal static class BackupPreflight
     {
         if (usage.IsFull)
         {
+            var obstacle = $"Cannot back up {handle.DisplayName}: {usage.Describe()}.";
             throw new WrongStateException(
-                $"Cannot back up {handle.DisplayName}: {usage.Describe()}. "
-                    + $"Back up with prune to delete old backups, which needs approval, or choose another storage."
-            );
+                $"{obstacle} Back up with prune to delete old backups, which needs approval, or choose another storage."
+            )
+            {
+                Obstacle = obstacle,
+            };
         }
     }
 

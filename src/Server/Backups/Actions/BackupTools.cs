@@ -239,11 +239,11 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             && await BackupPreflight.FindSuspendReasonAsync(handle, cancellationToken) is { } reason
         )
         {
-            throw new WrongStateException(
-                $"Cannot back up {handle.DisplayName} without interrupting it: {reason}. "
-                    + $"Choose mode suspend or stop, which needs approval.",
-                "mode"
-            );
+            var obstacle = $"Cannot back up {handle.DisplayName} without interrupting it: {reason}.";
+            throw new WrongStateException($"{obstacle} Choose mode suspend or stop, which needs approval.", "mode")
+            {
+                Obstacle = obstacle,
+            };
         }
 
         List<PlanWarning> warnings = [];

@@ -181,7 +181,7 @@ internal sealed partial class RetryFailedBackup : Runbook
     )
     {
         var name = guest.DisplayName;
-        List<string> refusals = [];
+        List<Verdict> refusals = [];
         foreach (var (mode, prune) in Variants.Where(v => v.Mode == "snapshot" || guest.Type is GuestType.Container))
         {
             var arguments = new JsonObject { ["guest"] = guest.Vmid, ["mode"] = mode };
@@ -199,7 +199,7 @@ internal sealed partial class RetryFailedBackup : Runbook
             var preview = await context.PreviewAsync(arguments, cancellationToken);
             if (preview.Verdict.Code is VerdictCode.DenyState)
             {
-                refusals.Add(preview.Verdict.Why);
+                refusals.Add(preview.Verdict);
                 continue;
             }
 
@@ -218,18 +218,12 @@ internal sealed partial class RetryFailedBackup : Runbook
             return new RemediationPlan.Call(
                 arguments,
                 $"Back up {name} again{suspension}{pruning}",
-                refusals.Count == 0 ? null : RemoveAdvice(refusals[0])
+                // The refusal's advice recommends the variant that the fix already uses.
+                refusals.Count == 0 ? null : refusals[0].Obstacle ?? refusals[0].Why
             );
         }
 
-        return new RemediationPlan.Blocked($"Cannot retry the backup of {name}. {refusals[^1]}");
-    }
-
-    /// <summary>Removes a refusal's last sentence, which recommends the variant that the fix already uses.</summary>
-    private static string RemoveAdvice(string refusal)
-    {
-        var end = refusal.LastIndexOf(". ", StringComparison.Ordinal);
-        return end < 0 ? refusal : refusal[..(end + 1)];
+        return new RemediationPlan.Blocked($"Cannot retry the backup of {name}. {refusals[^1].Why}");
     }
 
     /// <summary>

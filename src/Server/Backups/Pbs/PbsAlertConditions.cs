@@ -37,7 +37,7 @@ internal sealed class PbsAlertConditions(PbsServerState server, IReadOnlyList<Al
             var conditions = KeepAlerts(target => target.StartsWith($"{ServerTarget}/", StringComparison.Ordinal));
             if (!server.IsAsleep)
             {
-                var cause = server.IsUnreachable ? "it is unreachable" : error.Split(". ")[0];
+                var cause = server.IsUnreachable ? "it is unreachable" : server.ErrorCause ?? error;
                 var summary = Explain($"Backup server {server.Name} cannot be monitored", cause);
                 conditions.AddRange(
                     server.IsRepeated

@@ -33,12 +33,14 @@ internal sealed class PbsConnection : IDisposable
         _time = time;
         _transport = transport;
         _onRefreshed = onRefreshed;
+        var tokenError = token is null ? $"The stored API token of {settings.Name} cannot be decrypted." : null;
         _state = new(settings.Key, settings.Name, settings.Address, settings.Fingerprint)
         {
             MayBeOffline = settings.MayBeOffline,
-            Error = token is null
-                ? $"The stored API token of {settings.Name} cannot be decrypted. Edit the connection and enter it again."
-                : $"The first query of {settings.Name} has not finished yet.",
+            Error = tokenError is null
+                ? $"The first query of {settings.Name} has not finished yet."
+                : $"{tokenError} Edit the connection and enter it again.",
+            ErrorCause = tokenError,
         };
     }
 
@@ -112,7 +114,7 @@ internal sealed class PbsConnection : IDisposable
             _isRefreshQueued = false;
         }
 
-        _state = Client is null ? CreateErrorState(_state.Error) : await ReadAsync(Client);
+        _state = Client is null ? CreateErrorState(_state.Error, _state.ErrorCause) : await ReadAsync(Client);
         _onRefreshed();
     }
 
@@ -131,11 +133,12 @@ internal sealed class PbsConnection : IDisposable
         }
     }
 
-    private PbsServerState CreateErrorState(string? error) =>
+    private PbsServerState CreateErrorState(string? error, string? cause = null) =>
         new(Settings.Key, Settings.Name, Settings.Address, Settings.Fingerprint)
         {
             MayBeOffline = Settings.MayBeOffline,
             Error = error,
+            ErrorCause = cause,
             CheckedAt = _time.GetUtcNow(),
             LastSeenAt = _state.LastSeenAt,
             IsRepeated = _state.Error is not null,

@@ -109,7 +109,11 @@ public sealed record PbsJobView(
     DateTimeOffset? LastRunAt,
     DateTimeOffset? NextRunAt,
     string? Reason
-);
+)
+{
+    /// <summary>The direction and the other side of a sync job, such as "pull from main on offsite".</summary>
+    internal string? Peer { get; init; }
+}
 
 /// <summary>The newest matching snapshots, and the number of all matches.</summary>
 public sealed record PbsSnapshotPage(IReadOnlyList<PbsSnapshotView> Items, int Total);

@@ -34,9 +34,8 @@ internal static class PbsJobs
         job.Type switch
         {
             PbsJobType.Gc => $"garbage collection of datastore {job.Datastore}",
-            // The first of the details is the direction and the other side.
             PbsJobType.Sync =>
-                $"sync job of {DescribeLocation(job.Datastore, job.Namespace)} ({job.Details?.Split(',')[0]})",
+                $"sync job of {DescribeLocation(job.Datastore, job.Namespace)} ({job.Peer})",
             _ => $"{job.Type.GetLabel()} job of {DescribeLocation(job.Datastore, job.Namespace)}",
         };
 
@@ -47,6 +46,7 @@ internal static class PbsJobs
     public static PbsJobView Create(PbsJobType type, PbsJobRow row, PbsServerState server)
     {
         var (status, reason) = new PbsJobEvaluator(type, row, server).Evaluate();
+        var peer = type is PbsJobType.Sync ? DescribePeer(row) : null;
         return new(
             type,
             row.Id ?? row.Store,
@@ -56,7 +56,7 @@ internal static class PbsJobs
             type switch
             {
                 PbsJobType.Prune => DescribeRetention(row),
-                PbsJobType.Sync => DescribeSync(row),
+                PbsJobType.Sync => row.RemoveVanished ? $"{peer}, removes vanished snapshots" : peer,
                 _ => null,
             },
             status,
@@ -64,7 +64,10 @@ internal static class PbsJobs
             ToTime(row.LastRunEndtime),
             ToTime(row.NextRun),
             reason
-        );
+        )
+        {
+            Peer = peer,
+        };
     }
 
     public static PbsJobStatus ParseResult(string? result) =>
@@ -102,11 +105,11 @@ internal static class PbsJobs
             : rules;
     }
 
-    private static string DescribeSync(PbsJobRow row)
+    private static string DescribePeer(PbsJobRow row)
     {
         var direction = row.SyncDirection is "push" ? "push to" : "pull from";
         var store = $"{row.RemoteStore}/{row.RemoteNs}".TrimEnd('/');
         var location = row.Remote is null ? store : $"{store} on {row.Remote}";
-        return $"{direction} {location}{(row.RemoveVanished ? ", removes vanished snapshots" : "")}";
+        return $"{direction} {location}";
     }
 }

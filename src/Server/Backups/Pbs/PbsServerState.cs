@@ -115,6 +115,9 @@ internal sealed record PbsServerState(string Key, string Name, Uri Address, stri
     /// <summary>Why the refresh failed. If set, the state has no datastores and no jobs.</summary>
     public string? Error { get; init; }
 
+    /// <summary>The error without its advice, or null if it has no advice.</summary>
+    public string? ErrorCause { get; init; }
+
     /// <summary>Whether the error is that the server did not respond.</summary>
     public bool IsUnreachable { get; init; }
 

@@ -21,16 +21,17 @@ internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
     public static bool IsUnreachable(ProxmoxException failure) =>
         failure.Kind is ProxmoxFailure.Unreachable or ProxmoxFailure.Timeout;
 
-    public static string Describe(string server, ProxmoxException failure) =>
-        failure.Kind switch
+    public static string Describe(string server, ProxmoxException failure)
+    {
+        var advice = failure.Kind switch
         {
-            ProxmoxFailure.Unauthorized => $"{server} rejected the API token. Check the token ID and secret, and "
-                + "that the token and its user are enabled and have not expired.",
-            ProxmoxFailure.Tls => $"Cannot connect to {server}: {failure.Message}. "
-                + "Compare the fingerprint with the server's dashboard, then update the connection.",
-            _ when IsUnreachable(failure) => $"{server} is unreachable: {failure.Message}.",
-            _ => $"Cannot query {server}: {failure.Message}.",
+            ProxmoxFailure.Unauthorized =>
+                " Check the token ID and secret, and that the token and its user are enabled and have not expired.",
+            ProxmoxFailure.Tls => " Compare the fingerprint with the server's dashboard, then update the connection.",
+            _ => "",
         };
+        return DescribeCause(server, failure) + advice;
+    }
 
     /// <summary>Returns the server's error text without the HTTP status.</summary>
     public static string GetReason(ProxmoxException failure) =>
@@ -54,12 +55,21 @@ internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
         }
         catch (ProxmoxException failure)
         {
-            state = state with { Error = Describe(state.Name, failure), IsUnreachable = IsUnreachable(failure) };
+            state = state with { Error = Describe(state.Name, failure), ErrorCause = DescribeCause(state.Name, failure), IsUnreachable = IsUnreachable(failure) };
         }
 
         var isRepeated = previous.CheckedAt != default && (previous.Error is null) == (state.Error is null);
         return state with { IsRepeated = isRepeated };
     }
+
+    private static string DescribeCause(string server, ProxmoxException failure) =>
+        failure.Kind switch
+        {
+            ProxmoxFailure.Unauthorized => $"{server} rejected the API token.",
+            ProxmoxFailure.Tls => $"Cannot connect to {server}: {failure.Message}.",
+            _ when IsUnreachable(failure) => $"{server} is unreachable: {failure.Message}.",
+            _ => $"Cannot query {server}: {failure.Message}.",
+        };
 
     private static PbsSnapshot ToSnapshot(PbsSnapshotRow row) =>
         new(

@@ -11,12 +11,15 @@ internal static partial class ClusterSetupCommand
     /// <summary>Not <c>jarvis</c>, which is the server's own account if the package is installed on a node.</summary>
     public const string User = "jarvis-ssh";
 
+    /// <summary>Starts the lines of the command's output that the user pastes back.</summary>
+    private const string HostKeyMarker = "Host key of";
+
     public static string Build(string publicKey) =>
         RunOnAllNodes([
             .. NodeSetupCommand.GetAccountSteps(User, publicKey),
             // Jarvis prefers the Ed25519 key, so the others would only be more to compare.
             "keys=$(ls /etc/ssh/ssh_host_ed25519_key.pub 2>/dev/null || ls /etc/ssh/ssh_host_*_key.pub)",
-            """for k in $keys; do echo "Host key of $1: $(ssh-keygen -lf $k | cut -d' ' -f2) ($(cut -d' ' -f1 $k))"; done""",
+            $"""for k in $keys; do echo "{HostKeyMarker} $1: $(ssh-keygen -lf $k | cut -d' ' -f2) ($(cut -d' ' -f1 $k))"; done""",
         ]);
 
     public static string BuildRemoval() =>
@@ -67,7 +70,8 @@ internal static partial class ClusterSetupCommand
             """;
 
     [GeneratedRegex(
-        @"^Host key of (?<node>[A-Za-z0-9-]{1,63}): (?<hash>SHA256:[A-Za-z0-9+/]{43}) \((?<kind>[a-z0-9-]{1,40})\)\r?$",
+        $"^{HostKeyMarker} "
+            + @"(?<node>[A-Za-z0-9-]{1,63}): (?<hash>SHA256:[A-Za-z0-9+/]{43}) \((?<kind>[a-z0-9-]{1,40})\)\r?$",
         RegexOptions.Multiline
     )]
     private static partial Regex HostKeyLine();

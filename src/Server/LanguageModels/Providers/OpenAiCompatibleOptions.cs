@@ -19,7 +19,7 @@ public sealed class OpenAiCompatibleOptions : IValidatableObject
         Required,
         RegularExpression(
             NamePattern,
-            ErrorMessage = "{0} must be letters, digits, spaces, dots and dashes, at most 32 characters."
+            ErrorMessage = "letters, digits, spaces, dots and dashes, at most 32 characters"
         )
     ]
     public string Name { get; set; } = "";

@@ -618,7 +618,7 @@ internal sealed class EvacuationTools(
             [
                 .. guests
                     .Where(g => !migrations.ContainsKey(g))
-                    .Select(g => refusals[g].Values.LastOrDefault() ?? new(g, EvacuationWarnings.DescribeNoMemory(g))),
+                    .Select(g => refusals[g].Values.LastOrDefault() ?? UnmovableGuest.ForLackOfMemory(g)),
             ]
         );
 

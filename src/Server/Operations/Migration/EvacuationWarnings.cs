@@ -6,8 +6,6 @@ namespace Jarvis.Server.Operations.Migration;
 /// <summary>The warnings that summarize a plan to migrate all guests off a node.</summary>
 internal static class EvacuationWarnings
 {
-    public static string DescribeNoMemory(GuestView guest) => $"No node has enough free memory for {Format(guest)}.";
-
     public static IEnumerable<string> DescribeDowntime(IEnumerable<GuestView> interrupted)
     {
         var names = string.Join(", ", interrupted.Select(Format));
@@ -18,7 +16,7 @@ internal static class EvacuationWarnings
     public static IEnumerable<PlanWarning> DescribeRemaining(string node, IEnumerable<UnmovableGuest> unmovable) =>
         unmovable
             .GroupBy(item =>
-                item.Reason == DescribeNoMemory(item.Guest) ? "No node has enough free memory." : item.Reason
+                item.LacksMemory ? "No node has enough free memory." : item.Reason
             )
             .Select(group => new PlanWarning(
                 $"{string.Join(", ", group.Select(item => Format(item.Guest)))} will stay on {node}. {group.Key}"

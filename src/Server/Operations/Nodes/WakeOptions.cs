@@ -20,7 +20,7 @@ public sealed class WakeOptions
         Required,
         RegularExpression(
             @"^[A-Za-z0-9*\-]{1,63}$",
-            ErrorMessage = "{0} must be a node name, in which * matches any characters."
+            ErrorMessage = "a node name, in which * matches any characters"
         )
     ]
     public string Node { get; set; } = "*";
@@ -30,7 +30,7 @@ public sealed class WakeOptions
     /// </summary>
     [RegularExpression(
         "^([0-9A-Fa-f]{2}([:-][0-9A-Fa-f]{2}){5})?$",
-        ErrorMessage = "{0} must be six pairs of hex digits, such as AA:BB:CC:DD:EE:FF."
+        ErrorMessage = "six pairs of hex digits, such as AA:BB:CC:DD:EE:FF"
     )]
     public string Mac { get; set; } = "";
 
@@ -42,7 +42,7 @@ public sealed class WakeOptions
         Required,
         RegularExpression(
             @"^(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])(\.(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])){3}$",
-            ErrorMessage = "{0} must be an IPv4 address."
+            ErrorMessage = "an IPv4 address"
         )
     ]
     public string Address { get; set; } = "255.255.255.255";

@@ -58,10 +58,11 @@ internal static class SettingTypes
             _ when type == typeof(TimeSpan) => $"a duration in the form hh:mm:ss{rangeText}",
             _ when type == typeof(DateOnly) => "a date such as 2026-11-30",
             _ when type == typeof(Uri) => "an absolute URL such as https://host:port",
+            // A pattern's error message names the allowed values, such as "an IPv4 address".
             _ when property.GetCustomAttribute<RegularExpressionAttribute>() is { } pattern => pattern.ErrorMessage
                 is null
                 ? $"text that matches {pattern.Pattern}"
-                : pattern.FormatErrorMessage("").Replace(" must be ", "", StringComparison.Ordinal).TrimEnd('.'),
+                : pattern.FormatErrorMessage(""),
             _ when property.GetCustomAttribute<MaxLengthAttribute>() is { } maxLength && element is null =>
                 $"text of at most {maxLength.Length} characters",
             _ => "text",

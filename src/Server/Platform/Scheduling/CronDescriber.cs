@@ -6,7 +6,6 @@ namespace Jarvis.Server.Platform.Scheduling;
 internal static class CronDescriber
 {
     private const int MaxListedTimes = 6;
-    private const string EveryDay = "every day";
 
     private static readonly string[] WeekNames = ["first", "second", "third", "fourth", "fifth"];
 
@@ -20,7 +19,8 @@ internal static class CronDescriber
             return $"{days} at {Join(times)}{DescribeShortMonths(pattern)}";
         }
 
-        return days == EveryDay ? interval : $"{interval}, {days.TrimEnd(',')}{DescribeShortMonths(pattern)}";
+        var isDaily = pattern is { HasEveryDay: true, HasEveryWeekday: true, HasEveryMonth: true, Week: null };
+        return isDaily ? interval : $"{interval}, {days.TrimEnd(',')}{DescribeShortMonths(pattern)}";
     }
 
     public static string FormatTime(int hour, int minute) =>
@@ -93,7 +93,7 @@ internal static class CronDescriber
 
         var days = pattern.Weekdays switch
         {
-            { Length: 7 } => EveryDay,
+            { Length: 7 } => "every day",
             [1, 2, 3, 4, 5] => "every weekday",
             _ => $"every {Join(names)}",
         };

@@ -27,9 +27,9 @@ public sealed class EvacuationWarningsTests
             EvacuationWarnings.DescribeRemaining(
                 "pve1",
                 [
-                    new(Web, EvacuationWarnings.DescribeNoMemory(Web)),
+                    UnmovableGuest.ForLackOfMemory(Web),
                     new(Db, "It is locked.", Safety.CauseCode.GuestLocked),
-                    new(Nas, EvacuationWarnings.DescribeNoMemory(Nas)),
+                    UnmovableGuest.ForLackOfMemory(Nas),
                 ]
             )
         );

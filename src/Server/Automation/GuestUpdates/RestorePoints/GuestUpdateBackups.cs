@@ -17,6 +17,8 @@ internal sealed class GuestUpdateBackups(
 {
     /// <summary>No retention removes these backups, so a schedule would otherwise fill the storage.</summary>
     public const int MaxKeptBackups = 3;
+
+    /// <summary>Marks the backups in Proxmox, including those of earlier releases, so it must not be reworded.</summary>
     private const string NotesPrefix = "Before an update of ";
 
     private static readonly TimeSpan BootTimeout = TimeSpan.FromMinutes(5);
