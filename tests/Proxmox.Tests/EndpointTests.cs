@@ -146,6 +146,7 @@ public sealed class EndpointTests
         Assert.Equal(ProxmoxFailure.Unreachable, failure.Kind);
         Assert.Contains(first.Address.Authority, failure.Message, StringComparison.Ordinal);
         Assert.Contains(second.Address.Authority, failure.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("GET /", failure.Description, StringComparison.Ordinal);
     }
 
     [Fact]

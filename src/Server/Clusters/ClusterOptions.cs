@@ -17,10 +17,7 @@ public sealed class ClusterOptions : IValidatableObject
     /// <summary>Unique short name for URLs and events: up to 32 lower-case letters, digits and dashes.</summary>
     [
         Required,
-        RegularExpression(
-            KeyPattern,
-            ErrorMessage = "lower-case letters, digits and dashes, at most 32 characters"
-        )
+        RegularExpression(KeyPattern, ErrorMessage = "lower-case letters, digits and dashes, at most 32 characters")
     ]
     public string Key { get; set; } = "";
 

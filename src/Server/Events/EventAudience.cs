@@ -74,9 +74,7 @@ public sealed record EventAudience(string? User, bool IsOperator, bool IsAdmin)
         }
 
         // The data has the names of keys. Operators see those anyway, in the requests that they approve.
-        var summary = NoticeEventData.Read(row.Event) is null
-            ? LegacyEventReader.HideKeyNames(row.Event.Summary)
-            : row.Event.Summary;
+        var summary = row.Event.Data is null ? LegacyEventReader.HideKeyNames(row.Event.Summary) : row.Event.Summary;
         return row with
         {
             Event = row.Event with { Summary = summary, Data = null },

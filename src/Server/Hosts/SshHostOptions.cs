@@ -19,10 +19,7 @@ public sealed class SshHostOptions : IValidatableObject
     /// <summary>A node name or a pattern in which * matches any characters.</summary>
     [
         Required,
-        RegularExpression(
-            @"^[A-Za-z0-9*\-]{1,63}$",
-            ErrorMessage = "a node name, in which * matches any characters"
-        )
+        RegularExpression(@"^[A-Za-z0-9*\-]{1,63}$", ErrorMessage = "a node name, in which * matches any characters")
     ]
     public string Node { get; set; } = "*";
 
@@ -55,10 +52,7 @@ public sealed class SshHostOptions : IValidatableObject
     public string PassphraseFile { get; set; } = "";
 
     /// <summary>The PATH for commands on the node.</summary>
-    [
-        Required,
-        RegularExpression(@"^/[^\0\n]{0,999}$", ErrorMessage = "a colon-separated list of absolute paths")
-    ]
+    [Required, RegularExpression(@"^/[^\0\n]{0,999}$", ErrorMessage = "a colon-separated list of absolute paths")]
     public string Path { get; set; } = DefaultPath;
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)

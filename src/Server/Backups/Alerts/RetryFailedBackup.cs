@@ -219,7 +219,9 @@ internal sealed partial class RetryFailedBackup : Runbook
                 arguments,
                 $"Back up {name} again{suspension}{pruning}",
                 // The refusal's advice recommends the variant that the fix already uses.
-                refusals.Count == 0 ? null : refusals[0].Obstacle ?? refusals[0].Why
+                refusals.Count == 0
+                    ? null
+                    : refusals[0].Obstacle ?? refusals[0].Why
             );
         }
 

@@ -34,8 +34,7 @@ internal static class PbsJobs
         job.Type switch
         {
             PbsJobType.Gc => $"garbage collection of datastore {job.Datastore}",
-            PbsJobType.Sync =>
-                $"sync job of {DescribeLocation(job.Datastore, job.Namespace)} ({job.Peer})",
+            PbsJobType.Sync => $"sync job of {DescribeLocation(job.Datastore, job.Namespace)} ({job.Peer})",
             _ => $"{job.Type.GetLabel()} job of {DescribeLocation(job.Datastore, job.Namespace)}",
         };
 

@@ -55,7 +55,12 @@ internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
         }
         catch (ProxmoxException failure)
         {
-            state = state with { Error = Describe(state.Name, failure), ErrorCause = DescribeCause(state.Name, failure), IsUnreachable = IsUnreachable(failure) };
+            state = state with
+            {
+                Error = Describe(state.Name, failure),
+                ErrorCause = DescribeCause(state.Name, failure),
+                IsUnreachable = IsUnreachable(failure),
+            };
         }
 
         var isRepeated = previous.CheckedAt != default && (previous.Error is null) == (state.Error is null);

@@ -64,7 +64,12 @@ internal sealed class ClusterActivator(
         cluster.Publish(
             view with
             {
-                Header = view.Header with { UnreachableSince = clock.GetUtcNow(), Error = reason, ErrorDescription = null },
+                Header = view.Header with
+                {
+                    UnreachableSince = clock.GetUtcNow(),
+                    Error = reason,
+                    ErrorDescription = null,
+                },
             }
         );
     }

@@ -17,10 +17,7 @@ public sealed class OpenAiCompatibleOptions : IValidatableObject
     /// <summary>A unique display name.</summary>
     [
         Required,
-        RegularExpression(
-            NamePattern,
-            ErrorMessage = "letters, digits, spaces, dots and dashes, at most 32 characters"
-        )
+        RegularExpression(NamePattern, ErrorMessage = "letters, digits, spaces, dots and dashes, at most 32 characters")
     ]
     public string Name { get; set; } = "";
 

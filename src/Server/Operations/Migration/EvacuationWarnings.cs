@@ -15,9 +15,7 @@ internal static class EvacuationWarnings
     /// <summary>Lists the guests that cannot move. Those that only lack memory share one warning.</summary>
     public static IEnumerable<PlanWarning> DescribeRemaining(string node, IEnumerable<UnmovableGuest> unmovable) =>
         unmovable
-            .GroupBy(item =>
-                item.LacksMemory ? "No node has enough free memory." : item.Reason
-            )
+            .GroupBy(item => item.LacksMemory ? "No node has enough free memory." : item.Reason)
             .Select(group => new PlanWarning(
                 $"{string.Join(", ", group.Select(item => Format(item.Guest)))} will stay on {node}. {group.Key}"
             )

@@ -18,10 +18,7 @@ public sealed class WakeOptions
     /// <summary>A node name, or a pattern in which * matches any characters.</summary>
     [
         Required,
-        RegularExpression(
-            @"^[A-Za-z0-9*\-]{1,63}$",
-            ErrorMessage = "a node name, in which * matches any characters"
-        )
+        RegularExpression(@"^[A-Za-z0-9*\-]{1,63}$", ErrorMessage = "a node name, in which * matches any characters")
     ]
     public string Node { get; set; } = "*";
 

@@ -294,10 +294,8 @@ public sealed class ServiceCheckScenarioTests
     public async Task A_check_that_throws_stays_a_failing_job_beside_another_cluster()
     {
         const string job = "service checks";
-        await using var rig = await RemediationRig.StartAsync(
-            level: 1,
-            clusterCount: 2,
-            adjust: builder => builder.Services.AddSingleton<ISimulatedServices>(new ThrowingServices())
+        await using var rig = await RemediationRig.StartAsync(level: 1, clusterCount: 2, adjust: builder =>
+            builder.Services.AddSingleton<ISimulatedServices>(new ThrowingServices())
         );
         var supervisor = rig.Cluster.Server.Services.GetRequiredService<WorkerSupervisor>();
         var settings = new
