@@ -36,7 +36,7 @@ internal sealed class OnDemandAppReader(
         }
 
         var age = latest.Record?.CheckedAt is { } checkedAt
-            ? $"Its apps were last read {DisplayFormat.Ago(checkedAt, time.GetUtcNow())}."
+            ? $"Its apps were last read {Timestamps.FormatAgo(checkedAt, time.GetUtcNow())}."
             : "Its apps have not been read yet.";
         return latest with
         {

@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Editing;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Outbound;
@@ -280,7 +281,7 @@ internal sealed class CameraSettingsService(
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return $"The connection test timed out after {TestTimeout.TotalSeconds:0} s.";
+            return $"The connection test timed out after {Durations.FormatSeconds(TestTimeout)}.";
         }
     }
 

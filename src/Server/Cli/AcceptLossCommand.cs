@@ -1,5 +1,5 @@
-using System.Globalization;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Secrets;
@@ -108,7 +108,7 @@ internal static class AcceptLossCommand
             files.Add(key);
         }
 
-        var stamp = time.GetUtcNow().ToString("yyyyMMdd-HHmmss-fff", CultureInfo.InvariantCulture);
+        var stamp = Timestamps.FormatForUniqueName(time.GetUtcNow());
         var quarantine = Path.Combine(data.File(DataFiles.Quarantine), stamp);
         var remaining = files.FindAll(file => File.Exists(data.File(file)));
         foreach (var file in remaining)

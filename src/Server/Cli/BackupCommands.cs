@@ -101,7 +101,7 @@ internal static class BackupCommands
                 cancellationToken
             );
             await args.Console.Output.WriteLineAsync(
-                $"Restored {data.Path} from the backup of {manifest.CreatedAt:u}: "
+                $"Restored {data.Path} from the backup of {Timestamps.FormatExact(manifest.CreatedAt)}: "
                     + $"{Plural.Format(manifest.Files.Count, "file")}, created by version {manifest.Product}."
             );
             if (previousDataFolder is not null)

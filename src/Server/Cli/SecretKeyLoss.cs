@@ -1,4 +1,4 @@
-using System.Globalization;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Secrets;
@@ -28,7 +28,7 @@ internal static class SecretKeyLoss
 
         // The keyring is first: an interrupted run then still counts as a loss and can be repeated.
         names.Insert(0, Keyring.FileName);
-        var stamp = time.GetUtcNow().ToString("yyyyMMdd-HHmmss-fff", CultureInfo.InvariantCulture);
+        var stamp = Timestamps.FormatForUniqueName(time.GetUtcNow());
         var quarantine = Path.Combine(data.File(DataFiles.Quarantine), stamp);
         foreach (var name in names.Where(name => File.Exists(data.File(name))))
         {

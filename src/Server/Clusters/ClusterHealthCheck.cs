@@ -1,5 +1,6 @@
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Jarvis.Server.Clusters;
@@ -35,7 +36,7 @@ internal sealed class ClusterHealthCheck(LiveClusters clusters, MetricHistory hi
             { UnreachableSince: not null } when cluster.PlannedDowntime.OpenShutdown is { ExplainsSilence: true } =>
                 $"{cluster.Key} was shut down",
             { UnreachableSince: { } since } header =>
-                $"{cluster.Key} has been unreachable since {since:u}: {header.Error}",
+                $"{cluster.Key} has been unreachable since {Timestamps.FormatExact(since)}: {header.Error}",
             { ObservedAt: null } header =>
                 $"{cluster.Key} has not been polled yet{(header.Error is { } error ? $": {error}" : "")}",
             _ => null,

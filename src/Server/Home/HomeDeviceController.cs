@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Home.HomeAssistant;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Home;
@@ -101,10 +102,7 @@ internal sealed class HomeDeviceController(
                     $"{exposed.Name} is jammed and may be neither locked nor unlocked. Check the door"
                 ),
                 _ => Verification.Contradicted(
-                    string.Create(
-                        CultureInfo.InvariantCulture,
-                        $"{exposed.Name} did not move within {ConfirmationTimeout.TotalSeconds:0} s and is still {after.State}. Check the door"
-                    )
+                    $"{exposed.Name} did not move within {Durations.FormatSeconds(ConfirmationTimeout)} and is still {after.State}. Check the door"
                 ),
             }
         );
@@ -265,10 +263,7 @@ internal sealed class HomeDeviceController(
                 $"{exposed.Name} is still {state}"
             ),
             _ when !HasReachedState(service, after) => Verification.Contradicted(
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{exposed.Name} did not reach the requested state within {ConfirmationTimeout.TotalSeconds:0} s. Its state is {state}"
-                )
+                $"{exposed.Name} did not reach the requested state within {Durations.FormatSeconds(ConfirmationTimeout)}. Its state is {state}"
             ),
             _ when exposed.Domain is "scene" or "script" => Verification.Unverifiable(
                 $"the state of a {exposed.Domain} does not show what it changed"

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Notifications;
@@ -96,7 +97,9 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
     private Plan PlanSetReminder(string text, Moment at) =>
         at.At > time.GetUtcNow()
             ? new() { Summary = $"Set a reminder for {at}: {text}", Undo = "cancel the reminder" }
-            : throw new WrongStateException($"{at} is in the past. The current time is {time.GetUtcNow():u}.");
+            : throw new WrongStateException(
+                $"{at} is in the past. The current time is {Timestamps.FormatExact(time.GetUtcNow())}."
+            );
 
     private async Task<Plan> PlanCancelReminderAsync(long id, CancellationToken cancellationToken) =>
         new() { Summary = $"Cancel the reminder “{(await FindAsync(id, cancellationToken)).Text}”." };

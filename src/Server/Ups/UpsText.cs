@@ -1,26 +1,18 @@
 using System.Globalization;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Ups;
 
 /// <summary>Describes a UPS for users. The texts contain nothing that the UPS chooses, except numbers.</summary>
 internal static class UpsText
 {
-    /// <summary>Rounds down, so that a runtime is never overstated.</summary>
-    public static string FormatDuration(double seconds) =>
-        (long)seconds switch
-        {
-            < 120 and var whole => $"{whole} s",
-            < 7_200 and var whole => $"{whole / 60} min",
-            var whole => $"{whole / 3_600} h {whole % 3_600 / 60} min",
-        };
-
     public static string FormatPercent(double percent) => string.Create(CultureInfo.InvariantCulture, $"{percent:0}%");
 
     /// <summary>For example "64% charge, about 12 min left".</summary>
     public static string DescribeBattery(UpsStatus status)
     {
         var charge = status.ChargePercent is { } percent ? $"{FormatPercent(percent)} charge" : "unknown charge";
-        return status.RuntimeSeconds is { } seconds ? $"{charge}, about {FormatDuration(seconds)} left" : charge;
+        return status.RuntimeSeconds is { } seconds ? $"{charge}, about {Durations.FormatShort(seconds)} left" : charge;
     }
 
     public static string Summarize(UpsStatus status)

@@ -1,7 +1,7 @@
-using System.Globalization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Watchers;
 
@@ -84,10 +84,7 @@ internal sealed class SilentWatcherMonitor(
             silent.Count == 1 ? $"The watcher {names} has gone silent." : $"The watchers {names} have gone silent.";
         var evidence = silent.ConvertAll(watcher => new Evidence(
             "silent watcher",
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"{watcher.Name}, since {watcher.SilentSince:yyyy-MM-dd HH:mm} UTC"
-            )
+            $"{watcher.Name}, since {Timestamps.Format(watcher.SilentSince)}"
         ));
         return new(Kind, ResourceRef.Cluster, null, cluster.Entry.Name, AlertSeverity.Warning, summary, evidence)
         {

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Auth.Accounts;
 
@@ -36,7 +37,7 @@ public sealed class EmergencyCode(OperatorConsole console, AdminPasswordFile adm
                 $"""
 
                 The database is unavailable, so passwords cannot be verified. To sign in once,
-                enter this username and use the code as the password within {Lifetime.TotalMinutes:0} minutes:
+                enter this username and use the code as the password within {Durations.FormatMinutes(Lifetime)}:
 
                     {admin.User}
                     {string.Join('-', code.Chunk(5).Select(group => new string(group)))}

@@ -2,6 +2,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Jarvis.Server.Platform.Formatting;
 using Microsoft.IdentityModel.Protocols;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
@@ -284,7 +285,7 @@ internal sealed class OidcClient(IHttpClientFactory clients)
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            reason = $"it did not respond within {RequestTimeout.Seconds} s";
+            reason = $"it did not respond within {Durations.FormatSeconds(RequestTimeout)}";
         }
         catch (HttpRequestException e)
         {

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
-using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Schedules;
@@ -97,7 +96,7 @@ internal sealed class BulkTools(
         var approvedIds = run.Targets.Select(t => t.State.Target.Id).ToHashSet(StringComparer.Ordinal);
         var (liveCluster, selected) = SelectGuests(resolver, selector, order, cluster);
         var guests = selected.Where(g => approvedIds.Contains(PlanText.FormatNumber(g.Vmid))).ToList();
-        var snapshotName = $"bulk-{time.GetUtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture)}";
+        var snapshotName = $"bulk-{Timestamps.FormatForName(time.GetUtcNow())}";
         var results = new BulkStep[guests.Count];
         var startedCount = 0;
         var queues = guests.Index().GroupBy(entry => RunsOnAllNodes(action, stopAtFailure) ? entry.Item.Node : "");
@@ -276,7 +275,7 @@ internal sealed class BulkTools(
                     ? (PlanWarning[])
                         [
                             PlanWarning.DataLoss(
-                                $"Proxmox kills containers that have not shut down after {ShutdownTimeout.TotalSeconds:0} s, and "
+                                $"Proxmox kills containers that have not shut down after {Durations.FormatSeconds(ShutdownTimeout)}, and "
                                     + $"their unsaved data is lost: {FormatGuestList(containers, g => PlanText.FormatNumber(g.Vmid))}."
                             ),
                         ]
@@ -285,8 +284,8 @@ internal sealed class BulkTools(
                     ? (PlanWarning[])
                         [
                             PlanWarning.DataLoss(
-                                $"HA WILL FORCE STOP these guests if they have not shut down after {ShutdownTimeout.TotalSeconds:0} "
-                                    + $"s, even though no force stop was requested: {FormatGuestList(haManaged, g => g.HaState!)}."
+                                $"HA WILL FORCE STOP these guests if they have not shut down after {Durations.FormatSeconds(ShutdownTimeout)}, "
+                                    + $"even though no force stop was requested: {FormatGuestList(haManaged, g => g.HaState!)}."
                             ),
                         ]
                     : [],

@@ -79,7 +79,7 @@ internal sealed class PowerReporter(
 
     public static string Summarize(LiveCluster cluster, PowerSequence sequence, DateTimeOffset now)
     {
-        var duration = UpsText.FormatDuration((now - (sequence.OutageStartedAt ?? sequence.StartedAt)).TotalSeconds);
+        var duration = Durations.FormatShort(now - (sequence.OutageStartedAt ?? sequence.StartedAt));
         var origin = sequence.IsAutomatic ? "the power failed" : "the shutdown began";
         if (sequence.StartProblems.Count > 0)
         {
@@ -143,7 +143,7 @@ internal sealed class PowerReporter(
     {
         if (outage.IsShutdownReported)
         {
-            var duration = UpsText.FormatDuration((now - outage.StartedAt).TotalSeconds);
+            var duration = Durations.FormatShort(now - outage.StartedAt);
             var title = $"The power is back after {duration}.";
             var text = $"The power plan would start {cluster.Entry.Name} again once the battery has recovered.";
             events.TryPost(CreateMessage(SummaryEvent, Severity.Info, cluster.Key, title, text));

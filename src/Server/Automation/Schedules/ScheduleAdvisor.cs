@@ -118,7 +118,7 @@ internal sealed class ScheduleAdvisor(
 
         warnings.Add(
             PlanWarning.Note(
-                $"A run waits up to {Plural.Format(action.MaxWait.TotalHours, "hour")} for other work "
+                $"A run waits up to {Durations.Format(action.MaxWait)} for other work "
                     + "on its guests, such as a backup."
             )
         );

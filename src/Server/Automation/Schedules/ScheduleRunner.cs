@@ -139,11 +139,7 @@ internal sealed partial class ScheduleRunner(
             cancellationToken.ThrowIfCancellationRequested();
         }
 
-        var limit = deadline - run.DueAt;
-        var duration =
-            limit.TotalHours >= 1
-                ? Plural.Format(limit.TotalHours, "hour")
-                : Plural.Format(limit.TotalMinutes, "minute");
+        var duration = Durations.Format(deadline - run.DueAt);
         await recorder.FinishAsync(
             run,
             ScheduleRunStatus.Missed,

@@ -78,7 +78,7 @@ internal sealed class SnapshotRetentionTools(
         {
             var view = handle.Guest;
             var key = handle.Cluster.Key;
-            var timestamp = time.GetUtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture);
+            var timestamp = Timestamps.FormatForName(time.GetUtcNow());
             var snapshot = $"{name?.Value ?? "auto"}-{timestamp}";
             await RunTaskAsync(
                 handle,

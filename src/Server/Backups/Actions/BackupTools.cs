@@ -563,7 +563,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             !backup.IsOfDeletedGuest && FindOriginalGuest(liveCluster, backup) is { } original
                 ? original.DisplayName
                 : $"guest {id}";
-        return $"the backup of {guest} from {PlanText.FormatTime(createdAt)} (storage {backup.Storage.Name})";
+        return $"the backup of {guest} from {Timestamps.FormatLong(createdAt)} (storage {backup.Storage.Name})";
     }
 }
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
@@ -29,7 +28,7 @@ internal sealed class BackupAlertGroups(ClusterView view)
             return raised;
         }
 
-        var date = at.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        var date = Timestamps.FormatDate(at);
         return raised with
         {
             Summary = $"{parent.Summary} The oldest last backup is from {date}.",

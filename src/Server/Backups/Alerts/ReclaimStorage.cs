@@ -120,7 +120,7 @@ internal sealed class ReclaimStorage : Runbook
 
         return new RemediationPlan.Call(
             arguments,
-            $"Delete the backup {largest.Name} ({Sizes.FormatGib(largest.Bytes)}, {largest.At:yyyy-MM-dd}) and keep the "
+            $"Delete the backup {largest.Name} ({Sizes.FormatGib(largest.Bytes)}, {Timestamps.FormatDate(largest.At)}) and keep the "
                 + $"guest's newer backups"
         )
         {

@@ -2,6 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Backups.Drills;
 
@@ -77,7 +78,7 @@ internal sealed class DrillBootChecker(GuestCommandRunner commands, TimeProvider
 
             if (hasAgent && !await PingAsync(guest, cancellationToken))
             {
-                var silence = $"the guest agent did not respond within {check.Timeout.TotalSeconds:0} s.";
+                var silence = $"the guest agent did not respond within {Durations.FormatSeconds(check.Timeout)}.";
                 return uptime < check.Timeout
                     ? (CannotCheck(silence), false)
                     : (await JudgeSilentAgentAsync(spec, silence, cancellationToken), true);
@@ -123,7 +124,10 @@ internal sealed class DrillBootChecker(GuestCommandRunner commands, TimeProvider
         }
         catch (OutcomeUnknownException)
         {
-            return (CannotCheck($"the check command did not finish within {CommandTimeout.TotalSeconds:0} s."), true);
+            return (
+                CannotCheck($"the check command did not finish within {Durations.FormatSeconds(CommandTimeout)}."),
+                true
+            );
         }
     }
 

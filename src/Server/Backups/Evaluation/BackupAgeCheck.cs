@@ -46,10 +46,7 @@ internal static class BackupAgeCheck
         }
 
         return GetBackupIntervalDays(backups) is null && IsStale(last, now)
-            ? string.Create(
-                CultureInfo.InvariantCulture,
-                $"{guestName} has not been backed up since {last:yyyy-MM-dd}."
-            )
+            ? $"{guestName} has not been backed up since {Timestamps.FormatDate(last)}."
             : null;
     }
 
@@ -221,15 +218,13 @@ internal static class BackupAgeCheck
     {
         var name = guest.DisplayName;
         var place = storage is null ? "" : $" on {storage}";
-        var age = now - last;
-        var ageText = age.TotalDays < 1 ? Plural.Format(age.TotalHours, "hour") : Plural.Format(age.TotalDays, "day");
         return new(
             AlertKinds.BackupOverdue,
             guest.Ref,
             guest.Node,
             name,
             severity,
-            $"The last backup of {name}{place} is {ageText} old{remark}.",
+            $"The last backup of {name}{place} is {Durations.FormatAge(now - last)} old{remark}.",
             [
                 DescribeLastBackup(last, null),
                 .. jobs.Take(4).Select(job => new Evidence($"backup job \"{job.Name}\"", Describe(job))),
@@ -241,16 +236,13 @@ internal static class BackupAgeCheck
     }
 
     private static Evidence DescribeLastBackup(DateTimeOffset at, string? threshold) =>
-        new("last backup", at.ToString("u", CultureInfo.InvariantCulture), threshold, at)
-        {
-            Kind = EvidenceKind.LastBackup,
-        };
+        new("last backup", Timestamps.FormatExact(at), threshold, at) { Kind = EvidenceKind.LastBackup };
 
     private static string Describe(ScheduledBackup job) =>
         job switch
         {
             { Enabled: false } => $"{job.ScheduleText}, disabled",
-            { NextRun: { } next } => $"{job.ScheduleText}, next run {next.ToString("u", CultureInfo.InvariantCulture)}",
+            { NextRun: { } next } => $"{job.ScheduleText}, next run {Timestamps.FormatExact(next)}",
             _ => job.ScheduleText,
         };
 }

@@ -1,8 +1,8 @@
-using System.Globalization;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Events;
 using Jarvis.Server.Hosts.ConfigFiles;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -136,7 +136,7 @@ internal static class HostConfigApi
             return opened.Error!.ToProblem();
         }
 
-        var date = version.CreatedAt.UtcDateTime.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        var date = Timestamps.FormatDate(version.CreatedAt);
         return TypedResults.File(archive, "application/gzip", $"{version.Node}-config-{date}.tar.gz");
     }
 
@@ -170,7 +170,7 @@ internal static class HostConfigApi
         }
 
         var version = stored.Version;
-        var createdAt = version.CreatedAt.ToString("u", CultureInfo.InvariantCulture);
+        var createdAt = Timestamps.FormatExact(version.CreatedAt);
         var summary = $"{user.Name} {verb} the configuration backup of {version.Node} from {createdAt}.";
         var auditEvent = HostConfigEvents.Create(eventType, version.Cluster, version.Node, user.Name, summary);
         if (await events.AuditAsync(auditEvent, cancellationToken) is { } error)

@@ -242,7 +242,7 @@ internal sealed class PbsAlertConditions(PbsServerState server, IReadOnlyList<Al
                 Explain($"The {name} is overdue", job.Reason),
                 Evidence.ForMismatch(
                     "last run",
-                    job.LastRunAt?.ToString("u", CultureInfo.InvariantCulture) ?? "none",
+                    job.LastRunAt is null ? "none" : Timestamps.FormatExact(job.LastRunAt),
                     job.Schedule,
                     job.LastRunAt
                 )

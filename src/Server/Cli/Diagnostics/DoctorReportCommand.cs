@@ -1,5 +1,4 @@
 using System.Data.Common;
-using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Server.Cli.Reports;
@@ -42,9 +41,7 @@ internal static class DoctorReportCommand
 
         var now = TimeProvider.System.GetUtcNow();
         var path = Path.GetFullPath(
-            string.IsNullOrWhiteSpace(file)
-                ? string.Create(CultureInfo.InvariantCulture, $"jarvis-report-{now:yyyyMMdd-HHmmss}.json")
-                : file
+            string.IsNullOrWhiteSpace(file) ? $"jarvis-report-{Timestamps.FormatForName(now)}.json" : file
         );
         if (Path.Exists(path))
         {

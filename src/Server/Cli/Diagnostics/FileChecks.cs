@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Globalization;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Cli.Diagnostics;
@@ -125,7 +126,7 @@ internal static class FileChecks
         {
             return new(
                 CheckStatus.Warn,
-                $"Events: too many to verify within {ChainVerificationTimeout.TotalSeconds} s",
+                $"Events: too many to verify within {Durations.FormatSeconds(ChainVerificationTimeout)}",
                 "to verify the whole log, call GET /api/events/verify on the running server"
             );
         }

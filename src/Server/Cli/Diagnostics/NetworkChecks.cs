@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;
@@ -106,10 +107,10 @@ internal static class NetworkChecks
             using var certificate = X509Certificate2.CreateFromPem(PemFile.ReadCertificates(file));
             var expiresAt = certificate.NotAfter.ToUniversalTime();
             var remaining = expiresAt - TimeProvider.System.GetUtcNow();
-            var text = $"Certificate {file}: valid until {expiresAt:u}";
+            var text = $"Certificate {file}: valid until {Timestamps.FormatExact(expiresAt)}";
             if (remaining <= TimeSpan.Zero)
             {
-                return new(CheckStatus.Fail, $"Certificate {file}: expired {expiresAt:u}", fix);
+                return new(CheckStatus.Fail, $"Certificate {file}: expired {Timestamps.FormatExact(expiresAt)}", fix);
             }
 
             return remaining > warningPeriod ? new(CheckStatus.Ok, text) : new(CheckStatus.Warn, text, fix);

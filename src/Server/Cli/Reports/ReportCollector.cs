@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Cli.Reports;
 
@@ -45,7 +46,7 @@ internal static class ReportCollector
             lastRows = null;
             if (clock.GetElapsedTime(started) > MaxDuration)
             {
-                omissions.Add($"The remaining requests were skipped after {MaxDuration.TotalMinutes} minutes.");
+                omissions.Add($"The remaining requests were skipped after {Durations.FormatMinutes(MaxDuration)}.");
                 break;
             }
 

@@ -1,4 +1,5 @@
 using Jarvis.Proxmox;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Clusters.Actions;
@@ -27,7 +28,7 @@ internal static class OptionalPlanRead
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return (default, $"no response within {timeout.TotalSeconds:0} s");
+            return (default, $"no response within {Durations.FormatSeconds(timeout)}");
         }
     }
 }

@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Actions;
@@ -265,8 +266,8 @@ internal sealed class ProxmoxTaskRunner(
             if (time.GetElapsedTime(startedAt) > RestartTimeout)
             {
                 throw new TaskFailedException(
-                    $"{operation}: the guest stopped and is still {current.Status} after {RestartTimeout.TotalMinutes:0} "
-                        + $"minutes. Check its task history, then start it."
+                    $"{operation}: the guest stopped and is still {current.Status} after {Durations.FormatMinutes(RestartTimeout)}. "
+                        + "Check its task history, then start it."
                 );
             }
 
@@ -361,7 +362,7 @@ internal sealed class ProxmoxTaskRunner(
             {
                 throw new OutcomeUnknownException(
                     $"{operation}: HA accepted the request, but the guest is still {current.Status} after "
-                        + $"{HaTimeout.TotalMinutes:0} minutes."
+                        + $"{Durations.FormatMinutes(HaTimeout)}."
                 );
             }
 

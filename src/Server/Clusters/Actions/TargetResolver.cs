@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Actions;
@@ -36,7 +37,7 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
             { ObservedAt: null, Error: var error } => new(cluster.Key, error ?? "The cluster has not been polled yet."),
             { UnreachableSince: { } since, ObservedAt: { } observedAt } => new(
                 cluster.Key,
-                $"The cluster has been unreachable since {since:u}. The data shown is from {observedAt:u}."
+                $"The cluster has been unreachable since {Timestamps.FormatExact(since)}. The data shown is from {Timestamps.FormatExact(observedAt)}."
             ),
             _ => null,
         };

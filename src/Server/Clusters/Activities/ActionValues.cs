@@ -112,10 +112,7 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
             "mib" when double.TryParse(value, CultureInfo.InvariantCulture, out var mib) => Sizes.FormatMib((long)mib),
             "title" => $"“{ToolTitles.Describe(value)}”",
             "text" => value,
-            "time" when Moment.TryParse(value, out var moment) => string.Create(
-                CultureInfo.InvariantCulture,
-                $"{moment.At.UtcDateTime:yyyy-MM-dd 'at' HH:mm} UTC"
-            ),
+            "time" when Moment.TryParse(value, out var moment) => Timestamps.FormatLong(moment.At),
             "storage" => value.Split(':')[0],
             "app" => AppName.Match(value) is { Success: true } app ? app.Groups["name"].Value : null,
             "file" => value.Split('/')[^1],

@@ -62,7 +62,7 @@ internal static class ChangeEventFactory
             yield return CreateEvent(
                 "cluster.sighted",
                 Severity.Info,
-                $"{after.Name} is reachable again. It had been unreachable since {since:HH:mm:ss} UTC."
+                $"{after.Name} is reachable again. It had been unreachable since {Timestamps.FormatTimeOfDay(since)}."
             );
         }
 

@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Json;
@@ -90,7 +91,10 @@ internal static class ClusterApi
         if (time > clock.GetUtcNow())
         {
             return ApiError
-                .BadRequest("TIME_AHEAD", $"{time:u} is in the future. The current time is {clock.GetUtcNow():u}.")
+                .BadRequest(
+                    "TIME_AHEAD",
+                    $"{Timestamps.FormatExact(time)} is in the future. The current time is {Timestamps.FormatExact(clock.GetUtcNow())}."
+                )
                 .ToProblem();
         }
 
@@ -98,7 +102,10 @@ internal static class ClusterApi
         {
             return await stateHistory.GetStateAtAsync(cluster, time, cancellationToken) is { } state
                 ? TypedResults.Ok(state)
-                : NotFound("TIME_UNKNOWN", $"No state of {cluster.Key} was recorded before {time:u}.");
+                : NotFound(
+                    "TIME_UNKNOWN",
+                    $"No state of {cluster.Key} was recorded before {Timestamps.FormatExact(time)}."
+                );
         }
         catch (EventLogUnavailableException)
         {

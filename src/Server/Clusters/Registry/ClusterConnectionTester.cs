@@ -5,6 +5,7 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Outbound;
@@ -169,7 +170,7 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return Unreachable(address, $"the test timed out after {TestTimeout.TotalSeconds:0} s");
+            return Unreachable(address, $"the test timed out after {Durations.FormatSeconds(TestTimeout)}");
         }
     }
 

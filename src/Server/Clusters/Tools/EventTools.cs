@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Tools;
@@ -126,7 +127,9 @@ internal sealed class EventTools(
     {
         if (time.At > clock.GetUtcNow())
         {
-            throw new ReadFailedException($"{time} is in the future. The current time is {clock.GetUtcNow():u}.");
+            throw new ReadFailedException(
+                $"{time} is in the future. The current time is {Timestamps.FormatExact(clock.GetUtcNow())}."
+            );
         }
 
         List<HistoricalClusterState> rows = [];

@@ -4,6 +4,7 @@ using System.Net;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Tools;
@@ -189,7 +190,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         }
         catch (OperationCanceledException) when (timeout.IsCancellationRequested)
         {
-            return new($"The guest did not respond within {GuestAgentTimeout.TotalSeconds:0} s.", [], []);
+            return new($"The guest did not respond within {Durations.FormatSeconds(GuestAgentTimeout)}.", [], []);
         }
     }
 

@@ -1,7 +1,7 @@
-using System.Globalization;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Gate.Endpoints;
 
@@ -65,7 +65,7 @@ internal static class AuditApi
         return TypedResults.Stream(
             WriteAsync,
             "application/x-ndjson",
-            string.Create(CultureInfo.InvariantCulture, $"jarvis-audit-{time.GetUtcNow():yyyyMMdd-HHmmss}.jsonl")
+            $"jarvis-audit-{Timestamps.FormatForName(time.GetUtcNow())}.jsonl"
         );
 
         async Task WriteAsync(Stream body)

@@ -4,6 +4,7 @@ using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Gate.Targets;
@@ -192,7 +193,7 @@ internal sealed class ImpactAnalyzer(
         }
 
         var fallback = others.Find(b => b.At is not null) is { At: { } at }
-            ? $"the next newest is from {at:yyyy-MM-dd HH:mm} UTC"
+            ? $"the next newest is from {Timestamps.Format(at)}"
             : "there is no other backup";
         var guest = backup.IsOfDeletedGuest
             ? $"the deleted guest {vmid}"

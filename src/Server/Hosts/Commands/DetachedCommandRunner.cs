@@ -1,5 +1,6 @@
 using System.Globalization;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Hosts.Commands;
 
@@ -109,7 +110,7 @@ internal sealed class DetachedCommandRunner(SshCommandRunner commands, TimeProvi
 
                 if (time.GetElapsedTime(startedAt) > command.Timeout)
                 {
-                    throw CreateLostError($"it has not finished after {command.Timeout.TotalMinutes:0} minutes");
+                    throw CreateLostError($"it has not finished after {Durations.FormatMinutes(command.Timeout)}");
                 }
             }
         }
@@ -162,7 +163,7 @@ internal sealed class DetachedCommandRunner(SshCommandRunner commands, TimeProvi
                 if (time.GetElapsedTime(firstAttemptAt) > MaxUnreachableTime)
                 {
                     throw CreateLostError(
-                        $"its status on {host.Node} has been unavailable for {MaxUnreachableTime.TotalMinutes:0} minutes: {reason}"
+                        $"its status on {host.Node} has been unavailable for {Durations.FormatMinutes(MaxUnreachableTime)}: {reason}"
                     );
                 }
 

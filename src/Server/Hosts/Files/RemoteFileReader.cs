@@ -263,7 +263,7 @@ internal sealed class RemoteFileReader(SshConnectionPool pool, SshCommandRunner 
             : throw new WrongStateException(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"The command on {host.Node} timed out after {command.Timeout.TotalSeconds:0} s. "
+                    $"The command on {host.Node} timed out after {Durations.FormatSeconds(command.Timeout)}. "
                         + $"Narrow the request, for example to a subfolder."
                 )
             );

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Hosts.Terminals;
@@ -56,10 +57,7 @@ internal sealed class TerminalRecording : IDisposable
         }
 
         var recording = new TerminalRecording(
-            new(
-                folder.File($"{now.ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture)}-{id[..8]}.{Extension}"),
-                fileOptions
-            ),
+            new(folder.File($"{Timestamps.FormatForName(now)}-{id[..8]}.{Extension}"), fileOptions),
             time,
             (long)options.RecordingMegabytes << 20
         );

@@ -5,6 +5,7 @@ using System.Globalization;
 using System.Text;
 using Jarvis.Safety;
 using Jarvis.Server.Hosts.Files;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 using Jarvis.Server.WebAccess;
@@ -553,7 +554,7 @@ internal sealed class FileTools(
                         destination.Path,
                         existing.IsFolder
                             ? "directory (must be empty)"
-                            : $"{existing.Kind}, {FormatSize(existing.Size)}, modified {existing.ChangedAt:u}",
+                            : $"{existing.Kind}, {FormatSize(existing.Size)}, modified {Timestamps.FormatExact(existing.ChangedAt)}",
                         "deleted"
                     ),
                 ],

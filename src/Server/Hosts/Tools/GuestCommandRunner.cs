@@ -3,6 +3,7 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Hosts.Tools;
 
@@ -110,7 +111,7 @@ internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProv
                 throw new OutcomeUnknownException(
                     string.Create(
                         CultureInfo.InvariantCulture,
-                        $"The command {state} running in {handle.DisplayName} after {timeout.TotalSeconds:0} s, as process "
+                        $"The command {state} running in {handle.DisplayName} after {Durations.FormatSeconds(timeout)}, as process "
                             + $"{process}. Jarvis cannot terminate it."
                     )
                 );

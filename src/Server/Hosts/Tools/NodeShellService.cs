@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Hosts.Tools;
@@ -120,7 +121,7 @@ internal sealed class NodeShellService(
             : throw new ShellFailedException(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"The command timed out after {command.Timeout.TotalSeconds:0} s on {shell.Node} and was "
+                    $"The command timed out after {Durations.FormatSeconds(command.Timeout)} on {shell.Node} and was "
                         + $"terminated. {DescribeOutput(result)}"
                 )
             );

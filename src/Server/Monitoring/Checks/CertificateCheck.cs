@@ -68,7 +68,7 @@ internal sealed class CertificateCheck(HealthDataReader healthData, TimeProvider
                     [
                         new(
                             "expires",
-                            expiresAt.ToString("u", CultureInfo.InvariantCulture),
+                            Timestamps.FormatExact(expiresAt),
                             ThresholdEvaluator.FormatValue(
                                 (severity is AlertSeverity.Critical ? threshold.Critical : threshold.Warning) ?? 0,
                                 Measure.Certificate

@@ -1,6 +1,6 @@
-using System.Globalization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
@@ -335,6 +335,6 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
             view.Header.Name,
             AlertSeverity.Critical,
             $"{view.Header.Name} is unreachable: {view.Header.Error ?? "no response"}",
-            [new("last response", since.ToString("u", CultureInfo.InvariantCulture), "3 failed polls", since)]
+            [new("last response", Timestamps.FormatExact(since), "3 failed polls", since)]
         );
 }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
@@ -82,7 +83,7 @@ internal static class GuestConditions
                 [
                     new(
                         "crashes",
-                        $"{detector.Crashes.Count} within {GuestCrashDetector.CrashLoopWindow.TotalMinutes:0} minutes",
+                        $"{detector.Crashes.Count} within {Durations.FormatMinutes(GuestCrashDetector.CrashLoopWindow)}",
                         $"{GuestCrashDetector.CrashLoopCount}",
                         context.Now
                     ),

@@ -1,6 +1,6 @@
-using System.Globalization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
@@ -118,7 +118,7 @@ internal sealed class NodeTracker(string name, bool wasUp, Alert? alert)
             AlertSeverity.Warning,
             $"The statistics of {name} are stale, so the state of its guests and storages is unknown. "
                 + "Check the service pvestatd, which an unresponsive storage can block.",
-            new("last statistics", string.Create(CultureInfo.InvariantCulture, $"{since:u}"), At: since),
+            new("last statistics", Timestamps.FormatExact(since), At: since),
             isStale: true
         );
 

@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Problems;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
@@ -118,8 +119,9 @@ internal static class HealthEvaluator
         {
             _ when inputs.IsPaused => "Monitoring of this cluster is paused.",
             { Header.UnreachableSince: { } since } when inputs.OpenShutdown is { ExplainsSilence: true } shutdown =>
-                $"{shutdown.Summary} It has been unreachable since {since:u}.",
-            { Header.UnreachableSince: { } since } => $"The cluster has been unreachable since {since:u}.",
+                $"{shutdown.Summary} It has been unreachable since {Timestamps.FormatExact(since)}.",
+            { Header.UnreachableSince: { } since } =>
+                $"The cluster has been unreachable since {Timestamps.FormatExact(since)}.",
             { Header.ObservedAt: null } => "The cluster has not been polled yet.",
             { Header.Access: { CanSeeNodes: false } or { CanSeeGuests: false } } =>
                 "The API token lacks the privileges to see the cluster.",

@@ -132,13 +132,7 @@ internal sealed class HealthScan(
                         "clock",
                         node.Ref,
                         $"The clock of {node.Name} differs from that of the Jarvis server.",
-                        [
-                            new(
-                                "clock offset",
-                                string.Create(CultureInfo.InvariantCulture, $"{drift.Offset.TotalSeconds:0} s"),
-                                "10 s"
-                            ),
-                        ]
+                        [new("clock offset", Durations.FormatSeconds(drift.Offset), "10 s")]
                     );
                 }
             }
@@ -253,15 +247,12 @@ internal sealed class HealthScan(
                     AddFinding(
                         "old-snapshot",
                         guest.Ref,
-                        $"{guest.DisplayName} has an old snapshot, {oldest.Name}, from {oldest.At:yyyy-MM-dd}.",
+                        $"{guest.DisplayName} has an old snapshot, {oldest.Name}, from {Timestamps.FormatDate(oldest.At)}.",
                         [
                             .. old.Take(MaxListed)
                                 .Select(s => new Evidence(
                                     s.Name,
-                                    string.Create(
-                                        CultureInfo.InvariantCulture,
-                                        $"{(_now - s.At).TotalDays:0} days old"
-                                    ),
+                                    $"{Durations.FormatAge(_now - s.At)} old",
                                     "30 days",
                                     s.At
                                 )),

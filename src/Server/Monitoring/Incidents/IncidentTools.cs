@@ -127,7 +127,11 @@ internal sealed class IncidentTools(
                     i.ResolvedAt,
                     i.AcknowledgedBy,
                     [.. i.Evidence.Select(e => $"{e.Label}: {e.Value}")],
-                    [.. i.Attempts.Select(a => $"{a.At:u} {a.Runbook}: {a.Outcome ?? "running"}")],
+                    [
+                        .. i.Attempts.Select(a =>
+                            $"{Timestamps.FormatExact(a.At)} {a.Runbook}: {a.Outcome ?? "running"}"
+                        ),
+                    ],
                     i.State is IncidentState.Proposed ? i.Proposal?.Description : null,
                     i.Blocked,
                     i.ModelCause

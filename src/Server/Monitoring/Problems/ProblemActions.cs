@@ -1,8 +1,8 @@
-using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Problems;
 
@@ -79,13 +79,7 @@ internal sealed class ProblemActions(ProblemService problems, AlertStore alerts,
         var silencedBy = until is null ? null : user;
         reason = until is null ? null : Normalize(reason);
         var summary = until is { } end
-            ? Describe(
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{user} silenced the problem until {end:yyyy-MM-dd HH:mm} UTC"
-                ),
-                reason
-            )
+            ? Describe($"{user} silenced the problem until {Timestamps.Format(end)}", reason)
             : $"{user} ended the silence.";
         foreach (var incident in records.Incidents)
         {

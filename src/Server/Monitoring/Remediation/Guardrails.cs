@@ -1,6 +1,6 @@
-using System.Globalization;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Monitoring.Remediation;
@@ -102,7 +102,7 @@ internal static class Guardrails
             || attemptCount >= MaxAttempts && !context.Runbook.ContinuesRun
             ? new(
                 GuardrailKind.Flapping,
-                $"{context.Incident.Name} failed repeatedly within {FlappingWindow.TotalMinutes:0} minutes, so "
+                $"{context.Incident.Name} failed repeatedly within {Durations.FormatMinutes(FlappingWindow)}, so "
                     + $"another attempt would not help.",
                 Escalates: true
             )
@@ -143,10 +143,7 @@ internal static class Guardrails
         return IsWithin(context, last, coolDown)
             ? new(
                 GuardrailKind.CoolDown,
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{ToolTitles.QuoteRunbook(context.Runbook.Name)} ran on this target recently. The cooldown ends at {last.At + coolDown:HH:mm:ss} UTC."
-                )
+                $"{ToolTitles.QuoteRunbook(context.Runbook.Name)} ran on this target recently. The cooldown ends at {Timestamps.FormatTimeOfDay(last.At + coolDown)}."
             )
             : null;
     }

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Remediation;
 
@@ -33,7 +34,7 @@ public sealed record MaintenanceWindow
     public string Description =>
         $"{(Target == ResourceRef.Cluster ? $"The cluster {Cluster}" : ResourceRef.Parse(Target).DescribeCapitalized())} is in maintenance "
         + (Repeat is null ? "" : $"for {Repeat.DurationMinutes} min {RepeatDescription} ({Repeat.TimeZone}), ")
-        + $"{(Until is { } end ? $"until {end.UtcDateTime:yyyy-MM-dd HH:mm} UTC" : "until further notice")}{(Reason is null ? "" : $": {Reason}")}";
+        + $"{(Until is { } end ? $"until {Timestamps.Format(end)}" : "until further notice")}{(Reason is null ? "" : $": {Reason}")}";
 
     /// <summary>Whether the window is active at the given time and covers the target or its node.</summary>
     public bool Covers(string cluster, string target, string? node, DateTimeOffset at) =>

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Globalization;
 using System.Security.Cryptography;
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Alerts;
@@ -279,7 +278,7 @@ internal sealed class RemediationEngine(
             return await EscalateAsync(
                 incident,
                 $"{incident.Name} crashed {GuestCrashDetector.CrashLoopCount} times in "
-                    + $"{GuestCrashDetector.CrashLoopWindow.TotalMinutes:0} minutes. Restarts are paused.",
+                    + $"{Durations.FormatMinutes(GuestCrashDetector.CrashLoopWindow)}. Restarts are paused.",
                 cancellationToken
             );
         }
@@ -651,7 +650,7 @@ internal sealed class RemediationEngine(
                 incident,
                 attempt,
                 null,
-                string.Create(CultureInfo.InvariantCulture, $"The problem persists after {timeout.TotalSeconds:0} s."),
+                $"The problem persists after {Durations.FormatSeconds(timeout)}.",
                 cancellationToken
             );
     }

@@ -1,7 +1,7 @@
-using System.Globalization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.ServiceChecks;
 
@@ -139,12 +139,7 @@ internal static class ServiceCheckConditions
         }
 
         return expiry - now <= TimeSpan.FromDays(settings.CertificateWarningDays)
-            ? new(
-                Problem: string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"valid until {expiry.UtcDateTime:yyyy-MM-dd HH:mm} UTC"
-                )
-            )
+            ? new(Problem: $"valid until {Timestamps.Format(expiry)}")
             : new(IsHealthy: true);
     }
 

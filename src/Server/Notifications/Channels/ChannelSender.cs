@@ -3,6 +3,7 @@ using System.Data.Common;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Notifications.Channels;
@@ -48,7 +49,7 @@ internal sealed partial class ChannelSender(
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             var timeoutError = new ChannelException(
-                $"{target.Name} did not respond within {channel.SendTimeout.TotalSeconds:0} s."
+                $"{target.Name} did not respond within {Durations.FormatSeconds(channel.SendTimeout)}."
             );
             await RecordAttemptAsync(target, accepted: false, timeoutError.Message);
             throw timeoutError;

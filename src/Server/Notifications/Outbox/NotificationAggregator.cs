@@ -1,7 +1,7 @@
-using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Notifications.Outbox;
@@ -155,9 +155,7 @@ internal sealed class NotificationAggregator(
     }
 
     private string FormatTime(DateTimeOffset time) =>
-        TimeZoneInfo
-            .ConvertTime(time, NotificationRouter.GetTimeZone(_settings))
-            .ToString("HH:mm", CultureInfo.InvariantCulture);
+        Timestamps.FormatLocalTimeOfDay(time, NotificationRouter.GetTimeZone(_settings));
 
     private void Enqueue(Notification thread, bool shouldAlert, bool isFollowUp = false)
     {

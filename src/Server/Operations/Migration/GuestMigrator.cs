@@ -346,7 +346,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
                     return;
                 case not null when !hasStarted && time.GetElapsedTime(requestedAt) > HaStartTimeout:
                     throw new TaskFailedException(
-                        $"HA did not start migrating {handle.DisplayName} within {HaStartTimeout.TotalMinutes:0} minutes."
+                        $"HA did not start migrating {handle.DisplayName} within {Durations.FormatMinutes(HaStartTimeout)}."
                     );
                 case { State: "started" or "stopped" or "disabled" } when hasStarted:
                     throw new TaskFailedException(

@@ -4,6 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations.Nodes;
 
@@ -198,7 +199,7 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
                 if (time.GetElapsedTime(startedAt) > RecoveryTimeout)
                 {
                     throw new TaskFailedException(
-                        $"Rebooted {node}, but Ceph has not recovered after {RecoveryTimeout.TotalMinutes:0} minutes: "
+                        $"Rebooted {node}, but Ceph has not recovered after {Durations.FormatMinutes(RecoveryTimeout)}: "
                             + $"{pending}. Check Ceph before you reboot another node."
                     );
                 }

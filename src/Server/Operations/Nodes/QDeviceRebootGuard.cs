@@ -3,6 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations.Nodes;
 
@@ -76,7 +77,7 @@ internal sealed class QDeviceRebootGuard(TargetResolver resolver, TimeProvider t
             {
                 throw new TaskFailedException(
                     $"Rebooted {node}, but the QDevice has not reconnected after "
-                        + $"{ReconnectTimeout.TotalMinutes:0} minutes: {problem}. "
+                        + $"{Durations.FormatMinutes(ReconnectTimeout)}: {problem}. "
                         + $"Check pvecm status before you reboot another node."
                 );
             }

@@ -253,8 +253,8 @@ internal sealed class RebootTools(
             {
                 throw new OutcomeUnknownException(
                     wentDown
-                        ? $"{node} went down and is not back online after {NodeOnlineTimeout.TotalMinutes:0} minutes."
-                        : $"{node} has not gone down {NodeOnlineTimeout.TotalMinutes:0} minutes after the reboot was requested."
+                        ? $"{node} went down and is not back online after {Durations.FormatMinutes(NodeOnlineTimeout)}."
+                        : $"{node} has not gone down {Durations.FormatMinutes(NodeOnlineTimeout)} after the reboot was requested."
                 );
             }
 
@@ -287,8 +287,8 @@ internal sealed class RebootTools(
                 [.. runningGuests.Keys.Where(g => !expected.Contains(g.Vmid) && !IsRunning(g.Vmid)).Select(FormatGuest)]
             )
             : throw new TaskFailedException(
-                $"Rebooted {node}, but these guests are not running after {GuestStartTimeout.TotalMinutes:0} "
-                    + $"minutes: {string.Join(", ", missing)}."
+                $"Rebooted {node}, but these guests are not running after {Durations.FormatMinutes(GuestStartTimeout)}: "
+                    + $"{string.Join(", ", missing)}."
             );
 
         bool IsRunning(int vmid) => liveCluster.Current.Guest(vmid) is { Status: GuestStatus.Running };

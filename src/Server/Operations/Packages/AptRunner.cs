@@ -103,7 +103,9 @@ internal sealed class AptRunner(AptLimits limits, TimeProvider time)
         var problem = $"Cannot refresh the package lists of {host.DisplayName}";
         if (result.ExitCode is AptCommands.TimedOut)
         {
-            throw new ShellFailedException($"{problem}: apt did not finish within {Format(limits.Refresh)}.");
+            throw new ShellFailedException(
+                $"{problem}: apt did not finish within {Durations.FormatMinutes(limits.Refresh)}."
+            );
         }
 
         var failed = FailedRepositories.Parse(result.Output + result.Errors);
@@ -167,7 +169,8 @@ internal sealed class AptRunner(AptLimits limits, TimeProvider time)
         var failure = result.ExitCode switch
         {
             0 when unfinished.Count == 0 => null,
-            AptCommands.TimedOut => $"apt was ended on {host.DisplayName} after {Format(limits.Install)}.",
+            AptCommands.TimedOut =>
+                $"apt was ended on {host.DisplayName} after {Durations.FormatMinutes(limits.Install)}.",
             AptCommands.RepeatedQuestion => $"apt was ended on {host.DisplayName}, because a package kept asking a "
                 + $"question. {NodeSetupCommand.DescribeOutdated(host.DisplayName)}",
             var code => $"apt failed to finish upgrading {host.DisplayName} "
@@ -186,7 +189,7 @@ internal sealed class AptRunner(AptLimits limits, TimeProvider time)
             if (time.GetElapsedTime(startedAt) > limits.Install)
             {
                 throw new WrongStateException(
-                    $"apt is still running on {host.DisplayName} after {Format(limits.Install)}."
+                    $"apt is still running on {host.DisplayName} after {Durations.FormatMinutes(limits.Install)}."
                 );
             }
 
@@ -286,7 +289,7 @@ internal sealed class AptRunner(AptLimits limits, TimeProvider time)
         (await host.QueryAsync(AptCommands.FindPackageManager, cancellationToken)).ExitCode == 0;
 
     private string DescribeLocked(AptHost host) =>
-        $"Another package manager is still running on {host.DisplayName} after {Format(limits.LockWait)}. "
+        $"Another package manager is still running on {host.DisplayName} after {Durations.FormatMinutes(limits.LockWait)}. "
         + "Try again when it has finished.";
 
     private static string DescribeUnfinished(AptHost host, IReadOnlyList<string> packages)
@@ -300,6 +303,4 @@ internal sealed class AptRunner(AptLimits limits, TimeProvider time)
         host.UsesSudo && result.Output.Contains("sudo: a password is required", StringComparison.Ordinal)
             ? $" {NodeSetupCommand.DescribeOutdated(host.DisplayName)}"
             : "";
-
-    private static string Format(TimeSpan limit) => Plural.Format(Math.Ceiling(limit.TotalMinutes), "minute");
 }

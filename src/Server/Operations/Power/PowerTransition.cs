@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using GuestStatus = Jarvis.Proxmox.Wire.GuestStatus;
 
 namespace Jarvis.Server.Operations.Power;
@@ -51,7 +52,7 @@ internal sealed record PowerTransition(string Verb, string From, string To, Plan
         {
             Warning = PlanWarning.DataLoss(
                 $"The container will be unavailable briefly. If it has not shut down after "
-                    + $"{timeout.TotalSeconds:0} s, Proxmox kills it and unsaved data is lost."
+                    + $"{Durations.FormatSeconds(timeout)}, Proxmox kills it and unsaved data is lost."
             ),
         };
 

@@ -1,11 +1,11 @@
 using System.ComponentModel;
-using System.Globalization;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.Tools;
 using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 using GuestType = Jarvis.Proxmox.GuestType;
 using TaskNames = Jarvis.Server.Clusters.State.TaskNames;
@@ -187,8 +187,7 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
             : $"{taskName}, from {FormatTime(task.StartTime)} to {FormatTime(task.EndTime)}: {task.Status}";
     }
 
-    private static string FormatTime(long? seconds) =>
-        UnixTime.FromSeconds(seconds)?.ToString("u", CultureInfo.InvariantCulture) ?? "an unknown time";
+    private static string FormatTime(long? seconds) => Timestamps.FormatExact(UnixTime.FromSeconds(seconds));
 
     private static WrongStateException CreateRefusal(GuestHandle handle, string warning = "") =>
         new(

@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 using Snapshot = Jarvis.Proxmox.Wire.Snapshot;
 
@@ -194,7 +195,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
         var snapshot = GetSnapshot(handle, snapshots, name);
         await SnapshotRules.CheckRollbackAsync(handle, snapshot, snapshots, cancellationToken);
         var createdAt = snapshot.SnapTime is > 0 and < 253_402_300_800
-            ? PlanText.FormatTime(DateTimeOffset.FromUnixTimeSeconds(snapshot.SnapTime.Value))
+            ? Timestamps.FormatLong(DateTimeOffset.FromUnixTimeSeconds(snapshot.SnapTime.Value))
             : "an unknown time";
         return new()
         {

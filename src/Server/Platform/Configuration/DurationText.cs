@@ -30,23 +30,6 @@ internal static partial class DurationText
         return total;
     }
 
-    /// <summary>Returns text such as <c>45s</c> or <c>1h30m</c>, without fractions of a second.</summary>
-    public static string Format(TimeSpan duration)
-    {
-        (int Amount, string Unit)[] parts =
-        [
-            ((int)duration.TotalHours, "h"),
-            (duration.Minutes, "m"),
-            (duration.Seconds, "s"),
-        ];
-        return string.Concat(
-            parts
-                .Where(part => part.Amount > 0)
-                .Select(part => part.Amount.ToString(CultureInfo.InvariantCulture) + part.Unit)
-                .DefaultIfEmpty("0s")
-        );
-    }
-
     /// <summary>Returns the length of a unit in seconds, or null for an unknown unit.</summary>
     public static decimal? SecondsPer(string unit) =>
         unit.ToLowerInvariant() switch

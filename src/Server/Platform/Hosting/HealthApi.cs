@@ -1,3 +1,4 @@
+using Jarvis.Server.Platform.Formatting;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
@@ -78,7 +79,7 @@ internal static class HealthApi
         {
             var timedOut = new HealthReportEntry(
                 HealthStatus.Unhealthy,
-                $"The checks took longer than {CheckTimeout.TotalSeconds} s.",
+                $"The checks took longer than {Durations.FormatSeconds(CheckTimeout)}.",
                 CheckTimeout,
                 null,
                 null

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Outbound;
 
 namespace Jarvis.Server.Platform.Hosting;
@@ -52,7 +53,7 @@ internal static class LocalHealthClient
         }
         catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new HttpRequestException($"No response within {Timeout.TotalSeconds} s.", e);
+            throw new HttpRequestException($"No response within {Durations.FormatSeconds(Timeout)}.", e);
         }
     }
 

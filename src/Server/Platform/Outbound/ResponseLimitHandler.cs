@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Formatting;
+
 namespace Jarvis.Server.Platform.Outbound;
 
 /// <summary>Reads a whole response within a timeout and a size limit.</summary>
@@ -23,7 +25,7 @@ internal sealed class ResponseLimitHandler(OutboundTransport transport, TimeSpan
             response?.Dispose();
             if (timeout.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
             {
-                var message = $"The server did not respond within {duration.TotalSeconds} s.";
+                var message = $"The server did not respond within {Durations.FormatSeconds(duration)}.";
                 throw new TaskCanceledException(message, new TimeoutException(message, e));
             }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Platform.Scheduling;
 
@@ -87,8 +88,7 @@ internal sealed class ScheduleTiming
             );
     }
 
-    public string FormatLocal(DateTimeOffset at) =>
-        TimeZoneInfo.ConvertTime(at, Zone).ToString("ddd yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
+    public string FormatLocal(DateTimeOffset at) => Timestamps.FormatLocal(at, Zone);
 
     /// <summary>Describes the timing, such as "every day at 02:00".</summary>
     public string Describe() => Recurrence?.Describe() ?? $"once on {FormatLocal(_at)}";

@@ -2,6 +2,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Platform.Configuration;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Watchers.Standby;
@@ -75,7 +76,7 @@ internal sealed partial class OutageReporter(
         else
         {
             var text =
-                $"Jarvis is back after {DurationText.Format(time.GetUtcNow() - outage.Since)}, and sends the alerts again."
+                $"Jarvis is back after {Durations.FormatShort(time.GetUtcNow() - outage.Since)}, and sends the alerts again."
                 + (keptRunning ? " It was not restarted." : "");
             await messenger.SendAsync(
                 CreateNotification(outage, Title, text) with

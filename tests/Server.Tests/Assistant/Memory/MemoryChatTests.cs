@@ -86,7 +86,7 @@ public sealed class MemoryChatTests
         await using var rig = await LlmRig.StartAsync();
 
         Assert.StartsWith(
-            "Set a reminder for 2026-06-01 at ",
+            "Set a reminder for 1 Jun 2026 at ",
             Text(await rig.AskAsync("remind me in 2 hours to look at the backup")),
             StringComparison.Ordinal
         );

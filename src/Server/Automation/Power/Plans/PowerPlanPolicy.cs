@@ -184,9 +184,9 @@ internal static class PowerPlanPolicy
             { ChargePercent: { } charge } when charge <= settings.ShutdownChargePercent =>
                 $"the battery is at {UpsText.FormatPercent(charge)}",
             { RuntimeSeconds: { } seconds } when seconds <= settings.ShutdownRuntimeMinutes * 60 =>
-                $"the battery has about {UpsText.FormatDuration(seconds)} left",
+                $"the battery has about {Durations.FormatShort(seconds)} left",
             _ when onBattery.TotalMinutes >= settings.ShutdownAfterMinutes =>
-                $"the power has been out for {UpsText.FormatDuration(onBattery.TotalSeconds)}",
+                $"the power has been out for {Durations.FormatShort(onBattery)}",
             _ => null,
         };
 }

@@ -42,7 +42,7 @@ internal static class PowerPlanText
         int expectedSeconds
     )
     {
-        var duration = ShutdownPlanText.FormatMinutes(expectedSeconds);
+        var duration = Durations.FormatMinutes(expectedSeconds);
         if (DescribeShortBattery(settings, ups, expectedSeconds) is { } shortBattery)
         {
             yield return shortBattery;
@@ -65,8 +65,8 @@ internal static class PowerPlanText
     /// <summary>Returns null if the battery lasts, or if the UPS reports no runtime.</summary>
     public static string? DescribeShortBattery(PowerPlanSettings settings, UpsStatus ups, int expectedSeconds) =>
         PowerPlanPolicy.EstimateRuntimeAtShutdown(settings, ups) is { } runtime && runtime < expectedSeconds
-            ? $"The shutdown needs about {ShutdownPlanText.FormatMinutes(expectedSeconds)}, but the battery will have only about "
-                + $"{UpsText.FormatDuration(runtime)} left when it begins. Shut down earlier."
+            ? $"The shutdown needs about {Durations.FormatMinutes(expectedSeconds)}, but the battery will have only about "
+                + $"{Durations.FormatShort(runtime)} left when it begins. Shut down earlier."
             : null;
 
     /// <summary>Says what the plan is waiting for.</summary>

@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Nodes;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.Power.Sequences;
 
@@ -79,7 +80,7 @@ internal sealed class CephPowerSteps(CephLocator locator, TargetResolver resolve
         if (!isReady)
         {
             await session.AddProblemAsync(
-                $"Ceph was not ready after {ReadyTimeout.TotalMinutes:0} minutes: {pending}."
+                $"Ceph was not ready after {Durations.FormatMinutes(ReadyTimeout)}: {pending}."
             );
         }
     }

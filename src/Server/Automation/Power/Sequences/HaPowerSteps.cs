@@ -2,6 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.Power.Sequences;
 
@@ -175,7 +176,7 @@ internal static class HaPowerSteps
         if (TaskResult.OutcomeOf(task?.ExitStatus) is not (TaskOutcome.Ok or TaskOutcome.Warnings))
         {
             throw new TaskFailedException(
-                task?.ExitStatus ?? $"pve-ha-lrm did not restart within {Timeout.TotalSeconds:0} s"
+                task?.ExitStatus ?? $"pve-ha-lrm did not restart within {Durations.FormatSeconds(Timeout)}"
             );
         }
     }
@@ -226,7 +227,7 @@ internal static class HaPowerSteps
         if (!isDone)
         {
             throw new TaskFailedException(
-                $"the HA manager did not apply the request within {timeout.TotalSeconds:0} s"
+                $"the HA manager did not apply the request within {Durations.FormatSeconds(timeout)}"
             );
         }
     }

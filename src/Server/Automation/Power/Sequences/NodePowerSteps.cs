@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations.Nodes;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.Power.Sequences;
 
@@ -121,7 +122,7 @@ internal sealed class NodePowerSteps(NodeWaker waker)
         {
             await session.SaveNodeAsync(node with { IsMissing = true });
             await session.AddProblemAsync(
-                $"{node.Name} did not come back within {BootTimeout.TotalMinutes:0} minutes. "
+                $"{node.Name} did not come back within {Durations.FormatMinutes(BootTimeout)}. "
                     + (attempt?.Error ?? "Power it on, and check that Wake-on-LAN is enabled in its firmware.")
             );
         }

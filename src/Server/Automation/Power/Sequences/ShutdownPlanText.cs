@@ -13,11 +13,8 @@ internal static class ShutdownPlanText
     public static string DescribeDuration(ShutdownSurvey survey, bool hasHa)
     {
         var (expected, max) = ShutdownOrder.Estimate(survey.Guests, hasHa);
-        return $"about {FormatMinutes(expected)}, or up to {FormatMinutes(max)} if guests do not shut down";
+        return $"about {Durations.FormatMinutes(expected)}, or up to {Durations.FormatMinutes(max)} if guests do not shut down";
     }
-
-    /// <summary>Rounds up, so that the time for a shutdown is never understated.</summary>
-    public static string FormatMinutes(double seconds) => Plural.Format(Math.Ceiling(seconds / 60), "minute");
 
     public static IEnumerable<Change> GetShutdownChanges(ShutdownSurvey survey, bool hasHa)
     {
@@ -134,7 +131,7 @@ internal static class ShutdownPlanText
                         "If a node is not back after 10 minutes, HA will recover its guests on other nodes, as after any failure.",
                     ]
                     : [],
-            Duration = $"about {FormatMinutes(seconds)}, depending on how long the nodes take to boot",
+            Duration = $"about {Durations.FormatMinutes(seconds)}, depending on how long the nodes take to boot",
             Binds = [.. nodes.Select(node => node.Name), .. guests.Select(guest => PlanText.FormatNumber(guest.Vmid))],
         };
     }

@@ -192,7 +192,7 @@ internal sealed class ShutdownRunner(
         if (await NodePowerSteps.WaitUntilOffAsync(session, nodes, cancellationToken) is [_, ..] answering)
         {
             var detail =
-                $"still on after {NodePowerSteps.PowerOffTimeout.TotalMinutes:0} minutes: {string.Join(", ", answering)}";
+                $"still on after {Durations.FormatMinutes(NodePowerSteps.PowerOffTimeout)}: {string.Join(", ", answering)}";
             session.Run.Report(Verification.Contradicted(detail));
             throw new TaskFailedException($"Not every node has powered off. These are {detail}.");
         }

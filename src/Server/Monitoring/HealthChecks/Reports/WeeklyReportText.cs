@@ -29,7 +29,7 @@ internal static class WeeklyReportText
             '\n',
             report
                 .Clusters.SelectMany(GetLines)
-                .Prepend(Invariant($"{report.From:yyyy-MM-dd} to {report.To:yyyy-MM-dd}"))
+                .Prepend($"{Timestamps.FormatDate(report.From)} to {Timestamps.FormatDate(report.To)}")
         );
 
     private static IEnumerable<string> GetLines(WeeklyClusterReport cluster) =>
@@ -39,7 +39,7 @@ internal static class WeeklyReportText
             cluster.Health,
             Invariant($"New problems: {cluster.NewProblems}. Recommendations completed: {cluster.FindingsFixed}."),
             cluster.CheckedAt is { } at
-                ? Invariant($"Last health check: {at.UtcDateTime:yyyy-MM-dd HH:mm} UTC.")
+                ? $"Last health check: {Timestamps.Format(at)}."
                 : "No health check has run yet.",
             .. GetSection("Top recommendations", cluster.Recommendations.Select(FormatRecommendation)),
             .. GetSection("Node availability", cluster.Nodes.Select(FormatAvailability)),
@@ -96,9 +96,8 @@ internal static class WeeklyReportText
         var text = $"{storage.Storage}: {FormatUsage(storage.Usage)}";
         if (storage.ChangeBytes is { } change)
         {
-            text += Invariant(
-                $", {(change < 0 ? "-" : "+")}{Sizes.FormatGib(Math.Abs(change))} since {storage.ChangeSince:yyyy-MM-dd}"
-            );
+            text +=
+                $", {(change < 0 ? "-" : "+")}{Sizes.FormatGib(Math.Abs(change))} since {Timestamps.FormatDate(storage.ChangeSince)}";
         }
 
         return storage.DaysUntilFull is { } days and <= MaxForecastDays
@@ -108,7 +107,7 @@ internal static class WeeklyReportText
 
     private static IEnumerable<string> FormatFixes(WeeklyClusterReport cluster)
     {
-        var lines = cluster.Fixes.Select(fix => Invariant($"{fix.At:yyyy-MM-dd}: {fix.Problem} Fix: {fix.Action}."));
+        var lines = cluster.Fixes.Select(fix => $"{Timestamps.FormatDate(fix.At)}: {fix.Problem} Fix: {fix.Action}.");
         var unlisted = cluster.FixCount - cluster.Fixes.Count;
         return unlisted > 0 ? lines.Append(Invariant($"and {unlisted} more")) : lines.DefaultIfEmpty("No fixes");
     }

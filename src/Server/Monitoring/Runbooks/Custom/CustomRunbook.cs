@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Platform.Configuration;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
@@ -152,7 +153,7 @@ internal sealed class CustomRunbook(
         if (ContinuesRun && IsWaiting(context, step.Wait))
         {
             return new RemediationPlan.Blocked(
-                $"{Name} waits {DurationText.Format(step.Wait)} before step {StepNumber} of {StepCount}."
+                $"{Name} waits {Durations.FormatAsSetting(step.Wait)} before step {StepNumber} of {StepCount}."
             );
         }
 
@@ -189,7 +190,7 @@ internal sealed class CustomRunbook(
 
         if (Delay > TimeSpan.Zero && context.Snapshot.View.Header.ObservedAt - context.OpenedAt < Delay)
         {
-            return $"{Name} starts when the incident has been open for {DurationText.Format(Delay)}.";
+            return $"{Name} starts when the incident has been open for {Durations.FormatAsSetting(Delay)}.";
         }
 
         return definition.Conditions?.FirstOrDefault(condition => !condition.IsMet(context)) is { } unmet

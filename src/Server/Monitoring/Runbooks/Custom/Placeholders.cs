@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
@@ -89,7 +90,7 @@ internal sealed partial record Placeholders(
             "node" => Node,
             "storage" => Storage,
             "app" => App,
-            "time" => Time?.UtcDateTime.ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture),
+            "time" => Time is { } time ? Timestamps.FormatForName(time) : null,
             _ => null,
         };
 

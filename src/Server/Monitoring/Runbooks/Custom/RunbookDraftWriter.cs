@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -6,6 +5,7 @@ using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
@@ -49,10 +49,7 @@ internal static partial class RunbookDraftWriter
         var suffix = string.Concat(id.ToLowerInvariant().Select(c => char.IsAsciiLetterOrDigit(c) ? c : '-').Take(30));
         List<string> lines =
         [
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"# Drafted from the actions taken during the incident of {incident.OpenedAt.UtcDateTime:yyyy-MM-dd HH:mm} UTC."
-            ),
+            $"# Drafted from the actions taken during the incident of {Timestamps.Format(incident.OpenedAt)}.",
             $"name: fix-{incident.Kind}-{suffix}",
             "trigger:",
             $"  alert: {incident.Kind}",

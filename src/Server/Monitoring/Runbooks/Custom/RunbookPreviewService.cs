@@ -3,6 +3,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Platform.Configuration;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
@@ -58,7 +59,7 @@ internal sealed class RunbookPreviewService(
         {
             return (
                 RunbookPreviewResult.WouldNotRun,
-                $"The incident was open for less than {DurationText.Format(runbook.Delay)}."
+                $"The incident was open for less than {Durations.FormatAsSetting(runbook.Delay)}."
             );
         }
 

@@ -1,8 +1,8 @@
 using System.Formats.Tar;
-using System.Globalization;
 using System.IO.Compression;
 using System.IO.Enumeration;
 using System.Security.Cryptography;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.Data.Sqlite;
 
@@ -47,10 +47,7 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
         target = Path.GetFullPath(target);
         if (Directory.Exists(target))
         {
-            target = Path.Combine(
-                target,
-                string.Create(CultureInfo.InvariantCulture, $"jarvis-{now:yyyyMMdd-HHmmss}{Extension}")
-            );
+            target = Path.Combine(target, $"jarvis-{Timestamps.FormatForName(now)}{Extension}");
         }
 
         if (PathAccess.IsDenied(target))

@@ -1,8 +1,8 @@
 using System.Formats.Tar;
-using System.Globalization;
 using System.IO.Compression;
 using System.IO.Pipelines;
 using System.Security.Cryptography;
+using Jarvis.Server.Platform.Formatting;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Platform.Persistence.Backups;
@@ -244,10 +244,7 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
 
     private string? SwapIn(string stagingFolder, bool empty)
     {
-        var previousFolder = string.Create(
-            CultureInfo.InvariantCulture,
-            $"{folder.Path}.before-{time.GetUtcNow():yyyyMMdd-HHmmss}"
-        );
+        var previousFolder = $"{folder.Path}.before-{Timestamps.FormatForName(time.GetUtcNow())}";
         Directory.Move(folder.Path, previousFolder);
         try
         {

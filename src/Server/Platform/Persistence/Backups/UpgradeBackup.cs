@@ -1,4 +1,4 @@
-using System.Globalization;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 
@@ -187,7 +187,7 @@ public sealed partial class UpgradeBackup(
     {
         for (var stamp = time.GetUtcNow(); ; stamp = stamp.AddSeconds(1))
         {
-            var name = string.Create(CultureInfo.InvariantCulture, $"{Prefix}{stamp:yyyyMMdd-HHmmss}.tar.gz");
+            var name = $"{Prefix}{Timestamps.FormatForName(stamp)}.tar.gz";
             var path = Path.Combine(directory, name);
             if (!File.Exists(path))
             {

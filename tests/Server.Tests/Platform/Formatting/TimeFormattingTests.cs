@@ -1,0 +1,44 @@
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Tests.Platform.Formatting;
+
+public sealed class TimeFormattingTests
+{
+    private static readonly DateTimeOffset Time = new(2026, 12, 5, 0, 15, 30, TimeSpan.FromHours(1));
+
+    [Fact]
+    public void A_time_is_converted_to_UTC()
+    {
+        Assert.Equal("2026-12-04 23:15 UTC", Timestamps.Format(Time));
+        Assert.Equal("4 Dec 2026 at 23:15 UTC", Timestamps.FormatLong(Time));
+        Assert.Equal("2026-12-04 23:15:30Z", Timestamps.FormatExact(Time));
+        Assert.Equal("2026-12-04", Timestamps.FormatDate(Time));
+        Assert.Equal("23:15:30 UTC", Timestamps.FormatTimeOfDay(Time));
+        Assert.Equal("2026-12-04T23:15:30Z", Timestamps.FormatIso(Time));
+        Assert.Equal("20261204-231530", Timestamps.FormatForName(Time));
+    }
+
+    [Fact]
+    public void A_missing_time_is_unknown() => Assert.Equal("an unknown time", Timestamps.Format(null));
+
+    [Theory]
+    [InlineData(-180, "3 hours ago")]
+    [InlineData(0, "now")]
+    [InlineData(90, "in 90 minutes")]
+    public void A_relative_time_has_a_direction(int minutes, string expected) =>
+        Assert.Equal(expected, Timestamps.FormatRelative(Time.AddMinutes(minutes), Time));
+
+    [Theory]
+    [InlineData(1, "1 second", "1 minute", "1 s", "1s")]
+    [InlineData(150, "2 minutes", "3 minutes", "2 min", "2m30s")]
+    [InlineData(7_500, "2 hours", "125 minutes", "2 h 5 min", "2h5m")]
+    public void Only_a_wait_is_rounded_up(int seconds, string words, string wait, string brief, string setting)
+    {
+        var duration = TimeSpan.FromSeconds(seconds);
+
+        Assert.Equal(words, Durations.Format(duration));
+        Assert.Equal(wait, Durations.FormatMinutes(duration));
+        Assert.Equal(brief, Durations.FormatShort(duration));
+        Assert.Equal(setting, Durations.FormatAsSetting(duration));
+    }
+}
