@@ -10,12 +10,16 @@ public sealed partial record RunEnding(CauseCode? Cause, string? CancelledBy)
 {
     private const string CauseField = "cause";
     private const string CancelledByField = "cancelledBy";
+    private const string FixCommandsField = "fixCommands";
 
     /// <summary>The wording of releases that stored no cause. It must not follow later changes of the messages.</summary>
     private const string OldInterruption = "The server ended while it ran.";
 
     [GeneratedRegex(@"(?<actor>\S+) cancelled it\b")]
     private static partial Regex OldCancellation { get; }
+
+    /// <summary>The shell commands that the run's error tells the user to run on a node. Null if there are none.</summary>
+    public IReadOnlyList<string>? FixCommands { get; init; }
 
     /// <param name="payload">The payload of a row of <see cref="AuditPart.Outcome"/>.</param>
     public static RunEnding Read(JsonObject payload)
@@ -28,7 +32,10 @@ public sealed partial record RunEnding(CauseCode? Cause, string? CancelledBy)
         return new(
             Enum.TryParse<CauseCode>($"{cause}", out var code) ? code : null,
             (string?)payload[CancelledByField]
-        );
+        )
+        {
+            FixCommands = (payload[FixCommandsField] as JsonArray)?.Select(command => $"{command}").ToList(),
+        };
     }
 
     internal static RunEnding ReadOldText(string text)
@@ -48,6 +55,11 @@ public sealed partial record RunEnding(CauseCode? Cause, string? CancelledBy)
         if (CancelledBy is not null)
         {
             payload[CancelledByField] = CancelledBy;
+        }
+
+        if (FixCommands is not null)
+        {
+            payload[FixCommandsField] = new JsonArray([.. FixCommands.Select(command => (JsonNode?)command)]);
         }
     }
 }

@@ -207,6 +207,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             StateErrorArgument = call.StateErrorArgument,
             StateErrorCause = call.StateError is null ? CauseCode.TargetsChanged : call.StateErrorCause,
             StateErrorObstacle = call.StateErrorObstacle is { } obstacle ? Sanitize(obstacle) : null,
+            StateErrorCommands = call.StateErrorCommands,
             SecretArgument = call.SecretArgument,
             Tainted = turn.Tainted,
             RequestedByUser = turn.WasRequested(call.Tool.Name, call.Targets),

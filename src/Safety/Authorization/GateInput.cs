@@ -27,6 +27,8 @@ internal sealed record GateInput
 
     public string? StateErrorObstacle { get; init; }
 
+    public IReadOnlyList<string>? StateErrorCommands { get; init; }
+
     /// <summary>The name of a secret argument that has a value, or null.</summary>
     public string? SecretArgument { get; init; }
     public required bool Tainted { get; init; }

@@ -145,6 +145,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
                 Argument = call.StateErrorArgument,
                 Cause = call.StateErrorCause,
                 Obstacle = call.StateErrorObstacle,
+                FixCommands = call.StateErrorCommands,
             }
             : null;
 

@@ -45,6 +45,13 @@ public sealed record Verdict(VerdictCode Code, string Why, Consent Consent = Con
     /// <inheritdoc cref="WrongStateException.Obstacle"/>
     public string? Obstacle { get; init; }
 
+    /// <summary>The shell commands that <see cref="Why"/> tells the user to run on a node. Null if there are none.</summary>
+    public IReadOnlyList<string>? FixCommands
+    {
+        get => field.IfQuotedIn(Why);
+        init;
+    }
+
     /// <summary>
     /// The reason for a page on which the need for approval is evident. Empty if the call's tier is the only reason.
     /// </summary>

@@ -30,6 +30,8 @@ internal sealed record PreparedToolCall
 
     public string? StateErrorObstacle { get; init; }
 
+    public IReadOnlyList<string>? StateErrorCommands { get; init; }
+
     /// <summary>The name of a secret argument that has a value, or null.</summary>
     public string? SecretArgument =>
         Array.FindIndex(Values, value => value is SecretText) is >= 0 and var index

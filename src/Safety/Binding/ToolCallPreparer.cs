@@ -56,6 +56,7 @@ internal sealed class ToolCallPreparer(
         return new(VerdictCode.DenyState, $"Cannot check the target's current state: {reason}")
         {
             Cause = (error as IHasCause)?.Cause ?? CauseCode.TargetUnreadable,
+            FixCommands = error.GetFixCommands(),
         };
     }
 
@@ -120,6 +121,7 @@ internal sealed class ToolCallPreparer(
             StateErrorArgument = stateError?.Argument,
             StateErrorCause = stateError?.Cause,
             StateErrorObstacle = stateError?.Obstacle,
+            StateErrorCommands = stateError?.GetFixCommands(),
         };
     }
 

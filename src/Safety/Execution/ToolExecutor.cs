@@ -147,7 +147,7 @@ internal sealed class ToolExecutor(KernelContext context)
             turn,
             call.Targets,
             OnTaskStarted,
-            (text, fraction) => ReportProgress(activeRun, turn, text, fraction),
+            progress => ReportProgress(activeRun, turn, progress),
             () => activeRun.Cancelled,
             verifier
         )
@@ -238,10 +238,13 @@ internal sealed class ToolExecutor(KernelContext context)
                     Verdict = refusal ?? verdict,
                     Ending = new((e as IHasCause)?.Cause, null),
                 };
+                run.AddFixCommands(e.GetFixCommands());
             }
 
             outcome = verifier.Apply(outcome);
         }
+
+        outcome = AddFixCommands(outcome, run);
 
         if (invoked && call.Tool.Outside && outcome.MayContainUntrustedText())
         {
@@ -306,7 +309,7 @@ internal sealed class ToolExecutor(KernelContext context)
         if (state != RunState.Completed)
         {
             payload["text"] = PlainText.Shown(text, MaxTextLength);
-            new RunEnding(outcome.Cause, outcome.CancelledBy).Write(payload);
+            (outcome.Ending ?? new(null, null)).Write(payload);
         }
 
         var entry = AuditEntryFactory.Create(
@@ -471,10 +474,23 @@ internal sealed class ToolExecutor(KernelContext context)
         return await context.Host.Snapshot(guest, name, cancellationToken) ? name : null;
     }
 
-    private void ReportProgress(ActiveRun activeRun, Turn turn, string text, double? fraction)
+    private void ReportProgress(ActiveRun activeRun, Turn turn, RunProgress progress)
     {
-        activeRun.Progress = new(PlainText.Shown(context.Rules.Output.Clean(text), 300), fraction);
-        turn.Progress?.Invoke(activeRun.Progress.Text, fraction);
+        activeRun.Progress = progress with { Text = PlainText.Shown(context.Rules.Output.Clean(progress.Text), 300) };
+        turn.Progress?.Invoke(activeRun.Progress.Text, progress.Share);
+    }
+
+    private static ToolOutcome AddFixCommands(ToolOutcome outcome, ToolRun run)
+    {
+        if (outcome is ToolOutcome.Completed || run.FixCommands.IfQuotedIn(Summarize(outcome).Text) is not { } commands)
+        {
+            return outcome;
+        }
+
+        return outcome with
+        {
+            Ending = new(outcome.Cause, outcome.CancelledBy) { FixCommands = commands },
+        };
     }
 
     private string Sanitize(string message) => PlainText.Shown(context.Rules.Output.Clean(message), MaxTextLength);

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Jarvis.Safety;
 
 /// <summary>The outcome of a tool call.</summary>
@@ -19,6 +21,9 @@ public abstract record ToolOutcome
 
     /// <summary>The actor that cancelled the run, or null.</summary>
     public string? CancelledBy => Ending?.CancelledBy;
+
+    /// <summary>The shell commands that the refusal or error tells the user to run on a node. Null if there are none.</summary>
+    public IReadOnlyList<string>? FixCommands => this is Refused ? Verdict.FixCommands : Ending?.FixCommands;
 
     /// <summary>Whether the outcome was unknown at first, and was determined later without a read-back.</summary>
     public bool IsReconciled { get; init; }
@@ -59,4 +64,9 @@ public abstract record ToolOutcome
 }
 
 /// <summary>The progress of a run. <c>Share</c> is the completed fraction from 0 to 1, or null if unknown.</summary>
-public sealed record RunProgress(string Text, double? Share);
+public sealed record RunProgress(string Text, double? Share)
+{
+    /// <summary>Whether the text says how much is done, such as "2 of 3", so that a percentage would add nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasAmount { get; init; }
+}

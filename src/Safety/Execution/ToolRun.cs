@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace Jarvis.Safety;
 
 /// <summary>
@@ -6,7 +8,8 @@ namespace Jarvis.Safety;
 public sealed class ToolRun
 {
     private readonly Action<string> _onTaskStarted;
-    private readonly Action<string, double?> _onProgress;
+    private readonly Action<RunProgress> _onProgress;
+    private readonly ConcurrentQueue<string> _fixCommands = new();
 
     private readonly Func<bool> _isCancelled;
     private readonly RunVerifier _verifier;
@@ -17,7 +20,7 @@ public sealed class ToolRun
         Turn turn,
         IReadOnlyList<Touched> targets,
         Action<string> upid,
-        Action<string, double?> progress,
+        Action<RunProgress> progress,
         Func<bool> cancelled,
         RunVerifier verifier
     )
@@ -106,10 +109,33 @@ public sealed class ToolRun
     /// <summary>Records a read-back that the tool has made itself while it waited for the change.</summary>
     public void Report(Verification result) => _verifier.Report(result);
 
-    /// <summary>A label for the current step, which is prefixed to every progress message.</summary>
+    /// <summary>
+    /// Records the commands of a failed step, for a tool that catches the error and quotes it in a message of its own.
+    /// See <see cref="FixCommandExtensions"/>.
+    /// </summary>
+    public void AddFixCommands(IEnumerable<string> commands)
+    {
+        foreach (var command in commands)
+        {
+            _fixCommands.Enqueue(command);
+        }
+    }
+
+    internal IReadOnlyList<string> FixCommands => [.. _fixCommands.Distinct()];
+
+    /// <summary>A label that counts the current step, such as "Reboot, step 2 of 3." It precedes every progress message.</summary>
     public string Step { private get; set; } = "";
 
-    public void Progress(string what, double? share = null) => _onProgress($"{Step} {what}".Trim(), share);
+    public void Progress(string what, double? share = null) => Progress(new RunProgress(what, share));
+
+    public void Progress(RunProgress progress) =>
+        _onProgress(
+            progress with
+            {
+                Text = $"{Step} {progress.Text}".Trim(),
+                HasAmount = progress.HasAmount || Step.Length > 0,
+            }
+        );
 }
 
 /// <summary>

@@ -95,7 +95,7 @@ internal sealed class PowerService(
 
         if (await planner.FindMissingPrivilegeAsync(cluster, survey, cancellationToken) is { } denial)
         {
-            warnings.Insert(0, denial);
+            warnings.Insert(0, denial.Message);
         }
 
         return new PowerReadiness

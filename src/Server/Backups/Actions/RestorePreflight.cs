@@ -32,8 +32,8 @@ internal static class RestorePreflight
         }
 
         WrongStateException Refuse(string reason, string[] command) =>
-            new(
-                $"Cannot restore {restore.Volume}: {reason}, so {RootOnly.Explain("restore it", restore.Node, [.. command, .. options])}"
+            RootOnly.Refuse(
+                $"Cannot restore {restore.Volume}: {reason}, so", "restore it", restore.Node, [.. command, .. options]
             );
     }
 }

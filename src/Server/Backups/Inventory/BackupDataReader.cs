@@ -66,7 +66,7 @@ internal sealed class BackupDataReader(
                 var isError =
                     storage.Status is StorageStatus.Available
                     && listing.Error is null or { Status: StatusCodes.Status502BadGateway };
-                uncheckedItems.Add(cluster, target, "backups", reason, isError);
+                uncheckedItems.Add(cluster, target, "backups", reason, isError, listing.Error);
                 unreadable.Add(new(storage.Id, reason));
             }
         }

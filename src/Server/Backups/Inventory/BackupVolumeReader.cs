@@ -64,9 +64,8 @@ internal sealed class BackupVolumeReader(LiveStateReader guestReader, LookupServ
             )
         )
         {
-            throw new InvalidOperationException(
-                PermissionDenial.ForHiddenBackups(lookupService.GetTokenId(cluster), $"/storage/{storage}").Message
-            );
+            var denial = PermissionDenial.ForHiddenBackups(lookupService.GetTokenId(cluster), $"/storage/{storage}");
+            throw new InvalidOperationException(denial.Message).WithFixCommands(denial.Commands);
         }
     }
 

@@ -41,9 +41,9 @@ internal static class BackupJobPlans
             .. set.SelectMany(setting => new[] { $"--{setting.Key}", setting.Value }),
             .. delete.Count == 0 ? [] : new[] { "--delete", string.Join(',', delete) },
         ];
-        throw new WrongStateException(
-            $"Cannot change {before.Description}: it writes to the folder {before["dumpdir"]} (dumpdir), so "
-                + RootOnly.Explain("edit it", "a node", command)
+        throw RootOnly.Refuse(
+            $"Cannot change {before.Description}: it writes to the folder {before["dumpdir"]} (dumpdir), so",
+            "edit it", "a node", command
         );
     }
 

@@ -124,7 +124,7 @@ internal sealed class FanOutQuery(TargetResolver resolver)
         CancellationToken cancellationToken
     )
     {
-        var results = new (IReadOnlyList<T>? Rows, string? Error)[targets.Count];
+        var results = new (IReadOnlyList<T>? Rows, ReadFailedException? Error)[targets.Count];
         await Parallel.ForEachAsync(
             Enumerable.Range(0, targets.Count),
             new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
@@ -134,7 +134,7 @@ internal sealed class FanOutQuery(TargetResolver resolver)
                 try
                 {
                     results[i] = GetOfflineError(target) is { } reason
-                        ? (null, reason)
+                        ? (null, new ReadFailedException(reason))
                         : (
                             await resolver.QueryAsync(
                                 target.Cluster,
@@ -148,14 +148,14 @@ internal sealed class FanOutQuery(TargetResolver resolver)
                 }
                 catch (ReadFailedException e)
                 {
-                    results[i] = (null, e.Message);
+                    results[i] = (null, e);
                 }
             }
         );
         var unread = targets
             .Zip(results)
             .Where(a => a.Second.Rows is null)
-            .Select(a => new UnreadSource(getLabel(a.First), a.Second.Error!))
+            .Select(a => new UnreadSource(getLabel(a.First), a.Second.Error!.Message))
             .ToList();
         if (unread.Count == targets.Count)
         {
@@ -166,7 +166,7 @@ internal sealed class FanOutQuery(TargetResolver resolver)
                         ' ',
                         unread.Select(u => targets.Count == 1 ? u.Reason : $"{u.Source}: {u.Reason}").Distinct()
                     )
-            );
+            ).WithFixCommands(results.SelectMany(result => result.Error!.GetFixCommands()));
         }
 
         var rows = results.Where(a => a.Rows is not null).SelectMany(a => a.Rows!).OrderBy(sortKey).ToList();

@@ -477,6 +477,11 @@ internal sealed class ProxmoxTaskRunner(
         {
             throw new OutcomeUnknownException($"{operation}: {e.Message}", e);
         }
+        catch (ProxmoxException e)
+        {
+            run.AddFixCommands(e.GetFixCommands());
+            throw;
+        }
 
         if (upid is null)
         {
@@ -509,9 +514,11 @@ internal sealed class ProxmoxTaskRunner(
                 TaskOutcome.Unknown => throw new OutcomeUnknownException(
                     $"{operation}: the outcome of its task is unknown: {result.ExitStatus}"
                 ),
-                TaskOutcome.Error => throw new TaskFailedException(
-                    $"{operation}: {DescribeFailure(result, explainer.Explain(upid, result.ExitStatus, log))}"
-                        + PermissionDenial.ExplainTask(result, lookupService.GetTokenId(cluster))
+                TaskOutcome.Error => throw CreateFailure(
+                    cluster,
+                    $"{operation}: {DescribeFailure(result, explainer.Explain(upid, result.ExitStatus, log))}",
+                    result,
+                    run
                 ),
                 _ => new(
                     upid.ToString(),
@@ -538,6 +545,17 @@ internal sealed class ProxmoxTaskRunner(
                 e
             );
         }
+    }
+
+    private TaskFailedException CreateFailure(LiveCluster cluster, string message, TaskResult result, ToolRun run)
+    {
+        if (PermissionDenial.FromTask(result, lookupService.GetTokenId(cluster)) is not { } denial)
+        {
+            return new(message);
+        }
+
+        run.AddFixCommands(denial.Commands);
+        return new($"{message} {denial.Message}");
     }
 
     /// <summary>

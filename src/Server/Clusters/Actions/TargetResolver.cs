@@ -142,6 +142,6 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
             query,
             cancellationToken
         );
-        return result.Value ?? throw new ReadFailedException(result.Error!.Detail);
+        return result.Value ?? throw new ReadFailedException(result.Error!.Detail).WithFixCommands(result.Error.FixCommands);
     }
 }

@@ -29,28 +29,18 @@ internal static partial class TaskProgressText
             count
         );
         CurrentItem.Value = item;
-        run.Progress(item.Text, (double)index / count);
+        run.Progress(item.GetProgress(0));
     }
 
     /// <summary>Reports a step, unless it is part of an item.</summary>
-    public static void ReportStep(this ToolRun run, string text, double? share = null)
-    {
-        if (CurrentItem.Value is { } item)
-        {
-            run.Progress(item.Text, (item.Index + (share ?? 0)) / item.Count);
-        }
-        else
-        {
-            run.Progress(text, share);
-        }
-    }
+    public static void ReportStep(this ToolRun run, string text) => Report(run, new(text, null));
 
     /// <summary>Reports the figures in a line of a task's log, if it has any.</summary>
     public static void ReportLogLine(this ToolRun run, string operation, string line)
     {
         if (Parse(line) is var (amount, share))
         {
-            run.ReportStep(amount is null ? operation : $"{operation}: {amount}", share);
+            Report(run, amount is null ? new(operation, share) : new($"{operation}: {amount}", share) { HasAmount = true });
         }
     }
 
@@ -68,5 +58,11 @@ internal static partial class TaskProgressText
             : null;
     }
 
-    private sealed record Item(string Text, int Index, int Count);
+    private static void Report(ToolRun run, RunProgress progress) =>
+        run.Progress(CurrentItem.Value?.GetProgress(progress.Share ?? 0) ?? progress);
+
+    private sealed record Item(string Text, int Index, int Count)
+    {
+        public RunProgress GetProgress(double itemShare) => new(Text, (Index + itemShare) / Count) { HasAmount = true };
+    }
 }

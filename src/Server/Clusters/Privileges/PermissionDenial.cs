@@ -5,11 +5,14 @@ using Jarvis.Server.Platform.Http;
 namespace Jarvis.Server.Clusters.Privileges;
 
 /// <summary>Explains why Proxmox refused the API token, and how to grant what is missing.</summary>
-/// <param name="Message">Complete sentences. The commands are in backticks, where the dashboard finds them.</param>
+/// <param name="Message">Complete sentences. They quote the commands.</param>
 /// <param name="Commands">To run as root on a node; empty if no privilege would help or Proxmox named none.</param>
 internal sealed partial record PermissionDenial(string Message, IReadOnlyList<string> Commands)
 {
     private const string UnnamedDenial = "Permission check failed";
+
+    /// <summary>The message for all targets of one kind, with <c>/vms</c> in place of <c>/vms/100</c>, or null.</summary>
+    public string? GeneralMessage { get; private init; }
 
     /// <summary>Returns null if the request failed for a reason other than permissions.</summary>
     public static PermissionDenial? FromRequest(ProxmoxException failure, string tokenId)
@@ -42,12 +45,12 @@ internal sealed partial record PermissionDenial(string Message, IReadOnlyList<st
         };
     }
 
-    /// <summary>Returns the explanation with a leading space, or an empty string if the task did not fail on permissions.</summary>
-    public static string ExplainTask(TaskResult task, string tokenId)
+    /// <summary>Returns null if the task did not fail on permissions.</summary>
+    public static PermissionDenial? FromTask(TaskResult task, string tokenId)
     {
         // A backup job ends with "job errors" and has the cause in its log.
         var cause = task.LastLogLines.Prepend(task.ExitStatus).FirstOrDefault(line => MissingPrivilege().IsMatch(line));
-        return FromText(cause ?? task.ExitStatus, tokenId, isRead: false) is { } denial ? $" {denial.Message}" : "";
+        return FromText(cause ?? task.ExitStatus, tokenId, isRead: false);
     }
 
     /// <summary>Proxmox omits backups from a listing instead of refusing it.</summary>
@@ -69,6 +72,18 @@ internal sealed partial record PermissionDenial(string Message, IReadOnlyList<st
         IReadOnlyList<string> anyOf,
         bool isRead = false
     )
+    {
+        var generalPath = path.Split('/') is ["", "vms" or "nodes" or "storage", _] parts ? $"/{parts[1]}" : path;
+        return Describe(tokenId, path, anyOf, isRead) with
+        {
+            GeneralMessage = Describe(tokenId, generalPath, anyOf, isRead).Message,
+        };
+    }
+
+    public ApiError ToApiError() =>
+        new(StatusCodes.Status403Forbidden, "PROXMOX_FORBIDDEN", Message, Commands) { GeneralDetail = GeneralMessage };
+
+    private static PermissionDenial Describe(string tokenId, string path, IReadOnlyList<string> anyOf, bool isRead)
     {
         string Lacks(string privileges) => $"The API token {tokenId} lacks {privileges} on {path}.";
 
@@ -96,8 +111,6 @@ internal sealed partial record PermissionDenial(string Message, IReadOnlyList<st
 
         return Create(Lacks(privilege), PveumCommands.RepairRole($"Jarvis-{privilege}", [privilege], tokenId));
     }
-
-    public ApiError ToApiError() => new(StatusCodes.Status403Forbidden, "PROXMOX_FORBIDDEN", Message, Commands);
 
     private static PermissionDenial? FromText(string text, string tokenId, bool isRead)
     {

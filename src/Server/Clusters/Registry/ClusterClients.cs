@@ -76,9 +76,7 @@ internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock, O
                     CaPem = options.ReadCaPem(),
                     Timeout = TimeSpan.FromSeconds(options.TimeoutSeconds),
                     Transport = transport.ForProxmox(),
-                    DescribeError = failure =>
-                        PermissionDenial.FromRequest(failure, options.TokenId)?.Message
-                        ?? UnreachableNodeError.Describe(failure),
+                    DescribeError = failure => DescribeError(failure, options.TokenId),
                     CallFinished = call =>
                     {
                         budget.RecordCall();
@@ -89,4 +87,16 @@ internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock, O
             ),
             budget
         );
+
+    private static string? DescribeError(ProxmoxException failure, string tokenId)
+    {
+        if (PermissionDenial.FromRequest(failure, tokenId) is not { } denial)
+        {
+            return UnreachableNodeError.Describe(failure);
+        }
+
+        // The client throws a new exception with this message, and with the failure as its inner exception.
+        failure.WithFixCommands(denial.Commands);
+        return denial.Message;
+    }
 }

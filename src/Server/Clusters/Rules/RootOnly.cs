@@ -17,12 +17,29 @@ internal static class RootOnly
     /// <summary>The vzdump options that name a program or folder on the node.</summary>
     private static readonly string[] BackupOptions = ["dumpdir", "script", "tmpdir"];
 
-    /// <summary>Returns the reason and the next step: "only root@pam may … Run this as root on pve1: `…`."</summary>
+    /// <summary>Returns a refusal that goes on: "only root@pam may … Run this as root on pve1: `…`."</summary>
+    /// <param name="lead">The start of the message, such as "Cannot change web (101):".</param>
     /// <param name="action">Completes "only root@pam may".</param>
     /// <param name="node">Where to run the command.</param>
     /// <param name="command">The program and its arguments.</param>
-    public static string Explain(string action, string node, params IEnumerable<string> command) =>
-        $"only root@pam may {action}, and an API token may not. Run this as root on {node}: `{ShellWords.Join(command)}`.";
+    /// <param name="argument">The tool's argument that causes the refusal.</param>
+    /// <param name="warning">Sentences that follow the command.</param>
+    public static WrongStateException Refuse(
+        string lead,
+        string action,
+        string node,
+        IEnumerable<string> command,
+        string? argument = null,
+        string? warning = null
+    )
+    {
+        var line = ShellWords.Join(command);
+        var message =
+            $"{lead} only root@pam may {action}, and an API token may not. "
+            + $"Run this as root on {node}: `{line}`. {warning}".TrimEnd();
+        WrongStateException refusal = argument is null ? new(message) : new(message, argument);
+        return refusal.WithFixCommands([line]);
+    }
 
     /// <summary>From version 8, a PCI or USB device without a resource mapping prevents cloning and restoring a VM.</summary>
     public static GuestDevice? FindDeviceThatPreventsCopy(
@@ -53,7 +70,7 @@ internal static class RootOnly
     /// <summary>Changing any option of a drive sends its source again, and only root may send a host path.</summary>
     public static bool PreventsDriveChange(string source) => source.StartsWith('/');
 
-    /// <summary>Returns what only root@pam may do in a change of one setting, to complete <see cref="Explain"/>; otherwise null.</summary>
+    /// <summary>Returns what only root@pam may do in a change of one setting, to complete <see cref="Refuse"/>; otherwise null.</summary>
     /// <param name="isVm">Whether the guest is a VM.</param>
     /// <param name="current">The guest's settings.</param>
     /// <param name="key">The setting.</param>

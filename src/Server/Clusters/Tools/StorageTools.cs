@@ -41,11 +41,8 @@ internal sealed class StorageTools(TargetResolver resolver)
         var canListBackups = PermissionEvaluator.CanListBackups(permissions, storageView.Name);
         if (!canListBackups && content is VolumeKind.Backup)
         {
-            throw new ReadFailedException(
-                PermissionDenial
-                    .ForHiddenBackups(resolver.GetTokenId(liveCluster), $"/storage/{storageView.Name}")
-                    .Message
-            );
+            var denial = PermissionDenial.ForHiddenBackups(resolver.GetTokenId(liveCluster), $"/storage/{storageView.Name}");
+            throw new ReadFailedException(denial.Message).WithFixCommands(denial.Commands);
         }
 
         var kind = content?.ToString().ToLowerInvariant();

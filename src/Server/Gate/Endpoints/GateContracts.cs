@@ -95,6 +95,10 @@ public sealed record ToolCallResponse
     /// <summary>Why the call failed or a dry run was refused, for programs. Null if the cause has no code.</summary>
     public CauseCode? Cause { get; init; }
 
+    /// <summary>The shell commands that <c>why</c> tells the user to run on a node.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Commands { get; init; }
+
     /// <summary>The argument that caused the refusal of a dry run, in snake_case.</summary>
     public string? Argument { get; init; }
     public ApprovalView? Approval { get; init; }
@@ -156,6 +160,7 @@ public sealed record ToolCallResponse
             AuditId = outcome.AuditId,
             Verification = outcome.Verification,
             Cause = outcome.Cause,
+            Commands = outcome.FixCommands,
         };
 }
 

@@ -139,6 +139,7 @@ internal static class ToolsApi
                         Reason = preview.Verdict.Why,
                         Argument = preview.Verdict.Argument,
                         Cause = preview.Verdict.Cause,
+                        Commands = preview.Verdict.FixCommands,
                         Plan = ToolTitles.ReplaceToolName(preview.Plan),
                         PlanDigest = preview.Seen,
                     }
@@ -242,6 +243,7 @@ internal static class ToolsApi
             ? progress with
             {
                 Text = "Running",
+                HasAmount = false,
             }
             : progress;
 

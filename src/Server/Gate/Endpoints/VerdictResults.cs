@@ -36,6 +36,11 @@ internal static class VerdictResults
             extensions["cause"] = JsonNamingPolicy.CamelCase.ConvertName(cause.ToString());
         }
 
+        if (verdict.FixCommands is { } commands)
+        {
+            extensions["cure"] = commands.ToArray();
+        }
+
         return TypedResults.Problem(verdict.Why, statusCode: GetStatusCode(verdict.Code), extensions: extensions);
     }
 

@@ -324,7 +324,7 @@ internal sealed partial class HealthDataReader(
         if (result.Error is { } failure)
         {
             // Never an error: only the next health check retries, so one failure would lower the health level until then.
-            uncheckedItems.Add(cluster, ResourceRef.Node(node), UpdatesCheck, failure.Detail, isError: false);
+            uncheckedItems.Add(cluster, ResourceRef.Node(node), UpdatesCheck, failure.Detail, isError: false, failure);
         }
         else
         {
@@ -394,7 +394,7 @@ internal sealed partial class HealthDataReader(
                 [missing],
                 isRead: true
             );
-            uncheckedItems.Add(cluster, target, CheckName.OrphanedDisks, denial.Message, isError: false);
+            uncheckedItems.Add(cluster, target, CheckName.OrphanedDisks, denial.Message, isError: false, denial.ToApiError());
             return null;
         }
 

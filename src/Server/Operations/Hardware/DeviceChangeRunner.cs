@@ -39,7 +39,7 @@ internal sealed class DeviceChangeRunner(TargetResolver resolver, ProxmoxTaskRun
             PlanText.FormatNumber(guest.Handle.Vmid),
             .. settings.SelectMany(setting => (string[])[$"--{setting.Key}", setting.Value]),
         ];
-        return new($"Cannot change {guest.Name}: {RootOnly.Explain(action, guest.Node, command)}");
+        return RootOnly.Refuse($"Cannot change {guest.Name}:", action, guest.Node, command);
     }
 
     public async Task<DeviceReport> ApplyAsync(

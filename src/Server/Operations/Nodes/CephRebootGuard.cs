@@ -361,11 +361,12 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
         var permissions = await client.GetPermissionsAsync(cancellationToken);
         if (permissions.GetValueOrDefault("/")?.ContainsKey("Sys.Modify") is not true)
         {
+            var denial = PermissionDenial.ForPrivileges(tokenId, "/", ["Sys.Modify"]);
             throw new WrongStateException(
                 $"Cannot reboot {node}: Ceph's noout flag cannot be set. "
                     + $"Set it on a node (ceph osd set noout), or let Jarvis set it. "
-                    + PermissionDenial.ForPrivileges(tokenId, "/", ["Sys.Modify"]).Message
-            );
+                    + denial.Message
+            ).WithFixCommands(denial.Commands);
         }
     }
 

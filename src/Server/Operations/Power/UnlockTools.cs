@@ -153,7 +153,7 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
 
         if (shellService.FindShell(handle.Cluster, handle.Guest.Node) is null)
         {
-            throw CreateRefusal(handle, $" {DescribeLock(lockName)}");
+            throw CreateRefusal(handle, DescribeLock(lockName));
         }
 
         return (lockName, candidates.Where(t => !t.IsRunning).MaxBy(t => t.StartTime));
@@ -189,17 +189,13 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
 
     private static string FormatTime(long? seconds) => Timestamps.FormatExact(UnixTime.FromSeconds(seconds));
 
-    private static WrongStateException CreateRefusal(GuestHandle handle, string warning = "") =>
-        new(
-            $"Cannot unlock {handle.Guest.DisplayName} without SSH to its node: "
-                + RootOnly.Explain(
-                    "remove a lock",
-                    handle.Guest.Node,
-                    GetCliName(handle),
-                    "unlock",
-                    PlanText.FormatNumber(handle.Vmid)
-                )
-                + warning
+    private static WrongStateException CreateRefusal(GuestHandle handle, string? warning = null) =>
+        RootOnly.Refuse(
+            $"Cannot unlock {handle.Guest.DisplayName} without SSH to its node:",
+            "remove a lock",
+            handle.Guest.Node,
+            [GetCliName(handle), "unlock", PlanText.FormatNumber(handle.Vmid)],
+            warning: warning
         );
 
     private static string GetCliName(GuestHandle handle) => handle.Type is GuestType.Lxc ? "pct" : "qm";

@@ -110,9 +110,9 @@ internal static class GuestCloner
                 "--full",
                 isFullClone ? "1" : "0",
             ];
-            throw new WrongStateException(
-                $"Cannot clone {handle.DisplayName}: {device.Key} is a host device without a resource mapping, so "
-                    + RootOnly.Explain("clone it", handle.Guest.Node, command)
+            throw RootOnly.Refuse(
+                $"Cannot clone {handle.DisplayName}: {device.Key} is a host device without a resource mapping, so",
+                "clone it", handle.Guest.Node, command
             );
         }
 

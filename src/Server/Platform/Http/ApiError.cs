@@ -14,6 +14,9 @@ internal sealed record ApiError(int Status, string Code, string Detail, IReadOnl
     /// <summary>The cause alone, if the message also names the request to Proxmox that failed.</summary>
     public string? Description { get; init; }
 
+    /// <summary>The message without its target, for a list that shows the same error of many targets once.</summary>
+    public string? GeneralDetail { get; init; }
+
     public static ApiError Forbidden(string code, string detail) => new(StatusCodes.Status403Forbidden, code, detail);
 
     public static ApiError Unavailable(string code, string detail) =>

@@ -63,5 +63,10 @@ public sealed class MissingPrivilegeTests
             "lacks VM.Backup on /vms/103.*pveum role add Jarvis-VM.Backup",
             ended.GetProperty("why").GetString()
         );
+        Assert.StartsWith(
+            "pveum role add Jarvis-VM.Backup",
+            ended.GetProperty("commands")[0].GetString(),
+            StringComparison.Ordinal
+        );
     }
 }

@@ -113,8 +113,18 @@ public sealed class PermissionDenialTests
 
         Assert.Matches(
             isDenied ? "lacks Mapping.Use on /mapping/usb/key.*--privs Mapping.Use" : "^$",
-            PermissionDenial.ExplainTask(task, TokenId)
+            PermissionDenial.FromTask(task, TokenId)?.Message ?? ""
         );
+    }
+
+    [Fact]
+    public void Targets_that_lack_the_same_privilege_share_a_general_message()
+    {
+        var first = Explain("Permission check failed (/vms/100, VM.PowerMgmt)")!.ToApiError();
+        var second = Explain("Permission check failed (/vms/101, VM.PowerMgmt)")!.ToApiError();
+
+        Assert.Contains("lacks VM.PowerMgmt on /vms.", first.GeneralDetail, StringComparison.Ordinal);
+        Assert.Equal(first.GeneralDetail, second.GeneralDetail);
     }
 
     [Fact]

@@ -57,5 +57,8 @@ public sealed class SkippedCheckTests
         Assert.Equal(("node/pve1", false, false), (updates.Target, updates.IsError, disks.IsError));
         Assert.Matches("lacks Sys.Modify on /nodes/pve1.*`pveum role add JarvisUpdates .*`$", updates.Reason);
         Assert.Matches("lacks VM.Config.Disk on /vms.*`pveum role add JarvisDisks .*`$", disks.Reason);
+        Assert.Contains("lacks Sys.Modify on /nodes.", updates.GeneralReason, StringComparison.Ordinal);
+        Assert.StartsWith("pveum role add JarvisUpdates ", updates.Commands?[0], StringComparison.Ordinal);
+        Assert.StartsWith("pveum role add JarvisDisks ", disks.Commands?[0], StringComparison.Ordinal);
     }
 }

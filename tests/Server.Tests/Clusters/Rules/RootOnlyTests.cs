@@ -20,20 +20,20 @@ public sealed class RootOnlyTests
         );
 
     [Fact]
-    public void A_command_quotes_what_a_shell_would_change() =>
-        Assert.EndsWith(
-            @"`vzdump --notes-template '{{guestname}}' --comment 'it'\''s; late'`.",
-            RootOnly.Explain(
-                "run it",
-                "pve1",
-                "vzdump",
-                "--notes-template",
-                "{{guestname}}",
-                "--comment",
-                "it's; late"
-            ),
-            StringComparison.Ordinal
+    public void A_command_quotes_what_a_shell_would_change()
+    {
+        const string expected = @"vzdump --notes-template '{{guestname}}' --comment 'it'\''s; late'";
+
+        var refusal = RootOnly.Refuse(
+            "Cannot run the job:",
+            "run it",
+            "pve1",
+            ["vzdump", "--notes-template", "{{guestname}}", "--comment", "it's; late"]
         );
+
+        Assert.EndsWith($"`{expected}`.", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(expected, Assert.Single(refusal.GetFixCommands()));
+    }
 
     [Fact]
     public async Task A_VM_with_an_unmapped_device_is_neither_cloned_nor_restored()

@@ -30,6 +30,10 @@ export interface ToolRun {
   readonly auditId: string | null
   /** The progress, the summary of the result, or the reason for a refusal or failure. */
   readonly message: string | null
+  /** Commands that fix the refusal or failure when run on a node. */
+  readonly commands?: readonly string[]
+  /** The message says that the change waits for the guest's next start. */
+  readonly isPending?: boolean
   /** The run completed, but part of it was skipped or has not taken effect. */
   readonly hasWarning: boolean
   readonly verification?: Verification | null | undefined

@@ -7,7 +7,7 @@ import type { ToolView } from '../../contract/rest.gen.ts'
 import { ActionError } from '../actions/ActionError.tsx'
 import { planToolCall } from '../actions/api.ts'
 import { formatToolName } from '../actions/formatTool.ts'
-import { formatRefusedPlan } from '../actions/permissions/denialMessages.ts'
+import { describeRefusedPlan } from '../actions/permissions/denialMessages.ts'
 import { isPermitted } from '../actions/permissions/isPermitted.ts'
 import { runTool } from '../actions/runs/runTool.ts'
 import type { ToolRequest } from '../actions/store.ts'
@@ -50,7 +50,7 @@ function ToolDialogForm({ tool, args, onClose }: { readonly tool: ToolView } & O
       }
     },
   })
-  const refusal = check.data && !isPermitted(check.data) && formatRefusedPlan(check.data, tool.name)
+  const refusal = check.data && !isPermitted(check.data) && describeRefusedPlan(check.data, tool.name)
   return (
     <Form
       submitLabel={title}

@@ -1,4 +1,4 @@
-import { splitCommands } from '../commands.ts'
+import { withoutCommands } from '../commands.ts'
 import { ApiError } from './http.ts'
 
 export interface ErrorDescription {
@@ -16,7 +16,7 @@ export function describeError(error: unknown): ErrorDescription {
   if (error instanceof ApiError) {
     const { code, status, commands } = error
     // The commands are shown separately, with a copy button.
-    return { message: splitCommands(error.message).text, code, status, commands }
+    return { message: withoutCommands(error.message, commands), code, status, commands }
   }
   const fields: Partial<Record<keyof ErrorDescription, unknown>> =
     typeof error === 'object' && error !== null ? error : { message: error }

@@ -1,6 +1,5 @@
 import type { ProblemDetails, SecondFactorPrompt } from '../../contract/problem.ts'
 import type { CauseCode } from '../../contract/rest.gen.ts'
-import { splitCommands } from '../commands.ts'
 
 export const DEFAULT_TIMEOUT_MS = 15_000
 
@@ -25,7 +24,7 @@ export class ApiError extends Error {
     this.argument = details.argument ?? null
     this.causeCode = details.cause ?? null
     this.traceId = details.traceId ?? null
-    this.commands = details.cure ?? splitCommands(details.detail ?? '').commands
+    this.commands = details.cure ?? []
     this.secondFactor = details.secondFactor ?? null
   }
 }

@@ -27,7 +27,7 @@ internal sealed class PowerPlanReadiness(PowerPlanInvoker invoker, ShutdownPlann
             ups is null
                 ? "Its UPS was removed. Set up the power plan again."
                 : PowerPlanText.DescribeShortBattery(settings, ups, expectedSeconds),
-            await planner.FindMissingPrivilegeAsync(cluster, survey, cancellationToken),
+            (await planner.FindMissingPrivilegeAsync(cluster, survey, cancellationToken))?.Message,
         ];
         return [.. problems.OfType<string>()];
     }

@@ -84,7 +84,7 @@ internal sealed class ShutdownPlanner(
         var survey = await surveyor.ReadAsync(cluster, nodes, OptionalPlanRead.Timeout, cancellationToken);
         if (await FindMissingPrivilegeAsync(cluster, survey, cancellationToken) is { } denial)
         {
-            throw new WrongStateException($"Cannot shut down {node ?? cluster.Entry.Name}. {denial}");
+            throw new WrongStateException($"Cannot shut down {node ?? cluster.Entry.Name}. {denial.Message}").WithFixCommands(denial.Commands);
         }
 
         var remaining = running.Except(nodes).ToList();
@@ -122,7 +122,7 @@ internal sealed class ShutdownPlanner(
     }
 
     /// <summary>Explains the first privilege that the token lacks. Null if it has all, or if that cannot be read.</summary>
-    public async Task<string?> FindMissingPrivilegeAsync(
+    public async Task<PermissionDenial?> FindMissingPrivilegeAsync(
         LiveCluster cluster,
         ShutdownSurvey survey,
         CancellationToken cancellationToken
@@ -151,7 +151,7 @@ internal sealed class ShutdownPlanner(
         return requirements
             .Where(requirement => requirement.IsNeeded && !IsGranted(requirement.Path, requirement.Privilege))
             .Select(missing =>
-                PermissionDenial.ForPrivileges(resolver.GetTokenId(cluster), missing.Path, [missing.Privilege]).Message
+                PermissionDenial.ForPrivileges(resolver.GetTokenId(cluster), missing.Path, [missing.Privilege])
             )
             .FirstOrDefault();
 

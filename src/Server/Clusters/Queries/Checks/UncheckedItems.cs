@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
+using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
@@ -22,7 +23,16 @@ public sealed record UncheckedItem(
     DateTimeOffset Since,
     DateTimeOffset LastAttempt,
     bool IsError
-);
+)
+{
+    /// <summary>The shell commands that the reason tells the user to run on a node.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Commands { get; init; }
+
+    /// <summary>The reason without the target's own name. It is the same for all targets that have one cause.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? GeneralReason { get; init; }
+}
 
 /// <summary>Tracks the checks whose last attempt failed, so that "could not be checked" is never taken for healthy.</summary>
 internal sealed class UncheckedItems(TimeProvider clock)
@@ -61,11 +71,12 @@ internal sealed class UncheckedItems(TimeProvider clock)
         }
         else
         {
-            Add(cluster, target, check, failure.Detail, failure.Status is StatusCodes.Status502BadGateway);
+            Add(cluster, target, check, failure.Detail, failure.Status is StatusCodes.Status502BadGateway, failure);
         }
     }
 
-    public void Add(LiveCluster cluster, string target, CheckName check, string reason, bool isError)
+    /// <summary>Adds an item. Pass the <paramref name="failure"/> that the reason describes, for its commands.</summary>
+    public void Add(LiveCluster cluster, string target, CheckName check, string reason, bool isError, ApiError? failure = null)
     {
         var items = _items.GetOrCreateValue(cluster);
         var now = clock.GetUtcNow();
@@ -79,7 +90,11 @@ internal sealed class UncheckedItems(TimeProvider clock)
             since,
             now,
             isError
-        );
+        )
+        {
+            Commands = failure?.FixCommands,
+            GeneralReason = failure?.GeneralDetail is { } general ? ShortText.Cut(general, MaxReasonLength) : null,
+        };
         if (isError)
         {
             AttributeErrorsToOutage(cluster);

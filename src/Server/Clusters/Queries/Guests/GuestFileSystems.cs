@@ -184,7 +184,8 @@ internal sealed class GuestFileSystems(LookupService lookupService, UncheckedIte
             target,
             CheckName,
             result.Error?.Detail ?? "No guest agent is configured.",
-            isError: false
+            isError: false,
+            result.Error
         );
         return result.Error?.Status switch
         {

@@ -82,7 +82,8 @@ internal sealed class IsoUploader(UploadBroker broker, ProxmoxTaskRunner taskRun
             if (percent != reportedPercent)
             {
                 reportedPercent = percent;
-                run.Progress($"{Sizes.Format(bytes)} of {Sizes.Format(upload.Size)}", (double)bytes / upload.Size);
+                var amount = $"{Sizes.Format(bytes)} of {Sizes.Format(upload.Size)}";
+                run.Progress(new RunProgress(amount, (double)bytes / upload.Size) { HasAmount = true });
             }
         }
 

@@ -1,7 +1,6 @@
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import type { DeniedAction } from '../../../contract/rest.gen.ts'
-import { splitCommands } from '../../../lib/commands.ts'
 import { formatToolName } from '../formatTool.ts'
 
 interface Props {
@@ -25,7 +24,7 @@ export function PrivilegesDialog({ denials, onClose }: Props) {
         {[...groups].map(([key, { denial, names }]) => (
           <div key={key}>
             <strong>{names.join(', ')}</strong>
-            <p>{splitCommands(denial.reason).text}</p>
+            <p>{denial.reason}</p>
             <CommandSnippet commands={denial.commands} />
           </div>
         ))}

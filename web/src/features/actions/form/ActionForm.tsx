@@ -5,7 +5,7 @@ import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import type { CauseCode, ShownPlan, ToolCallResponse } from '../../../contract/rest.gen.ts'
 import { describeError, type ErrorDescription } from '../../../lib/api/errors.ts'
 import { getCause } from '../../../lib/api/http.ts'
-import { splitCommands, splitRootCommand } from '../../../lib/commands.ts'
+import { withoutCommands } from '../../../lib/commands.ts'
 import { ActionError } from '../ActionError.tsx'
 import { PlanDetails } from '../PlanDetails.tsx'
 import { isPermitted } from '../permissions/isPermitted.ts'
@@ -62,18 +62,12 @@ function getRefusal(error: Error | null, preview: ToolCallResponse | undefined):
   if (!preview || isPermitted(preview)) {
     return null
   }
-  const { text, commands } = splitCommands(
+  const commands = preview.commands ?? []
+  const message = withoutCommands(
     preview.why ?? 'This action is not allowed. Check the values and try again, or ask an administrator.',
+    commands,
   )
-  return { message: text, commands, argument: getArgument(preview), cause: preview.cause ?? null }
-}
-
-function withRootCommand(refusal: Refusal | null): Refusal | null {
-  if (!refusal) {
-    return null
-  }
-  const { text, commands } = splitRootCommand(refusal.message)
-  return { ...refusal, message: text, commands: [...refusal.commands, ...commands] }
+  return { message, commands, argument: getArgument(preview), cause: preview.cause ?? null }
 }
 
 /**
@@ -111,7 +105,7 @@ export function ActionForm({
 
   const isSameCall = JSON.stringify(submit.variables?.call.args) === JSON.stringify(request.args)
   const submitError = isSameCall ? submit.error : null
-  const planRefusal = isCurrent ? withRootCommand(getRefusal(error, preview)) : null
+  const planRefusal = isCurrent ? getRefusal(error, preview) : null
   const refusal = planRefusal ?? getRefusal(submitError, undefined)
   const serverError = toFieldError(refusal)
   const plan = getPermittedPlan(preview)

@@ -1,5 +1,7 @@
 import type { CauseCode, ToolCallResponse } from '../../../contract/rest.gen.ts'
-import { splitCommands } from '../../../lib/commands.ts'
+import { describeError, type ErrorDescription } from '../../../lib/api/errors.ts'
+import { getCause } from '../../../lib/api/http.ts'
+import { withoutCommands } from '../../../lib/commands.ts'
 
 /** The next step for each error code. The server's message names the target and the cause. */
 const advice: Readonly<Record<string, string>> = {
@@ -29,17 +31,30 @@ interface Denial {
   readonly message: string
   readonly cause?: CauseCode | null
   readonly tool?: string | undefined
+  readonly commands?: readonly string[]
 }
 
-/** The server's message, followed by the next step. A missing privilege already names its next step. */
-export function formatDenial({ code, message, cause, tool = '' }: Denial): string {
-  if (splitCommands(message).commands.length > 0 || CAUSES_WITHOUT_ADVICE.has(cause)) {
+/** A refusal for display. The message does not repeat the commands. */
+export type DenialText = Pick<ErrorDescription, 'message' | 'commands'>
+
+/** The server's message, followed by the next step. Commands are a next step already. */
+export function formatDenial({ code, message, cause, tool = '', commands = [] }: Denial): string {
+  if (commands.length > 0 || CAUSES_WITHOUT_ADVICE.has(cause)) {
     return message
   }
   const canInclude = code === 'DENY_PROTECTED' && cause !== 'sideEffect' && SHUTDOWN_TOOLS.has(tool)
   return [message, canInclude ? INCLUSION_ADVICE : advice[code]].filter(Boolean).join(' ')
 }
 
-/** Like `formatDenial`, for a dry run that the gate would refuse. */
-export const formatRefusedPlan = ({ verdict, why, cause }: ToolCallResponse, tool?: string): string =>
-  formatDenial({ code: verdict, message: why ?? '', cause, tool })
+/** Describes a thrown refusal or any other error. */
+export function describeDenial(error: unknown, tool?: string): DenialText {
+  const { code, message, commands } = describeError(error)
+  return { message: formatDenial({ code, message, cause: getCause(error), tool, commands }), commands }
+}
+
+/** Describes a dry run that the gate would refuse. */
+export function describeRefusedPlan(preview: ToolCallResponse, tool?: string): DenialText {
+  const commands = preview.commands ?? []
+  const message = withoutCommands(preview.why ?? '', commands)
+  return { message: formatDenial({ code: preview.verdict, message, cause: preview.cause, tool, commands }), commands }
+}

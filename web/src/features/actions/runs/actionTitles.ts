@@ -1,3 +1,5 @@
+import type { ToolRequest } from '../store.ts'
+
 /** The verbs that action titles start with: imperative, present participle, past tense. */
 const verbs: readonly (readonly [string, string, string])[] = [
   ['Add', 'Adding', 'Added'],
@@ -71,17 +73,23 @@ export function formatRunTitle(title: string, outcome: string): string {
 /** The short form for a table row: "Starting…". */
 export const formatActivity = (title: string): string => `${findVerb(title)?.[1] ?? 'Working'}…`
 
-const nouns: readonly (readonly [RegExp, string])[] = [
-  [/^(Back up|Run .*backup job)/, 'Backup'],
-  [/^Clone/, 'Clone'],
-  [/^Download/, 'Download'],
-  [/^Migrate/, 'Migration'],
-  [/^Restore/, 'Restore'],
-  [/^Upload/, 'Upload'],
-]
+const toolNouns: Readonly<Record<string, string>> = {
+  backup_guest: 'Backup',
+  run_backup_job: 'Backup',
+  clone_guest: 'Clone',
+  download_image: 'Download',
+  download_template: 'Download',
+  evacuate_node: 'Migration',
+  migrate_guest: 'Migration',
+  restore_backup: 'Restore',
+  restore_deleted_guest: 'Restore',
+  upload_file: 'Upload',
+  upload_iso: 'Upload',
+}
 
-/** "Backup cancelled." for the title "Back up web". */
-export function formatCancellation(title: string): string {
-  const noun = nouns.find(([pattern]) => pattern.test(title))?.[1]
+/** "Backup cancelled." for a backup. */
+export function formatCancellation({ tool, args }: Pick<ToolRequest, 'tool' | 'args'>): string {
+  const isBulkBackup = tool === 'bulk_guests' && args.action === 'backup'
+  const noun = isBulkBackup ? 'Backup' : toolNouns[tool]
   return noun ? `${noun} cancelled.` : 'Cancelled. Steps that had already finished stay in effect.'
 }

@@ -1,3 +1,4 @@
+import type { RunProgress } from '../../../contract/rest.gen.ts'
 import { formatCount, formatPercent } from '../../../lib/format.ts'
 
 /** One guest's result in a bulk action: the server's `BulkStep` or `EvacuationStep`. */
@@ -22,6 +23,8 @@ export interface RunReport {
   readonly summary: string | null
   /** Part of the action was skipped or has not taken effect. */
   readonly hasWarning: boolean
+  /** The change waits, or may wait, for the guest's next start. */
+  readonly isPending?: boolean
   readonly steps: readonly GuestStep[]
   readonly undo?: UndoCall | undefined
 }
@@ -61,14 +64,20 @@ function summarizeSteps(steps: readonly GuestStep[]): string {
   return [...new Set(steps.map(({ outcome }) => outcome))].map(summarize).join(' ')
 }
 
-function getWarnings(result: ToolResult): readonly string[] {
-  const { waitForNextStart, device, pending, needsRestart } = result
-  const { outcome, exitStatus } = result.task ?? result
+function formatPendingChange({ waitForNextStart, device, pending }: ToolResult): string | null {
   const pendingKeys = device && pending ? [device] : (waitForNextStart ?? [])
+  if (pendingKeys.length > 0) {
+    return `Takes effect at the next start: ${pendingKeys.join(', ')}.`
+  }
+  const isUnknown = waitForNextStart === null || (device && pending === null)
+  return isUnknown ? 'The change may not apply until the next start.' : null
+}
+
+function getWarnings(result: ToolResult): readonly string[] {
+  const { needsRestart } = result
+  const { outcome, exitStatus } = result.task ?? result
   return [
-    pendingKeys.length > 0 && `Takes effect at the next start: ${pendingKeys.join(', ')}.`,
-    (waitForNextStart === null || (device && pending === null)) &&
-      'The change may not apply until the next start.',
+    formatPendingChange(result),
     outcome === 'warnings' && `The task ended with ${exitStatus}; see its log.`,
     needsRestart === true && 'A reboot is required.',
     needsRestart === null && 'Could not determine whether a reboot is required.',
@@ -99,15 +108,11 @@ export function parseRunReport(value: unknown): RunReport {
       warnings.length > 0 ||
       steps.some(({ outcome }) => outcome !== 'done') ||
       phases.some(({ skipped }) => skipped),
+    isPending: formatPendingChange(result) !== null,
     steps,
     undo: undo ?? undefined,
   }
 }
 
-export const formatProgress = ({
-  text,
-  share,
-}: {
-  readonly text: string
-  readonly share: number | null
-}): string => (share === null || / of \d/.test(text) ? text : `${text}: ${formatPercent(share)}`)
+export const formatProgress = ({ text, share, hasAmount }: RunProgress): string =>
+  share === null || hasAmount ? text : `${text}: ${formatPercent(share)}`

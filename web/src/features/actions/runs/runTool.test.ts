@@ -50,11 +50,18 @@ async function runToEnd(): Promise<ReturnType<typeof firstRun>> {
   return firstRun()
 }
 
+it('separates the commands of a failed run from its message', async () => {
+  const commands = ['pveum role add A', 'pveum acl modify / --roles A']
+  mockRun(runResponse('failed', { why: `Run this: \`${commands.join(' ; ')}\``, commands }))
+  expect(await runToEnd()).toMatchObject({ outcome: 'failed', message: 'Run this:', commands })
+})
+
 it('warns about changes that are pending until the next start', async () => {
   mockResult({ changed: ['memory', 'cores'], waitForNextStart: ['memory'], snapshot: null })
   expect(await runToEnd()).toMatchObject({
     outcome: 'completed',
     message: 'Takes effect at the next start: memory.',
+    isPending: true,
     hasWarning: true,
   })
 })

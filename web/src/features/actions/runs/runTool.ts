@@ -8,6 +8,7 @@ import { describeError } from '../../../lib/api/errors.ts'
 import { ApiError, getCause } from '../../../lib/api/http.ts'
 import { sleep } from '../../../lib/async/sleep.ts'
 import { getSessionEpoch } from '../../../lib/auth/sessionEpoch.ts'
+import { withoutCommands } from '../../../lib/commands.ts'
 import { randomId } from '../../../lib/randomId.ts'
 import { hasRole, useSessionStore } from '../../auth/store.ts'
 import { refreshGateState } from '../../safety/live.ts'
@@ -21,7 +22,7 @@ import {
   getRuns,
   planToolCall,
 } from '../api.ts'
-import { formatDenial, formatRefusedPlan } from '../permissions/denialMessages.ts'
+import { type DenialText, describeDenial, describeRefusedPlan } from '../permissions/denialMessages.ts'
 import { openSshSetup } from '../ssh/availability.ts'
 import {
   openApprovalDialog,
@@ -70,24 +71,14 @@ function parseArguments(json: string): ToolRequest['args'] {
   }
 }
 
-/** Keeps quoted commands in the text, where the tray finds them. */
-const formatError = (error: unknown, tool?: string): string =>
-  error instanceof ApiError
-    ? formatDenial({ code: error.code, message: error.message, cause: error.causeCode, tool })
-    : describeError(error).message
-
-function reportRefusal(run: ToolRun, error: unknown): void {
-  setToolRun({ ...run, outcome: 'refused', message: formatError(error, run.tool) })
-}
-
-/** Missing SSH leads to its setup. The refusal is then shown only if it quotes a command to run instead. */
-function reportRefusedPlan(request: ToolRequest, message: string, cause?: CauseCode | null): void {
+/** Missing SSH leads to its setup. The refusal is then shown only if it has a command to run instead. */
+function reportRefusedPlan(request: ToolRequest, denial: DenialText, cause?: CauseCode | null): void {
   const needsSsh = cause === 'sshNotSetUp'
   if (needsSsh) {
     openSshSetup(typeof request.args.cluster === 'string' ? request.args.cluster : undefined)
   }
-  if (!needsSsh || message.includes('`')) {
-    setToolRun({ ...createRun(request), outcome: 'refused', message })
+  if (!needsSsh || denial.commands.length > 0) {
+    setToolRun({ ...createRun(request), outcome: 'refused', ...denial })
   }
 }
 
@@ -117,6 +108,7 @@ function showStatus(
     verification,
     upid,
     cause,
+    commands,
   }: RunStatus,
 ): void {
   if (outcome === 'waiting' && approval?.twoPersons) {
@@ -129,15 +121,17 @@ function showStatus(
     })
     return
   }
-  const { summary, hasWarning, steps, undo } = parseRunReport(result)
+  const { summary, hasWarning, isPending, steps, undo } = parseRunReport(result)
   // The dialog explains why a call needs approval.
   const message = outcome === 'waiting' ? null : (progress?.text ?? reason ?? summary)
   setToolRun({
     ...run,
     outcome,
     auditId,
-    message,
+    message: message && withoutCommands(message, commands ?? []),
+    commands: commands ?? [],
     hasWarning,
+    isPending: isPending ?? false,
     steps,
     undo,
     verification,
@@ -212,7 +206,7 @@ async function sendAndFollow(request: ToolRequest, confirmation: Confirmation): 
       await followRun(run, status)
     }
   } catch (error) {
-    reportRefusal(run, error)
+    setToolRun({ ...run, outcome: 'refused', ...describeDenial(error, run.tool) })
   }
 }
 
@@ -224,7 +218,7 @@ export async function runTool(request: ToolRequest): Promise<void> {
     preview = await planToolCall(request)
   } catch (error) {
     if (getSessionEpoch() === epoch) {
-      reportRefusedPlan(request, formatError(error, request.tool), getCause(error))
+      reportRefusedPlan(request, describeDenial(error, request.tool), getCause(error))
     }
     return
   }
@@ -237,7 +231,7 @@ export async function runTool(request: ToolRequest): Promise<void> {
   } else if (verdict.startsWith('ALLOW')) {
     await sendAndFollow(request, null)
   } else {
-    reportRefusedPlan(request, formatRefusedPlan(preview, request.tool), preview.cause)
+    reportRefusedPlan(request, describeRefusedPlan(preview, request.tool), preview.cause)
   }
 }
 
@@ -375,7 +369,7 @@ export async function cancelToolRun({ id, auditId }: ToolRun): Promise<void> {
   } catch (error) {
     const run = useToolRunStore.getState().runs.get(id)
     if (run?.outcome === 'running') {
-      setToolRun({ ...run, message: formatError(error) })
+      setToolRun({ ...run, message: describeDenial(error).message })
     }
   }
 }

@@ -1,7 +1,6 @@
 import { Link } from '@tanstack/react-router'
 import { Ban, CircleAlert, CircleCheck, Hourglass, LoaderCircle, TriangleAlert } from 'lucide-react'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
-import { splitCommands } from '../../../lib/commands.ts'
 import { buildPath } from '../../../lib/routing/urlPath.ts'
 import { formatStepOutcome, type GuestStep } from '../../actions/runs/runReport.ts'
 import { cancelToolRun, runTool } from '../../actions/runs/runTool.ts'
@@ -113,19 +112,18 @@ function RunDetails({ run, onShowLog }: Pick<Props, 'run' | 'onShowLog'>) {
 }
 
 export function RunEntry({ run, hidden, isOpen, onShowLog }: Props) {
-  const { outcome, share, undo } = run
+  const { outcome, share, undo, commands = [] } = run
   const approval = useGateStore(({ pendingApprovals }) =>
     pendingApprovals?.find(({ id }) => outcome === 'waiting' && id === run.approvalId),
   )
   const headline = formatHeadline(run)
-  const { text, commands } = splitCommands(formatStatus(run))
   const hasSnapshot = isRunFinished(run) && run.snapshot !== null && Boolean(run.args.guest)
   return (
     <TrayEntry
       kind="task"
       icon={getIcon(run)}
       title={headline}
-      status={text}
+      status={formatStatus(run)}
       hidden={hidden}
       figure={
         outcome === 'running' &&

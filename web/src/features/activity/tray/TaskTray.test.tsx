@@ -70,14 +70,14 @@ it.each([
   ['The change may not apply until the next start.', 'but it may not apply until the next start'],
 ])('says once that a change is pending: %s', async (message, clause) => {
   const detail = `the configuration of web (8) has the change, ${clause}`
-  showRun({ message, hasWarning: true, verification: { state: 'verified', detail } })
-  const text = `${message} Verified: the configuration of web (8) has the change.`
+  showRun({ message, hasWarning: true, isPending: true, verification: { state: 'verified', detail } })
+  const text = `${message} Verified: the configuration has the change.`
   expect(await screen.findByText(text, { selector: 'span' })).toBeTruthy()
 })
 
 it('shows the commands for a missing privilege as a block to copy', async () => {
-  const reason = 'The token lacks VM.PowerMgmt. Run this: `pveum role add A ; pveum acl modify / --roles A`'
-  showRun({ outcome: 'failed', message: reason })
+  const commands = ['pveum role add A', 'pveum acl modify / --roles A']
+  showRun({ outcome: 'failed', message: 'The token lacks VM.PowerMgmt. Run this:', commands })
   await screen.findByText('The token lacks VM.PowerMgmt. Run this:')
   expect(document.querySelector('.command-snippet pre')?.textContent).toBe(
     'pveum role add A\npveum acl modify / --roles A',
@@ -142,7 +142,7 @@ it('shows progress, and announces only the result', async () => {
 })
 
 it.each([
-  [{ title: 'Back up web', outcome: 'unknown', isCancelled: true, message: 'x' }, 'Backup cancelled.'],
+  [{ tool: 'backup_guest', outcome: 'unknown', isCancelled: true, message: 'x' }, 'Backup cancelled.'],
   [{ title: 'Start web', outcome: 'failed', message: 'Starting web on pve1: no quorum.' }, 'No quorum.'],
   [{ title: 'Power on pico.', tool: 'wake_node', args: { node: 'pico' } }, 'Wake-on-LAN sent to pico'],
 ] as const)('words the result of %o', async (change, text) => {

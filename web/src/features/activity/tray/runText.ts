@@ -8,9 +8,6 @@ const OUTCOME_TEXTS: Readonly<Partial<Record<ToolRun['outcome'], string>>> = {
   waiting: 'Awaiting approval.',
 }
 
-/** How a verification's detail ends if the change has not taken effect. */
-const PENDING_CLAUSE = /, (pending|but it may not apply) until the next start.*$/
-
 /** The title in the tense of the outcome. */
 export function formatHeadline({ title, tool, args, outcome, verification, isCancelled }: ToolRun): string {
   // The past tense would claim the change.
@@ -36,18 +33,19 @@ function formatMessage({ title, outcome, message }: ToolRun): string {
   return outcome === 'running' ? '' : text
 }
 
-/** The progress or the result. It can end with commands in backticks. */
+/** The progress or the result. */
 export function formatStatus(run: ToolRun): string {
-  const { title, outcome, verification } = run
+  const { title, outcome, verification, isPending } = run
   if (run.isCancelled) {
-    return formatCancellation(title)
+    return formatCancellation(run)
   }
   // The headline of a title with an unknown verb does not tell a failure from a success.
   const hasFailedSilently = (outcome === 'failed' || outcome === 'refused') && formatHeadline(run) === title
   const outcomeText = outcome === 'completed' ? formatCompletion(verification) : OUTCOME_TEXTS[outcome]
   const message = formatMessage(run)
-  if (outcomeText && PENDING_CLAUSE.test(outcomeText) && message.includes('the next start')) {
-    return `${message} ${outcomeText.replace(PENDING_CLAUSE, '.')}`
+  // The verification's detail would repeat that the change is pending.
+  if (isPending && verification?.state === 'verified') {
+    return `${message} Verified: the configuration has the change.`
   }
   return [hasFailedSilently && 'Failed.', outcomeText, message].filter(Boolean).join(' ')
 }

@@ -9,7 +9,7 @@ import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import type { ToolView } from '../../../contract/rest.gen.ts'
 import { getTimeZone } from '../../../lib/timeZone.ts'
 import { planToolCall } from '../../actions/api.ts'
-import { formatRefusedPlan } from '../../actions/permissions/denialMessages.ts'
+import { describeRefusedPlan } from '../../actions/permissions/denialMessages.ts'
 import { setActionDialog, type ToolRequest } from '../../actions/store.ts'
 import { useTools } from '../../actions/useTools.ts'
 import { useSessionStore } from '../../auth/store.ts'
@@ -56,7 +56,8 @@ async function showPlan(request: ToolRequest): Promise<void> {
   const preview = await planToolCall(request)
   const { verdict, plan, seen: planDigest, destructive } = preview
   if (!verdict.startsWith('NEEDS') || !plan) {
-    throw new Error(formatRefusedPlan(preview))
+    const { message, commands } = describeRefusedPlan(preview)
+    throw Object.assign(new Error(message), { commands })
   }
   setActionDialog({ kind: 'confirm', request, plan, planDigest, destructive })
 }

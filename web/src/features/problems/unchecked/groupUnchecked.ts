@@ -1,5 +1,5 @@
 import type { UncheckedItem } from '../../../contract/rest.gen.ts'
-import { splitCommands } from '../../../lib/commands.ts'
+import { withoutCommands } from '../../../lib/commands.ts'
 
 export interface UncheckedGroup {
   readonly key: string
@@ -13,15 +13,13 @@ export interface UncheckedGroup {
   readonly since: string
 }
 
-// One missing privilege is reported with each target's own path, such as /vms/100.
-const TARGET_PATH = / on (\/(?:vms|nodes|storage))\/[\w.-]*\w/g
-
 /** Groups items by cluster, check and cause, errors first. */
 export function groupUnchecked(items: readonly UncheckedItem[]): UncheckedGroup[] {
   const groups = new Map<string, UncheckedGroup & { readonly targets: string[] }>()
-  for (const { cluster, target, check, reason, since, isError } of items) {
-    const { text, commands } = splitCommands(reason)
-    const cause = commands.length > 0 ? text.replace(TARGET_PATH, ' on $1') : text
+  for (const item of items) {
+    const { cluster, target, check, reason, since, isError } = item
+    const commands = item.commands ?? []
+    const cause = item.generalReason ?? reason
     const key = JSON.stringify([cluster, check, isError, cause, commands])
     const group = groups.get(key)
     const targets = group?.targets ?? []
@@ -32,7 +30,7 @@ export function groupUnchecked(items: readonly UncheckedItem[]): UncheckedGroup[
       check,
       isError,
       commands,
-      reason: group ? cause : text,
+      reason: withoutCommands(group ? cause : reason, commands),
       targets,
       since: group && Date.parse(group.since) < Date.parse(since) ? group.since : since,
     })
