@@ -76,6 +76,7 @@ internal sealed class AgentTurnFactory(
             Turn = chat.Turn,
             Candidates = chat.Providers.Candidates,
             Reasons = chat.Providers.Reasons,
+            ProviderErrors = chat.Providers.Errors,
             GetTools = candidate => declarations.GetForModel(candidate.Card),
             ResolveCall = callResolver.Resolve,
             History = chat.History,

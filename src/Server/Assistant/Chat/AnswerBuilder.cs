@@ -65,6 +65,7 @@ internal sealed class AnswerBuilder(ChatRun? run, TimeProvider time)
     private readonly List<ChatToolLine> _tools = [];
     private readonly List<ChatProposal> _proposals = [];
     private readonly List<string> _reasons = [];
+    private readonly List<string> _providerErrors = [];
     private ChatTruncationReason? _truncationReason;
     private bool _stopped;
     private string? _unverifiedClaim;
@@ -96,7 +97,10 @@ internal sealed class AnswerBuilder(ChatRun? run, TimeProvider time)
     public IReadOnlyList<string> Reasons => _reasons;
 
     public ChatDetails Details =>
-        new(_model, _reasons, Usage, _unverifiedClaim, _proposals, Error, _stopped, _truncationReason, Timing, Choices);
+        new(_model, _reasons, Usage, _unverifiedClaim, _proposals, Error, _stopped, _truncationReason, Timing, Choices)
+        {
+            ProviderErrors = _providerErrors.Count > 0 ? _providerErrors : null,
+        };
 
     /// <summary>Gives every unfinished call a final status after the answer was interrupted.</summary>
     public void MarkInterrupted()
@@ -136,6 +140,7 @@ internal sealed class AnswerBuilder(ChatRun? run, TimeProvider time)
                 Provider = routed.Provider;
                 _model = routed.Model;
                 _reasons.AddRange(routed.Reasons);
+                _providerErrors.AddRange(routed.ProviderErrors);
                 break;
             case TurnEvent.ToolStarted started:
                 // Text before and after a tool call goes into separate paragraphs.

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Platform.Persistence;
@@ -39,7 +40,12 @@ public sealed record ChatDetails(
     ChatTruncationReason? Cut = null,
     TurnEvent.Timing? Timing = null,
     IReadOnlyList<ChatChoice>? Choices = null
-);
+)
+{
+    /// <summary>The reasons that say why a provider failed or was skipped.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? ProviderErrors { get; init; }
+}
 
 /// <summary>The history for the next turn: a summary of the older turns, and the messages after it.</summary>
 internal sealed record ConversationHistory(string? Summary, IReadOnlyList<HistoryLine> Lines, bool Tainted)

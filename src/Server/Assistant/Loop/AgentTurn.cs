@@ -23,6 +23,9 @@ internal sealed record AgentTurn
     /// <summary>The reasons why the first provider was selected.</summary>
     public required IReadOnlyList<string> Reasons { get; init; }
 
+    /// <summary>The reasons that say why a provider was skipped.</summary>
+    public IReadOnlyList<string> ProviderErrors { get; init; } = [];
+
     /// <summary>Returns the tools to declare to a provider.</summary>
     public Func<ProviderCandidate, IReadOnlyList<AITool>> GetTools { get; init; } = static _ => [];
 

@@ -12,7 +12,11 @@ using Microsoft.Extensions.Options;
 namespace Jarvis.Server.Assistant.Loop;
 
 /// <summary>The providers to try in order, and the reasons for that order.</summary>
-internal sealed record ProviderSelection(IReadOnlyList<ProviderCandidate> Candidates, IReadOnlyList<string> Reasons);
+internal sealed record ProviderSelection(IReadOnlyList<ProviderCandidate> Candidates, IReadOnlyList<string> Reasons)
+{
+    /// <summary>The reasons that say why a provider was skipped.</summary>
+    public IReadOnlyList<string> Errors { get; init; } = [];
+}
 
 /// <summary>
 /// Chooses who answers a turn: the provider that the user selected, the model whose answer the message follows up on,
@@ -62,10 +66,8 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
         var router = new ModelRouter(all, history.Lines.Select(line => line.Provider).OfType<string>());
         var (candidates, reason) = router.Route(message, intent, request.Provider, followed);
         var available = candidates.Where(c => c is { Client: not null, Card: not null }).ToList();
-        List<string> reasons =
-        [
-            .. candidates.TakeWhile(c => c.Client is null).Select(c => GetSkipReason(c, request.Caller.Role)!),
-        ];
+        var errors = candidates.TakeWhile(c => c.Client is null).Select(c => GetSkipReason(c, request.Caller.Role)!).ToList();
+        List<string> reasons = [.. errors];
         if (available.Count == 0)
         {
             reasons.Add("No language model is available, so the built-in assistant answers.");
@@ -76,7 +78,7 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
         }
 
         return (
-            new([.. available.Select(ProviderCandidate.From), builtInCandidate], reasons),
+            new([.. available.Select(ProviderCandidate.From), builtInCandidate], reasons) { Errors = errors },
             ModelSelector.FindCheapest(available)
         );
     }

@@ -28,7 +28,16 @@ public abstract record TurnEvent
     public sealed record Begun(string SessionId) : TurnEvent;
 
     /// <summary>The provider and model that answer from here on, and why they were selected.</summary>
-    public sealed record Routed(string Provider, string? Model, IReadOnlyList<string> Reasons) : TurnEvent;
+    /// <param name="Provider">The provider's name.</param>
+    /// <param name="Model">Null for the built-in assistant.</param>
+    /// <param name="Reasons">All reasons for the selection.</param>
+    /// <param name="ProviderErrors">The reasons that say why another provider failed or was skipped.</param>
+    public sealed record Routed(
+        string Provider,
+        string? Model,
+        IReadOnlyList<string> Reasons,
+        IReadOnlyList<string> ProviderErrors
+    ) : TurnEvent;
 
     public sealed record Token(string Text) : TurnEvent;
 

@@ -197,14 +197,16 @@ internal static class PrivilegeCatalog
         );
 
     // Proxmox VE 7 does not open consoles for an API token.
-    private static TokenProfile CreateManageProfile(int major) =>
-        new(
+    private static TokenProfile CreateManageProfile(int major)
+    {
+        const string summary =
+            "Also start, stop, migrate, back up, restore, create and configure guests, and reboot nodes. "
+            + "Disruptive actions need your approval.";
+        return new(
             Manage,
             major,
             "Monitor and manage",
-            "Also start, stop, migrate, back up, restore, create and configure guests, and reboot nodes. "
-                + "Disruptive actions need your approval. "
-                + $"Risk: {SysModifyRisk}",
+            $"{summary} Risk: {SysModifyRisk}",
             CreateCommands(PveumCommands.GrantNewRole(ManageRole, GetManagePrivileges(major), TokenId)),
             major switch
             {
@@ -212,7 +214,12 @@ internal static class PrivilegeCatalog
                 8 => CreateExtras(LegacyAgent, Consoles, InstallMedia, Downloads, HighAvailability),
                 _ => CreateExtras(GuestCommands, Consoles, InstallMedia, Downloads, HighAvailability),
             }
-        );
+        )
+        {
+            Summary = summary,
+            Risk = SysModifyRisk,
+        };
+    }
 
     private static List<string> CreateCommands(IReadOnlyList<string> grantRole) =>
         [.. PveumCommands.CreateToken(TokenId), PveumCommands.Grant(PveumCommands.AuditorRole, TokenId), .. grantRole];

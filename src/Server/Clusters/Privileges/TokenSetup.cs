@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Jarvis.Server.Clusters.Privileges;
 
 /// <summary>The ways to create an API token for a cluster.</summary>
@@ -20,7 +22,16 @@ public sealed record TokenProfile(
     string Description,
     IReadOnlyList<string> Commands,
     IReadOnlyList<TokenExtra> Extras
-);
+)
+{
+    /// <summary>The description without its risk. Null if the level has no risk.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Summary { get; init; }
+
+    /// <summary>What the level's privileges allow beyond its purpose, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Risk { get; init; }
+}
 
 /// <summary>An optional feature whose privileges allow more than the feature needs.</summary>
 /// <param name="Id">The name of its Proxmox role.</param>

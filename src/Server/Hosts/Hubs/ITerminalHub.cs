@@ -40,6 +40,11 @@ public interface ITerminalHub
 /// <summary>The client methods of <c>/hubs/terminal</c>.</summary>
 public interface ITerminalClient
 {
+    /// <summary>
+    /// Precedes <see cref="Ready"/> if the terminal is the guest's Proxmox console, which stays signed in after it closes.
+    /// </summary>
+    Task UsesConsole();
+
     /// <summary>The terminal is open.</summary>
     /// <param name="sessionId">The id for reattaching.</param>
     /// <param name="title">The display title.</param>

@@ -133,6 +133,11 @@ internal sealed class TerminalHub(TerminalSessionRegistry sessions, TerminalOutp
     private async Task StartStreamingAsync(TerminalSession session, long cursor, long replayEnd)
     {
         Context.Items[ItemKey] = session;
+        if (session.Target.IsConsole)
+        {
+            await Clients.Caller.UsesConsole();
+        }
+
         await Clients.Caller.Ready(session.Id, session.Target.Title, replayEnd);
         _ = forwarder.ForwardAsync(Context, session, cursor);
     }

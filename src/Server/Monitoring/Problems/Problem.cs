@@ -25,6 +25,10 @@ public sealed record Problem
     /// <summary>A short statement without a final period. The only untrusted text in it is the name of an app.</summary>
     public required string Title { get; init; }
 
+    /// <summary>The title for a place that already names the target, such as "Offline".</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ShortTitle { get; init; }
+
     /// <summary>The title without any untrusted text, for the health state, which is part of every prompt.</summary>
     internal string TrustedTitle
     {

@@ -19,6 +19,9 @@ internal sealed record ProblemKind(string Family, string Advice, int Rank)
 
     public static FrozenDictionary<string, ProblemKind> All { get; } = Load();
 
+    /// <summary>Names the problem in its target's table row. Null if the alert's title serves, as in "Keeps crashing".</summary>
+    public string? ShortTitle { get; init; }
+
     public TrustedAlertText Trusted { get; init; }
 
     public bool IsNodeOutage => Family is NodeOutageFamily;
@@ -45,9 +48,10 @@ internal sealed record ProblemKind(string Family, string Advice, int Rank)
     }
 
     private static ProblemKind Parse(string[] row, int rank) =>
-        new(row[1] is "" ? row[0] : row[1], row[2], rank)
+        new(row[1] is "" ? row[0] : row[1], row[3], rank)
         {
-            Trusted = row.Length > 3 ? Enum.Parse<TrustedAlertText>(row[3], ignoreCase: true) : TrustedAlertText.None,
+            ShortTitle = row[2] is "" ? null : row[2],
+            Trusted = row.Length > 4 ? Enum.Parse<TrustedAlertText>(row[4], ignoreCase: true) : TrustedAlertText.None,
         };
 }
 

@@ -26,6 +26,18 @@ internal static class ProblemTitles
         return $"{DescribeSubject(snapshot, target)} {predicate ?? "has an open alert"}";
     }
 
+    /// <summary>Returns "Offline" for "Node pve2 is offline". Null if the title is about more than its target.</summary>
+    public static string? CreateShort(string kind, string target)
+    {
+        var isBackupJob = kind is AlertKinds.BackupFailed && ResourceRef.Parse(target).Vmid is null;
+        if (isBackupJob || AlertKinds.IsApp(kind) || !AlertCatalog.Kinds.TryGetValue(kind, out var alertKind))
+        {
+            return null;
+        }
+
+        return ProblemKind.Get(kind).ShortTitle ?? DisplayFormat.Capitalize(alertKind.Title);
+    }
+
     private static string DescribeSubject(ClusterSnapshot? snapshot, string target)
     {
         if (target.Split('/') is ["pbs", var server, ..])

@@ -23,6 +23,7 @@ public sealed class ConsoleTests
         await using var rig = await ClusterRig.StartAsync([1], [("Terminal:Record", "true")]);
         var terminal = await TestTerminal.OpenAsync(rig, "guest/104", columns: 97, rows: 31);
         Assert.Equal("ci (104) console", terminal.Title);
+        Assert.True(terminal.UsesConsole);
         await terminal.TypeAsync("stty size\r");
         await terminal.WaitForTextAsync("\r\n31 97\r\n");
         await terminal.InvokeAsync("Resize", 132, 43);

@@ -19,6 +19,7 @@ internal sealed class TestTerminal : IAsyncDisposable
     private TestTerminal(HubConnection connection)
     {
         _connection = connection;
+        connection.On("UsesConsole", () => Update(() => UsesConsole = true));
         connection.On<string, string, long>("Ready", (id, title, backlogCursor) =>
             Update(() => (Id, Title, BacklogCursor) = (id, title, backlogCursor))
         );
@@ -33,6 +34,8 @@ internal sealed class TestTerminal : IAsyncDisposable
     public string Id { get; private set; } = "";
 
     public string Title { get; private set; } = "";
+
+    public bool UsesConsole { get; private set; }
 
     /// <summary>The end of the output that was produced before this client attached.</summary>
     public long BacklogCursor { get; private set; }

@@ -110,7 +110,13 @@ it('streams an answer and shows it once when it is stored', async () => {
       timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone,
     },
   ])
-  emit(1, { $type: 'routed', provider: 'Claude', model: 'm', reasons: ['Default provider.'] })
+  emit(1, {
+    $type: 'routed',
+    provider: 'Claude',
+    model: 'm',
+    reasons: ['Default provider.'],
+    providerErrors: [],
+  })
   emit(2, { $type: 'token', text: 'All is ' })
   emit(3, { $type: 'token', text: 'well.' })
   // A reconnect replays this event.

@@ -107,6 +107,7 @@ it('keeps the dialog of an offer open when the streamed answer is replaced by it
     provider: 'built-in',
     model: null,
     reasons: [],
+    providerErrors: [],
     tools: [],
     progress: {},
     proposals,
@@ -226,10 +227,11 @@ it('keeps the focus and the draft after the first message', async () => {
 })
 
 it('shows provider errors but not routing reasons', async () => {
-  const reasons = ['The question concerns the cluster.', 'Claude refused the key (HTTP 401).']
+  const providerErrors = ['Claude refused the key (HTTP 401).']
+  const reasons = ['Claude is the default provider.', ...providerErrors]
   const answer = buildLine(2, 'assistant', 'The guest is running.', {
     provider: 'built-in',
-    details: { ...emptyDetails, reasons },
+    details: { ...emptyDetails, reasons, providerErrors },
   })
   const { container } = renderWithProviders(<Message line={answer} />)
   await waitFor(() =>

@@ -14,6 +14,7 @@ export interface StreamingReply {
   readonly provider: string | null
   readonly model: string | null
   readonly reasons: readonly string[]
+  readonly providerErrors: readonly string[]
   readonly tools: readonly ChatToolLine[]
   /** Progress text by call id. */
   readonly progress: Readonly<Record<string, string>>
@@ -85,6 +86,7 @@ export const createStreamingReply = (runId: string, session: string): StreamingR
   provider: null,
   model: null,
   reasons: [],
+  providerErrors: [],
   tools: [],
   progress: {},
   proposals: [],
@@ -122,11 +124,12 @@ type EventReducers = {
 
 const reducers: EventReducers = {
   begun: (reply) => reply,
-  routed: (reply, { provider, model, reasons }) => ({
+  routed: (reply, { provider, model, reasons, providerErrors }) => ({
     ...reply,
     provider,
     model,
     reasons: [...reply.reasons, ...reasons],
+    providerErrors: [...reply.providerErrors, ...providerErrors],
   }),
   token: (reply, { text }) => ({ ...reply, text: reply.text + text }),
   toolStarted: (reply, { callId, tool, args, tier }) => ({

@@ -9,12 +9,16 @@ export interface NamedTarget {
 
 const MAX_SUGGESTIONS = 20
 
-function* listTargets({ nodes, guests, storages }: Cluster): Generator<NamedTarget> {
+function* listTargets({
+  nodes,
+  guests,
+  storages,
+}: Cluster): Generator<NamedTarget & { readonly guestName?: string }> {
   for (const node of nodes.keys()) {
     yield { name: node, target: `node/${node}` }
   }
   for (const { vmid, name } of guests.values()) {
-    yield { name: `${name} (${vmid})`, target: `guest/${vmid}` }
+    yield { name: `${name} (${vmid})`, target: `guest/${vmid}`, guestName: name }
   }
   for (const id of storages.keys()) {
     yield { name: id, target: `storage/${id}` }
@@ -45,9 +49,8 @@ export function findTargetByName(cluster: Cluster, text: string): string | undef
   if (query === '') {
     return undefined
   }
-  for (const { name, target } of listTargets(cluster)) {
-    const [shortName] = name.toLowerCase().split(' (')
-    if ([name.toLowerCase(), shortName, target.toLowerCase(), `${target.split('/')[1]}`].includes(query)) {
+  for (const { name, target, guestName } of listTargets(cluster)) {
+    if ([name, guestName, target, target.split('/')[1]].some((alias) => alias?.toLowerCase() === query)) {
       return target
     }
   }

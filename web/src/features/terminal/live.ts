@@ -184,9 +184,13 @@ async function connect(
     connection.hub = null
     connection.lifetime.abort()
   }
+  let usesConsole = false
+  hub.on('UsesConsole', () => {
+    usesConsole = true
+  })
   hub.on('Ready', (id, title, replayEnd) => {
     connection.replayEnd = replayEnd
-    updateTerminal(key, { state: 'open', session: id, title, end: null })
+    updateTerminal(key, { state: 'open', session: id, title, usesConsole, end: null })
     resizeTerminal(key)
   })
   hub.on('Output', (bytes, cursor) => writeOutput(connection, bytes, cursor))

@@ -18,6 +18,8 @@ export interface TerminalTab {
   /** `node/NAME`, `guest/VMID`, or `console/VMID` for a text console through Proxmox. */
   readonly target: string
   readonly title: string
+  /** Whether the server opened the guest's text console, which it also does for a guest without SSH. */
+  readonly usesConsole?: boolean
   readonly state: TerminalState
   /** The server's session ID. Null until the terminal has opened. */
   readonly session: string | null
@@ -60,9 +62,8 @@ export function resetTerminalStore(owner: string | null): void {
   useTerminalStore.setState({ ...initialState, owner })
 }
 
-/** Whether this is a text console. The server names a fallback to the console in the title. */
-export const isConsole = ({ target, title }: TerminalTab): boolean =>
-  target.startsWith('console/') || / \(\d+\) console$/.test(title)
+export const isConsole = ({ target, usesConsole }: TerminalTab): boolean =>
+  target.startsWith('console/') || usesConsole === true
 
 /** The title, numbered if several terminals share it. */
 export function terminalDisplayName(all: readonly TerminalTab[], { key, title }: TerminalTab): string {

@@ -56,5 +56,8 @@ export function describeDenial(error: unknown, tool?: string): DenialText {
 export function describeRefusedPlan(preview: ToolCallResponse, tool?: string): DenialText {
   const commands = preview.commands ?? []
   const message = withoutCommands(preview.why ?? '', commands)
-  return { message: formatDenial({ code: preview.verdict, message, cause: preview.cause, tool, commands }), commands }
+  return {
+    message: formatDenial({ code: preview.verdict, message, cause: preview.cause, tool, commands }),
+    commands,
+  }
 }

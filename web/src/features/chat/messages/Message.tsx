@@ -5,7 +5,6 @@ import type { ChatDetails, ChatLine, ChatProposal, ChatTruncationReason } from '
 import { formatCount, formatElapsed, formatUsd } from '../../../lib/format.ts'
 import { formatToolArguments, formatToolName } from '../../actions/formatTool.ts'
 import { ReadAloudButton } from '../../voice/VoiceControls.tsx'
-import { useChatProviders } from '../useChatProviders.ts'
 import { Choices } from './Choices.tsx'
 import { ToolCard } from './ToolCard.tsx'
 import './message.css'
@@ -82,7 +81,7 @@ function Answer({ line, progress = {}, streaming = false, onReply, onOpenOffer, 
       {details?.unproven && <Warning>Unverified: “{details.unproven}” No tool call confirms this.</Warning>}
       {onReply && confirmable.length > 0 && <Proposals proposals={confirmable} onReply={onReply} />}
       {details && <Choices details={details} onReply={onReply} onOpen={onOpenOffer} />}
-      {provider === BUILT_IN_PROVIDER && details && <ProviderErrors reasons={details.reasons} />}
+      {provider === BUILT_IN_PROVIDER && <ProviderErrors errors={details?.providerErrors ?? []} />}
       <div className="chat-footer">
         {provider !== null && <ProviderBadge provider={provider} details={details} />}
         {details?.stopped && <span className="tag">Stopped</span>}
@@ -105,16 +104,9 @@ const Warning = ({ children }: { readonly children: ReactNode }) => (
   </p>
 )
 
-/** A provider's error starts with its name, except for a TLS error. */
-const isProviderError = (name: string, reason: string) =>
-  reason.startsWith(`${name} `) || reason.startsWith(`Cannot connect securely to ${name}:`)
-
 /** Explains why the built-in assistant answered instead of a model. */
-function ProviderErrors({ reasons }: { readonly reasons: readonly string[] }) {
-  const providers = useChatProviders()
-  const errors = reasons.filter((reason) => providers.some(({ name }) => isProviderError(name, reason)))
-  return errors.length > 0 && <p className="chat-provider-errors">{errors.join(' ')}</p>
-}
+const ProviderErrors = ({ errors }: { readonly errors: readonly string[] }) =>
+  errors.length > 0 && <p className="chat-provider-errors">{errors.join(' ')}</p>
 
 /** Names the provider, and expands to the reasons why it was selected. */
 function ProviderBadge({

@@ -55,6 +55,7 @@ export const toChatLine = ({
   tools,
   model,
   reasons,
+  providerErrors,
   unproven,
   proposals,
   choices,
@@ -68,6 +69,7 @@ export const toChatLine = ({
   details: {
     model,
     reasons,
+    providerErrors,
     usage: null,
     unproven,
     proposals,

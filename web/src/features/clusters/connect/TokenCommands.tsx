@@ -7,8 +7,6 @@ import type { TokenExtra } from '../../../contract/rest.gen.ts'
 import type { ConnectionDraft, UpdateDraft } from './connectionDraft.ts'
 
 /** Starts the part of an access level's description that says what else its privileges allow. */
-const RISK_PREFIX = ' Risk: '
-
 interface Props {
   readonly draft: ConnectionDraft
   readonly change: UpdateDraft
@@ -48,7 +46,7 @@ export function TokenCommands({ draft, change, disabled }: Props) {
     (candidate) => candidate.majorVersion === majorVersion && candidate.access === draft.access,
   )
   const extras = profile?.extras.filter(({ id }) => draft.extras.includes(id)) ?? []
-  const risk = levels.find(({ access }) => access === draft.access)?.description.split(RISK_PREFIX)[1]
+  const risk = levels.find(({ access }) => access === draft.access)?.risk
   const commands = [profile, ...extras].flatMap((part) => part?.commands ?? [])
   return (
     <>
@@ -56,10 +54,10 @@ export function TokenCommands({ draft, change, disabled }: Props) {
         <OptionList
           label="Access level"
           value={draft.access}
-          options={levels.map(({ access, title, description }) => ({
+          options={levels.map(({ access, title, summary, description }) => ({
             value: access,
             label: title,
-            detail: description.split(RISK_PREFIX)[0],
+            detail: summary ?? description,
           }))}
           onChange={(access) => change({ access })}
         />

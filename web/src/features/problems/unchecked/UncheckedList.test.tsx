@@ -39,8 +39,13 @@ it('groups targets by check and cause, and offers the commands once for copying'
     target: `guest/${vmid}`,
     reason,
   })
-  const lacks = (path: string) => `The token lacks VM.Monitor on ${path}. Run this: \`${commands.join(' ; ')}\``
-  const denied = (vmid: number) => ({ ...guest(vmid, lacks(`/vms/${vmid}`)), generalReason: lacks('/vms'), commands })
+  const lacks = (path: string) =>
+    `The token lacks VM.Monitor on ${path}. Run this: \`${commands.join(' ; ')}\``
+  const denied = (vmid: number) => ({
+    ...guest(vmid, lacks(`/vms/${vmid}`)),
+    generalReason: lacks('/vms'),
+    commands,
+  })
   const items = [denied(100), guest(101, 'No guest agent is configured.'), denied(105)]
   mockFetch({ 'GET /api/monitor/unchecked': { status: 200, body: { items } } })
   const { container } = renderWithProviders(<UncheckedList cluster="a" />)

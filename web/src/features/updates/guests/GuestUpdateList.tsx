@@ -26,12 +26,6 @@ interface Props {
   readonly node: string
 }
 
-/** Some refusals already name the check. */
-function describeCheckError(error: Error): string {
-  const { message } = describeError(error)
-  return message.startsWith('Cannot check') ? message : `Cannot check containers for updates. ${message}`
-}
-
 /** The pending updates of a node's containers and VMs. */
 export function GuestUpdateList({ cluster, node }: Props) {
   const guests = useClusterStore(
@@ -56,7 +50,8 @@ export function GuestUpdateList({ cluster, node }: Props) {
       <h3>Guests</h3>
       {containerCheck.error && (
         <p className="dim">
-          {describeCheckError(containerCheck.error)} <SshSettingsLink error={containerCheck.error} />
+          The containers' updates are unknown. {describeError(containerCheck.error).message}{' '}
+          <SshSettingsLink error={containerCheck.error} />
         </p>
       )}
       <QueryBoundary subject={`guest updates on ${node}`} query={pending} lines={2}>
