@@ -81,7 +81,7 @@ function Answer({ line, progress = {}, streaming = false, onReply, onOpenOffer, 
       {details?.unproven && <Warning>Unverified: “{details.unproven}” No tool call confirms this.</Warning>}
       {onReply && confirmable.length > 0 && <Proposals proposals={confirmable} onReply={onReply} />}
       {details && <Choices details={details} onReply={onReply} onOpen={onOpenOffer} />}
-      {provider === BUILT_IN_PROVIDER && <ProviderErrors errors={details?.providerErrors ?? []} />}
+      {provider === BUILT_IN_PROVIDER && <ProviderErrors errors={details?.providerErrors} />}
       <div className="chat-footer">
         {provider !== null && <ProviderBadge provider={provider} details={details} />}
         {details?.stopped && <span className="tag">Stopped</span>}
@@ -105,8 +105,8 @@ const Warning = ({ children }: { readonly children: ReactNode }) => (
 )
 
 /** Explains why the built-in assistant answered instead of a model. */
-const ProviderErrors = ({ errors }: { readonly errors: readonly string[] }) =>
-  errors.length > 0 && <p className="chat-provider-errors">{errors.join(' ')}</p>
+const ProviderErrors = ({ errors }: { readonly errors: ChatDetails['providerErrors'] }) =>
+  errors && errors.length > 0 && <p className="chat-provider-errors">{errors.join(' ')}</p>
 
 /** Names the provider, and expands to the reasons why it was selected. */
 function ProviderBadge({
