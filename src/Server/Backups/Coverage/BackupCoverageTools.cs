@@ -159,10 +159,9 @@ internal sealed class BackupCoverageTools(
                 $"--{disk}",
                 WithBackup(config[disk]!),
             ];
-            throw new WrongStateException(
-                $"Cannot include {disk} of {handle.Guest.DisplayName} in backups: it is the host path {drive.Source}, so "
-                    + RootOnly.Explain("change it", handle.Guest.Node, command),
-                "disk"
+            throw RootOnly.Refuse(
+                $"Cannot include {disk} of {handle.Guest.DisplayName} in backups: it is the host path {drive.Source}, so",
+                "change it", handle.Guest.Node, command, argument: "disk"
             );
         }
 

@@ -114,9 +114,9 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
         if (RootOnly.FindOptionThatPreventsRun(options.Select(o => o.Key)) is { } rootOnly)
         {
             var arguments = options.SelectMany(o => o.Key == "vmid" ? o.Value.Split(',') : [$"--{o.Key}", o.Value]);
-            throw new WrongStateException(
-                $"Cannot run {settings.Description}: it has the {rootOnly} option, so "
-                    + RootOnly.Explain("run it", settings["node"] ?? "each node", ["vzdump", .. arguments])
+            throw RootOnly.Refuse(
+                $"Cannot run {settings.Description}: it has the {rootOnly} option, so",
+                "run it", settings["node"] ?? "each node", ["vzdump", .. arguments]
             );
         }
 

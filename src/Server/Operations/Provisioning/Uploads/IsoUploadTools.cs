@@ -134,9 +134,8 @@ internal sealed class IsoUploadTools(TargetResolver resolver, IsoUploader upload
         var path = $"/storage/{storage}";
         if (!PermissionEvaluator.HasPrivilege(await client.GetPermissionsAsync(cancellationToken), path, Privilege))
         {
-            throw new WrongStateException(
-                PermissionDenial.ForPrivileges(resolver.GetTokenId(cluster), path, [Privilege]).Message
-            );
+            var denial = PermissionDenial.ForPrivileges(resolver.GetTokenId(cluster), path, [Privilege]);
+            throw new WrongStateException(denial.Message).WithFixCommands(denial.Commands);
         }
     }
 
