@@ -1,5 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Clusters.Rules;

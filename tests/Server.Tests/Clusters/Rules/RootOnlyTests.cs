@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Tests.Operations;
 
