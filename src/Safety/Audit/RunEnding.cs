@@ -29,10 +29,7 @@ public sealed partial record RunEnding(CauseCode? Cause, string? CancelledBy)
             return ReadOldText($"{payload["text"]}");
         }
 
-        return new(
-            Enum.TryParse<CauseCode>($"{cause}", out var code) ? code : null,
-            (string?)payload[CancelledByField]
-        )
+        return new(Enum.TryParse<CauseCode>($"{cause}", out var code) ? code : null, (string?)payload[CancelledByField])
         {
             FixCommands = (payload[FixCommandsField] as JsonArray)?.Select(command => $"{command}").ToList(),
         };

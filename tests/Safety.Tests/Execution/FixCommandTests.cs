@@ -55,7 +55,10 @@ public sealed class FixCommandTests : IDisposable
         _kernel.Invoker.InvokeAsync(
             tool,
             """{"guest":101}"""u8.ToArray(),
-            Rig.Otto with { Confirmed = true },
+            Rig.Otto with
+            {
+                Confirmed = true,
+            },
             _rig.Turn,
             Rig.Cancellation
         );

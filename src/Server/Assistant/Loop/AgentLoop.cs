@@ -39,7 +39,12 @@ internal sealed class AgentLoop(
         var calls = 0;
         var providerIndex = 0;
         var hasActed = false;
-        yield return new TurnEvent.Routed(turn.Candidates[0].Name, turn.Candidates[0].Card?.Id, turn.Reasons, turn.ProviderErrors);
+        yield return new TurnEvent.Routed(
+            turn.Candidates[0].Name,
+            turn.Candidates[0].Card?.Id,
+            turn.Reasons,
+            turn.ProviderErrors
+        );
         for (var round = 1; round <= MaxRounds; round++)
         {
             var provider = turn.Candidates[providerIndex];

@@ -66,7 +66,10 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
         var router = new ModelRouter(all, history.Lines.Select(line => line.Provider).OfType<string>());
         var (candidates, reason) = router.Route(message, intent, request.Provider, followed);
         var available = candidates.Where(c => c is { Client: not null, Card: not null }).ToList();
-        var errors = candidates.TakeWhile(c => c.Client is null).Select(c => GetSkipReason(c, request.Caller.Role)!).ToList();
+        var errors = candidates
+            .TakeWhile(c => c.Client is null)
+            .Select(c => GetSkipReason(c, request.Caller.Role)!)
+            .ToList();
         List<string> reasons = [.. errors];
         if (available.Count == 0)
         {

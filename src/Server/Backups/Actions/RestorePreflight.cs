@@ -33,7 +33,10 @@ internal static class RestorePreflight
 
         WrongStateException Refuse(string reason, string[] command) =>
             RootOnly.Refuse(
-                $"Cannot restore {restore.Volume}: {reason}, so", "restore it", restore.Node, [.. command, .. options]
+                $"Cannot restore {restore.Volume}: {reason}, so",
+                "restore it",
+                restore.Node,
+                [.. command, .. options]
             );
     }
 }

@@ -161,7 +161,10 @@ internal sealed class BackupCoverageTools(
             ];
             throw RootOnly.Refuse(
                 $"Cannot include {disk} of {handle.Guest.DisplayName} in backups: it is the host path {drive.Source}, so",
-                "change it", handle.Guest.Node, command, argument: "disk"
+                "change it",
+                handle.Guest.Node,
+                command,
+                argument: "disk"
             );
         }
 

@@ -43,7 +43,9 @@ internal static class BackupJobPlans
         ];
         throw RootOnly.Refuse(
             $"Cannot change {before.Description}: it writes to the folder {before["dumpdir"]} (dumpdir), so",
-            "edit it", "a node", command
+            "edit it",
+            "a node",
+            command
         );
     }
 

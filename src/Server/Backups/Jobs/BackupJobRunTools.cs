@@ -116,7 +116,9 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
             var arguments = options.SelectMany(o => o.Key == "vmid" ? o.Value.Split(',') : [$"--{o.Key}", o.Value]);
             throw RootOnly.Refuse(
                 $"Cannot run {settings.Description}: it has the {rootOnly} option, so",
-                "run it", settings["node"] ?? "each node", ["vzdump", .. arguments]
+                "run it",
+                settings["node"] ?? "each node",
+                ["vzdump", .. arguments]
             );
         }
 

@@ -142,6 +142,7 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
             query,
             cancellationToken
         );
-        return result.Value ?? throw new ReadFailedException(result.Error!.Detail).WithFixCommands(result.Error.FixCommands);
+        return result.Value
+            ?? throw new ReadFailedException(result.Error!.Detail).WithFixCommands(result.Error.FixCommands);
     }
 }

@@ -40,7 +40,10 @@ internal static partial class TaskProgressText
     {
         if (Parse(line) is var (amount, share))
         {
-            Report(run, amount is null ? new(operation, share) : new($"{operation}: {amount}", share) { HasAmount = true });
+            Report(
+                run,
+                amount is null ? new(operation, share) : new($"{operation}: {amount}", share) { HasAmount = true }
+            );
         }
     }
 

@@ -41,7 +41,10 @@ internal sealed class StorageTools(TargetResolver resolver)
         var canListBackups = PermissionEvaluator.CanListBackups(permissions, storageView.Name);
         if (!canListBackups && content is VolumeKind.Backup)
         {
-            var denial = PermissionDenial.ForHiddenBackups(resolver.GetTokenId(liveCluster), $"/storage/{storageView.Name}");
+            var denial = PermissionDenial.ForHiddenBackups(
+                resolver.GetTokenId(liveCluster),
+                $"/storage/{storageView.Name}"
+            );
             throw new ReadFailedException(denial.Message).WithFixCommands(denial.Commands);
         }
 

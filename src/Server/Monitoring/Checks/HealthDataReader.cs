@@ -394,7 +394,14 @@ internal sealed partial class HealthDataReader(
                 [missing],
                 isRead: true
             );
-            uncheckedItems.Add(cluster, target, CheckName.OrphanedDisks, denial.Message, isError: false, denial.ToApiError());
+            uncheckedItems.Add(
+                cluster,
+                target,
+                CheckName.OrphanedDisks,
+                denial.Message,
+                isError: false,
+                denial.ToApiError()
+            );
             return null;
         }
 

@@ -112,7 +112,9 @@ internal static class GuestCloner
             ];
             throw RootOnly.Refuse(
                 $"Cannot clone {handle.DisplayName}: {device.Key} is a host device without a resource mapping, so",
-                "clone it", handle.Guest.Node, command
+                "clone it",
+                handle.Guest.Node,
+                command
             );
         }
 

@@ -42,7 +42,9 @@ internal sealed class NewGuestFinisher(ProxmoxTaskRunner taskRunner)
         }
         catch (Exception e) when (e is TaskFailedException or ProxmoxException)
         {
-            throw new TaskFailedException($"Created {guest.DisplayName}, but a later step failed. {e.Message}").WithFixCommands(e.GetFixCommands());
+            throw new TaskFailedException(
+                $"Created {guest.DisplayName}, but a later step failed. {e.Message}"
+            ).WithFixCommands(e.GetFixCommands());
         }
     }
 

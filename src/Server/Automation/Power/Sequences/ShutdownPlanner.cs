@@ -84,7 +84,9 @@ internal sealed class ShutdownPlanner(
         var survey = await surveyor.ReadAsync(cluster, nodes, OptionalPlanRead.Timeout, cancellationToken);
         if (await FindMissingPrivilegeAsync(cluster, survey, cancellationToken) is { } denial)
         {
-            throw new WrongStateException($"Cannot shut down {node ?? cluster.Entry.Name}. {denial.Message}").WithFixCommands(denial.Commands);
+            throw new WrongStateException(
+                $"Cannot shut down {node ?? cluster.Entry.Name}. {denial.Message}"
+            ).WithFixCommands(denial.Commands);
         }
 
         var remaining = running.Except(nodes).ToList();

@@ -76,7 +76,14 @@ internal sealed class UncheckedItems(TimeProvider clock)
     }
 
     /// <summary>Adds an item. Pass the <paramref name="failure"/> that the reason describes, for its commands.</summary>
-    public void Add(LiveCluster cluster, string target, CheckName check, string reason, bool isError, ApiError? failure = null)
+    public void Add(
+        LiveCluster cluster,
+        string target,
+        CheckName check,
+        string reason,
+        bool isError,
+        ApiError? failure = null
+    )
     {
         var items = _items.GetOrCreateValue(cluster);
         var now = clock.GetUtcNow();
