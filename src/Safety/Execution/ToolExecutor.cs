@@ -241,10 +241,9 @@ internal sealed class ToolExecutor(KernelContext context)
                 run.AddFixCommands(e.GetFixCommands());
             }
 
+            outcome = AddFixCommands(outcome, run);
             outcome = verifier.Apply(outcome);
         }
-
-        outcome = AddFixCommands(outcome, run);
 
         if (invoked && call.Tool.Outside && outcome.MayContainUntrustedText())
         {
