@@ -143,7 +143,7 @@ internal sealed class HomeTools(
             string thermostat,
         ToolRun run,
         [Range(-50.0, 150.0)] double? temperature = null,
-        [Description("e.g. heat or off; get_thermostat_status lists the modes"), MaxLength(30)] string? mode = null,
+        [Description("e.g. heat or off; get_thermostat_status lists the modes"), ExampleValues("heat", "off"), MaxLength(30)] string? mode = null,
         CancellationToken cancellationToken = default
     ) => deviceController.SetThermostatAsync(GetEntityId(run), temperature, mode, run, cancellationToken);
 
@@ -288,7 +288,7 @@ internal sealed class HomeTools(
     [OfferedTo(Audiences.Runbook)]
     public Task<HomeEntityView> CallHomeServiceAsync(
         [Target(Kind.Entity, Effect = Effect.Changes), Description("entity ID or name"), MaxLength(255)] string entity,
-        [Description("without the domain, e.g. turn_on"), Length(1, 64)] string service,
+        [Description("without the domain, e.g. turn_on"), ExampleValues("turn_on"), Length(1, 64)] string service,
         ToolRun run,
         [MaxLength(16)] IReadOnlyList<ServiceField>? fields = null,
         CancellationToken cancellationToken = default

@@ -73,7 +73,7 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
     [ReadBack("the stored reminders")]
     [Phrase("cancel a reminder")]
     public async Task<Reminder> CancelReminderAsync(
-        [Description("from list_reminders")] long id,
+        [Description("from list_reminders"), ValuesFrom("list_reminders")] long id,
         ToolRun run,
         CancellationToken cancellationToken = default
     )

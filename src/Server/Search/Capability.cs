@@ -29,6 +29,9 @@ internal sealed record Capability(
     /// <summary>Other names that find the entry, such as those of the settings in a section.</summary>
     public IReadOnlyList<string> Aliases { get; init; } = [];
 
+    /// <summary>The heading of a section of the manual. Null for a page's introduction and for other entries.</summary>
+    public string? Heading { get; init; }
+
     /// <summary>Further text, whose words count less than those of the title, the examples and the aliases.</summary>
     public string Text { get; init; } = "";
 

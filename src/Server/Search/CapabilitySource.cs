@@ -65,6 +65,7 @@ internal static class CapabilitySource
         let title = isIntroduction ? page.Title : $"{page.Title}: {section.Heading}"
         select new Capability(CapabilityKind.Manual, link, title, section.Passage, link, section.Examples)
         {
+            Heading = isIntroduction ? null : section.Heading,
             Text = section.Text,
         };
 }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Parsing;
@@ -18,15 +17,14 @@ internal sealed record FilledArguments(
     IReadOnlySet<int> UsedTokens
 );
 
-/// <summary>Fills a tool's arguments from a message, using only the tool's schema. Use one instance per tool.</summary>
+/// <summary>Fills a tool's arguments from a message, using only what its parameters declare. Use one instance per tool.</summary>
 internal sealed class ArgumentFiller(MatchRequest request, CapabilityVocabulary vocabulary)
 {
     private readonly List<Mention> _targets = [];
     private readonly HashSet<int> _used = [];
 
-    public FilledArguments Fill(JsonElement schema)
+    public FilledArguments Fill(List<ToolParameter> parameters)
     {
-        var parameters = ToolParameter.List(schema);
         var values = FillObject(parameters);
         var clusters = request.Message.Clusters;
         if (
@@ -77,7 +75,7 @@ internal sealed class ArgumentFiller(MatchRequest request, CapabilityVocabulary 
     private static bool IsDestination(ToolParameter parameter) => parameter.Words is ["target", _, ..];
 
     private JsonObject? FindObject(ToolParameter parameter) =>
-        !parameter.IsList && FillObject(ToolParameter.List(parameter.Schema)) is { Count: > 0 } value ? value : null;
+        !parameter.IsList && FillObject(parameter.ListMembers()) is { Count: > 0 } value ? value : null;
 
     private JsonNode? FindTargets(ToolParameter parameter)
     {

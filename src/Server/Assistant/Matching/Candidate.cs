@@ -1,6 +1,5 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 using Jarvis.Server.Search.Ranking;
@@ -37,10 +36,11 @@ internal sealed class Candidate
     {
         (Capability, Tool, Request) = (match.Capability, tool, request);
         Vocabulary = vocabulary;
+        var parameters = tool is null ? [] : ToolParameter.List(tool);
+        Parameters = parameters;
         Arguments = tool is null
             ? new([], [], [], new HashSet<int>())
-            : new ArgumentFiller(request, Vocabulary).Fill(tool.Schema);
-        Parameters = tool is null ? [] : ToolParameter.List(tool.Schema);
+            : new ArgumentFiller(request, Vocabulary).Fill(parameters);
         _reversals = IsChange && !Vocabulary.IsUndoing ? request.FindReversals(Arguments.UsedTokens) : [];
         if (_reversals.Count > 0)
         {
@@ -66,17 +66,7 @@ internal sealed class Candidate
 
     public Capability Capability { get; }
 
-    /// <summary>A lookup is named after its result: "Weekly report", not "Get weekly report".</summary>
-    public string Title
-    {
-        get
-        {
-            var title = Tool is null ? Capability.Title : ToolTitles.Describe(Tool.Name);
-            return Tool is not null && title.StartsWith("Get ", StringComparison.Ordinal)
-                ? DisplayFormat.Capitalize(title["Get ".Length..])
-                : title;
-        }
-    }
+    public string Title => Tool is null ? Capability.Title : ToolTitles.DescribeAsChoice(Tool.Name);
 
     public Tool? Tool { get; }
 
@@ -124,7 +114,7 @@ internal sealed class Candidate
     /// </summary>
     public bool IsSpecialCase =>
         Capability is { Kind: CapabilityKind.Manual, Examples.Count: 0 }
-        && Terms.Parse(Capability.Title.Split(": ")[^1]).Except(Terms.Parse(Request.SearchText)).Any();
+        && Terms.Parse(Capability.Heading ?? Capability.Title).Except(Terms.Parse(Request.SearchText)).Any();
 
     /// <summary>Whether the message rules out running this change now.</summary>
     public bool IsRuledOut =>

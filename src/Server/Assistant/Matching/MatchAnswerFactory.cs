@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Chat;
@@ -10,12 +9,13 @@ using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 
 namespace Jarvis.Server.Assistant.Matching;
 
 /// <summary>Turns candidates into answers for one caller: a read, an offer, a link or buttons.</summary>
-internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, Func<Capability, bool> isUsable)
+internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, Func<Capability, bool> isUsable)
 {
     private const string Volume = "volume";
     private const int MaxNodes = 8;
@@ -24,7 +24,7 @@ internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller c
     /// <summary>Whether the change needs the ID of a row that a read returns, such as a backup job.</summary>
     public static bool SelectsRow(Candidate candidate) =>
         candidate.IsChange
-        && candidate.Arguments.Missing.Any(p => p.Name is Volume || SourceTool().IsMatch(p.Description));
+        && candidate.Arguments.Missing.Any(p => p.Name is Volume || p.Facts.SourceTool is not null);
 
     /// <summary>Whether the candidate may be shown as a button. Buttons are guesses, so a deletion never is one.</summary>
     public bool IsChoice(Candidate candidate) =>
@@ -121,7 +121,7 @@ internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller c
         }
         else if (missing is [var parameter, ..])
         {
-            var question = parameter.Describes("UPID:")
+            var question = parameter.Facts.Format is ValueFormat.TaskId
                 ? "Open the task on the Activity page to see its log."
                 : $"Which {parameter.Label}?";
             return new Intent.DirectReply($"{read.Title}: {question}") { Match = state, Subject = target };
@@ -322,7 +322,8 @@ internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller c
         foreach (var parameter in change.Arguments.Missing)
         {
             if (
-                catalog.Find(SourceTool().Match(parameter.Description).Groups[1].Value) is { Tier: Tier.Green } source
+                parameter.Facts.SourceTool is { } name
+                && catalog.Find(name) is { Tier: Tier.Green } source
                 && caller.Role >= source.MinRole
                 && source.Scope.Allows(caller.Access)
             )
@@ -338,7 +339,4 @@ internal sealed partial class MatchAnswerFactory(ToolCatalogue catalog, Caller c
     }
 
     private bool IsPermitted(Candidate candidate) => CapabilityFilter.IsPermitted(candidate.Capability, caller);
-
-    [GeneratedRegex(@"\bfrom ((?:get|list)_[a-z_]+)")]
-    private static partial Regex SourceTool();
 }

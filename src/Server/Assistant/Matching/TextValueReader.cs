@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Assistant.Matching;
 
@@ -19,31 +20,23 @@ internal sealed partial class TextValueReader(MatchRequest request, CapabilityVo
 
     /// <summary>Reads a value that its form identifies, such as a path, or that follows the parameter's name.</summary>
     public JsonNode? FindMarked(ToolParameter parameter) =>
-        parameter switch
+        parameter.Facts.Format switch
         {
-            _ when parameter.Describes("https://") => Take(Url()),
-            _ when parameter.Describes("absolute path") || parameter.Words[^1] is "path" => Take(AbsolutePath()),
-            _ when parameter.Describes("STORAGE:VOLUME") => Take(Volume()),
-            _ when parameter.Describes("UPID:") => Take(TaskId()),
-            _ when parameter.Describes("wildcards") => Take(Wildcard()),
-            _ when parameter.Describes("file name") => Take(FileName()),
-            _ when parameter.Describes("a time like") => FindTime(parameter),
-            _ when parameter.Describes("systemd unit") => Take(
-                request.Tokens.FirstOrDefault(t => t.Name is null && Vocabulary.IsService(t.Text))?.Text
-            ) ?? Take(FindNextTo("service", "unit", "daemon")),
-            _ when parameter.Describes("omit it to add") => FindExisting(parameter),
-            { Name: "schedule" } => FindSchedule(),
-            { Name: "ip_address" } => Take(IpAddress()),
-            { Name: "camera" } => FindDevice(request.HomeNames.Cameras) ?? Take(FindNextTo("camera")),
-            { Name: "entity" or "door" or "thermostat" } => FindDevice(request.HomeNames.Entities),
-            { Name: "name" } => Take(Named()) ?? FindQuoted(parameter),
-            _ => FindQuoted(parameter) ?? Take(FindLikeExample(parameter)) ?? Take(FindNextTo(parameter.Words[^1])),
+            ValueFormat.Url => Take(Url()),
+            ValueFormat.Path => Take(AbsolutePath()),
+            ValueFormat.Volume => Take(Volume()),
+            ValueFormat.TaskId => Take(TaskId()),
+            ValueFormat.FilePattern => Take(Wildcard()),
+            ValueFormat.FileName => Take(FileName()),
+            ValueFormat.Time => FindTime(parameter),
+            ValueFormat.Service => FindService(),
+            _ => FindByName(parameter),
         };
 
     /// <summary>Reads a required value that nothing marks: quoted text, the end of the message, or the only unknown word.</summary>
     public JsonNode? FindRemaining(ToolParameter parameter)
     {
-        if (!parameter.IsRequired || HasFormat().IsMatch(parameter.Description))
+        if (!parameter.IsRequired || !CanBeGuessed(parameter.Facts))
         {
             return null;
         }
@@ -69,6 +62,27 @@ internal sealed partial class TextValueReader(MatchRequest request, CapabilityVo
         return unknown is [var only] ? Take(request.Tokens[only].Text) : null;
     }
 
+    /// <summary>A value that has a strict form, or comes from another tool, is never guessed.</summary>
+    private static bool CanBeGuessed(ParameterFacts facts) =>
+        facts.SourceTool is null && facts.Format is ValueFormat.None or ValueFormat.Service or ValueFormat.FilePattern;
+
+    private string? FindByName(ToolParameter parameter) =>
+        parameter switch
+        {
+            { Words: [.., "path"] } => Take(AbsolutePath()),
+            { Facts.AddsIfOmitted: true } => FindExisting(parameter),
+            { Name: "schedule" } => FindSchedule(),
+            { Name: "ip_address" } => Take(IpAddress()),
+            { Name: "camera" } => FindDevice(request.HomeNames.Cameras) ?? Take(FindNextTo("camera")),
+            { Name: "entity" or "door" or "thermostat" } => FindDevice(request.HomeNames.Entities),
+            { Name: "name" } => Take(Named()) ?? FindQuoted(parameter),
+            _ => FindQuoted(parameter) ?? Take(FindLikeExample(parameter)) ?? Take(FindNextTo(parameter.Words[^1])),
+        };
+
+    private string? FindService() =>
+        Take(request.Tokens.FirstOrDefault(t => t.Name is null && Vocabulary.IsService(t.Text))?.Text)
+        ?? Take(FindNextTo("service", "unit", "daemon"));
+
     private string? FindQuoted(ToolParameter parameter) =>
         request.Message.Tokenized.HasAny(parameter.Words[^1]) ? Take(Quoted()) : null;
 
@@ -89,15 +103,9 @@ internal sealed partial class TextValueReader(MatchRequest request, CapabilityVo
             .Select(i => request.Tokens[i].Text)
             .FirstOrDefault();
 
-    // A description such as "e.g. net1" also stands for net0, and "e.g. person, car" lists values.
-    private string? FindLikeExample(ToolParameter parameter)
-    {
-        var examples = Examples()
-            .Match(parameter.Description)
-            .Groups[1]
-            .Value.Split([", ", " or "], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        return (
-            from example in examples
+    private string? FindLikeExample(ToolParameter parameter) =>
+        (
+            from example in parameter.Facts.Examples
             let prefix = Digits().Replace(example, "")
             from token in request.Tokens
             where token.Name is null && prefix.Length > 1
@@ -105,7 +113,6 @@ internal sealed partial class TextValueReader(MatchRequest request, CapabilityVo
             where isNumbered || CapabilityVocabulary.Stem(token.Text) == CapabilityVocabulary.Stem(example)
             select isNumbered ? token.Text : example
         ).FirstOrDefault();
-    }
 
     private string? FindDevice(IReadOnlyList<HomeEntityName> devices)
     {
@@ -126,7 +133,7 @@ internal sealed partial class TextValueReader(MatchRequest request, CapabilityVo
     /// <summary>Without a value, the tool would add a device. A message that asks for none means the first.</summary>
     private string? FindExisting(ToolParameter parameter) =>
         Take(FindLikeExample(parameter))
-        ?? (request.Matches("match.addition") ? null : Examples().Match(parameter.Description).Groups[1].Value);
+        ?? (request.Matches("match.addition") ? null : parameter.Facts.Examples[0]);
 
     /// <summary>Returns the longest run of words that is a time or a schedule.</summary>
     private string? FindSchedule()
@@ -215,15 +222,6 @@ internal sealed partial class TextValueReader(MatchRequest request, CapabilityVo
     [GeneratedRegex(@"(?::|\b(?:saying|says|that|for|about))\s+(?<value>.*[^\s?.!])", RegexOptions.IgnoreCase)]
     private static partial Regex TrailingText();
 
-    [GeneratedRegex(@"(?:e\.g\.|such as) ([^;(]+)")]
-    private static partial Regex Examples();
-
     [GeneratedRegex("[0-9]+$")]
     private static partial Regex Digits();
-
-    /// <summary>A parameter whose value has a fixed form, or comes from another tool, is never guessed.</summary>
-    [GeneratedRegex(
-        @"https://|absolute path|STORAGE:VOLUME|UPID|a time like|file name, |from [a-z]+_|cron|such as|upload"
-    )]
-    private static partial Regex HasFormat();
 }

@@ -1,9 +1,11 @@
 using System.Text.Json;
+using Jarvis.Safety;
 using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Assistant.Matching;
 
-/// <summary>What a parameter of a tool identifies, as far as its schema shows.</summary>
+/// <summary>What a parameter of a tool identifies.</summary>
 internal enum ParameterKind
 {
     Other,
@@ -16,8 +18,8 @@ internal enum ParameterKind
     Resource,
 }
 
-/// <summary>A property of a tool's argument schema.</summary>
-internal sealed record ToolParameter(string Name, JsonElement Schema, bool IsRequired)
+/// <summary>A property of a tool's argument schema, and what its parameter declares.</summary>
+internal sealed record ToolParameter(string Name, JsonElement Schema, bool IsRequired, ParameterFacts Facts)
 {
     public bool IsList => Schema.ReadString("type") is "array";
 
@@ -26,18 +28,16 @@ internal sealed record ToolParameter(string Name, JsonElement Schema, bool IsReq
 
     public string? Type => Item.ReadString("type");
 
-    public string Description => $"{Schema.ReadString("description")} {(IsList ? Item.ReadString("description") : "")}";
-
     public IReadOnlyList<string> Words => Name.Split('_');
 
     public ParameterKind Kind =>
         Name switch
         {
             "cluster" => ParameterKind.Cluster,
-            _ when Describes("guest/VMID") => ParameterKind.Resource,
+            _ when Facts.Format is ValueFormat.Resource => ParameterKind.Resource,
             _ when Name is "guest" or "guests" || Item.ReadElement("anyOf") is not null => ParameterKind.Guest,
-            _ when Words[^1] is "node" or "nodes" || Describes("a node name") => ParameterKind.Node,
-            _ when Name is "storage" || Describes("a storage ID") => ParameterKind.Storage,
+            _ when Words[^1] is "node" or "nodes" || Facts.Format is ValueFormat.Node => ParameterKind.Node,
+            _ when Name is "storage" || Facts.Format is ValueFormat.Storage => ParameterKind.Storage,
             _ => ParameterKind.Other,
         };
 
@@ -53,18 +53,24 @@ internal sealed record ToolParameter(string Name, JsonElement Schema, bool IsReq
             ? "guest, node or storage"
             : string.Join(' ', Words.Where(w => w is not ("mib" or "gib" or "s")));
 
-    public static List<ToolParameter> List(JsonElement schema)
-    {
-        var required = schema.ReadRows("required").Select(name => name.GetString()).ToHashSet(StringComparer.Ordinal);
-        return schema.ReadElement("properties") is { } properties
-            ?
-            [
-                .. properties
-                    .EnumerateObject()
-                    .Select(p => new ToolParameter(p.Name, p.Value, required.Contains(p.Name))),
-            ]
-            : [];
-    }
+    public static List<ToolParameter> List(Tool tool) => List(tool.Schema, ToolFacts.Get(tool.Name).Parameters);
 
-    public bool Describes(string text) => Description.Contains(text, StringComparison.Ordinal);
+    /// <summary>Returns the properties of an object.</summary>
+    public List<ToolParameter> ListMembers() => List(Schema, Facts.Members);
+
+    private static List<ToolParameter> List(JsonElement schema, IReadOnlyDictionary<string, ParameterFacts> facts)
+    {
+        if (schema.ReadElement("properties") is not { } properties)
+        {
+            return [];
+        }
+
+        var required = schema.ReadRows("required").Select(name => name.GetString()).ToHashSet(StringComparer.Ordinal);
+        return
+        [
+            .. from property in properties.EnumerateObject()
+            let declared = facts.GetValueOrDefault(property.Name, ParameterFacts.Undeclared)
+            select new ToolParameter(property.Name, property.Value, required.Contains(property.Name), declared),
+        ];
+    }
 }

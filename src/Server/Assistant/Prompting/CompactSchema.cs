@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Assistant.Prompting;
@@ -10,8 +11,8 @@ namespace Jarvis.Server.Assistant.Prompting;
 /// </summary>
 internal static class CompactSchema
 {
-    /// <summary>The beginnings of the default descriptions of name arguments.</summary>
-    private static readonly string[] SpellingRules = ["a cluster key:", "a node name:", "a storage ID:"];
+    /// <summary>The descriptions of name arguments that have none of their own.</summary>
+    private static readonly string[] SpellingRules = [ClusterKey.Legal, NodeName.Legal, StorageId.Legal];
 
     public static JsonElement Create(JsonElement schema)
     {
@@ -28,8 +29,7 @@ internal static class CompactSchema
     {
         argument.Remove("minLength");
         argument.Remove("maxLength");
-        var description = (string?)argument["description"] ?? "";
-        if (Array.Exists(SpellingRules, rule => description.StartsWith(rule, StringComparison.Ordinal)))
+        if (SpellingRules.Contains((string?)argument["description"] ?? ""))
         {
             argument.Remove("description");
         }

@@ -40,7 +40,7 @@ internal sealed class ScheduleTools(
     public async Task<ScheduleView> CreateScheduleAsync(
         [Length(1, 64)] string tool,
         [Description("the tool's arguments")] ToolArguments args,
-        [Length(1, ScheduleReader.MaxLength), Description("cron, or words: every sunday at 3am, tomorrow 03:00")]
+        [Length(1, ScheduleReader.MaxLength), Description("cron, or words: every sunday at 3am, tomorrow 03:00"), Format(ValueFormat.Strict)]
             string schedule,
         ToolRun run,
         [Length(1, 64), Description("IANA name; default: the server's setting")] string? timeZone = null,
@@ -88,7 +88,7 @@ internal sealed class ScheduleTools(
     [Traits(ToolTraits.NotSchedulable)]
     [CausesEvents("schedule.deleted")]
     public async Task<string> DeleteScheduleAsync(
-        [Length(1, 64), Description("from get_schedules")] string id,
+        [Length(1, 64), Description("from get_schedules"), ValuesFrom("get_schedules")] string id,
         ToolRun run,
         CancellationToken cancellationToken = default
     ) =>
@@ -109,7 +109,7 @@ internal sealed class ScheduleTools(
     [Traits(ToolTraits.NotSchedulable)]
     [CausesEvents("schedule.paused")]
     public async Task<string> PauseScheduleAsync(
-        [Length(1, 64), Description("from get_schedules")] string id,
+        [Length(1, 64), Description("from get_schedules"), ValuesFrom("get_schedules")] string id,
         ToolRun run,
         CancellationToken cancellationToken = default
     ) => await SetPausedAsync(id, paused: true, run, cancellationToken);
@@ -127,7 +127,7 @@ internal sealed class ScheduleTools(
     [Traits(ToolTraits.NotSchedulable)]
     [CausesEvents("schedule.resumed")]
     public async Task<string> ResumeScheduleAsync(
-        [Length(1, 64), Description("from get_schedules")] string id,
+        [Length(1, 64), Description("from get_schedules"), ValuesFrom("get_schedules")] string id,
         ToolRun run,
         CancellationToken cancellationToken = default
     ) => await SetPausedAsync(id, paused: false, run, cancellationToken);

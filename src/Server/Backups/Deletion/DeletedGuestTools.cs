@@ -59,7 +59,7 @@ internal sealed class DeletedGuestTools(
     [Phrase("restore the deleted guest {planned_guest}[ on {node}]", "restore a deleted guest")]
     [Traits(ToolTraits.PublicPlan)]
     public async Task<RestoreReport> RestoreDeletedGuestAsync(
-        [Description(IdDescription), MaxLength(64)] string id,
+        [Description(IdDescription), ValuesFrom("get_deleted_guests"), MaxLength(64)] string id,
         ToolRun run,
         [Description("default: the guest's last node"), Target(Kind.Node, Effect = Effect.Adds)] NodeName? node = null,
         [Description("for its disks; default: the storage in the backup")] StorageId? storage = null,
@@ -111,7 +111,7 @@ internal sealed class DeletedGuestTools(
     [Phrase("delete the final backup of {planned_guest}", "delete the final backup of a deleted guest")]
     [Traits(ToolTraits.PublicPlan)]
     public async Task<DeletedGuest> DeleteFinalBackupAsync(
-        [Description(IdDescription), MaxLength(64)] string id,
+        [Description(IdDescription), ValuesFrom("get_deleted_guests"), MaxLength(64)] string id,
         ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

@@ -61,7 +61,7 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
     [Traits(ToolTraits.PublicPlan)]
     public async Task<BackupJobChangeReport> CreateBackupJobAsync(
         StorageId storage,
-        [Description("such as 21:00 or sun 01:00"), MaxLength(128)] string schedule,
+        [Description("such as 21:00 or sun 01:00"), Format(ValueFormat.Strict), MaxLength(128)] string schedule,
         ToolRun run,
         [MaxLength(MaxGuests)] IReadOnlyList<VmId>? guests = null,
         [MaxLength(128)] string? pool = null,
@@ -124,7 +124,7 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
     [Title("Change backup job")]
     [Phrase("change the backup job {job_name}", "change a backup job")]
     public Task<BackupJobChangeReport> UpdateBackupJobAsync(
-        [Description("ID from get_backup_jobs"), MaxLength(MaxIdLength)] string job,
+        [Description("ID from get_backup_jobs"), ValuesFrom("get_backup_jobs"), MaxLength(MaxIdLength)] string job,
         ToolRun run,
         StorageId? storage = null,
         [MaxLength(128)] string? schedule = null,
@@ -169,7 +169,7 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
     [Traits(ToolTraits.PublicPlan)]
     [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
     public Task<BackupJobChangeReport> AddToBackupJobAsync(
-        [Description("ID from get_backup_jobs"), MaxLength(MaxIdLength)] string job,
+        [Description("ID from get_backup_jobs"), ValuesFrom("get_backup_jobs"), MaxLength(MaxIdLength)] string job,
         [Target(Kind.Guest, Effect = Effect.Adds), MinLength(1)] IReadOnlyList<GuestRef> guests,
         ToolRun run,
         ClusterKey? cluster = null,

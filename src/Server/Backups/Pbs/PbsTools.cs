@@ -30,7 +30,7 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         "is the offsite sync job working",
         "Proxmox Backup Server prune jobs and namespaces"
     )]
-    [Title("Get backup server status")]
+    [Title("Backup server status")]
     [OfferedTo(Audiences.LargeInvestigation)]
     public async Task<Rows<PbsServerView>> GetPbsStatusAsync(
         [MaxLength(60), Description("key or name; default: all")] string? server = null,
@@ -75,7 +75,7 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
     [Traits(ToolTraits.PublicPlan)]
     public async Task<PbsJobRun> RunPbsJobAsync(
         PbsJobType type,
-        [Length(1, 64), Description("job ID from get_pbs_status; for gc, the datastore")] string job,
+        [Length(1, 64), Description("job ID from get_pbs_status; for gc, the datastore"), ValuesFrom("get_pbs_status")] string job,
         ToolRun run,
         [MaxLength(60), Description(ServerDescription)] string? server = null,
         CancellationToken cancellationToken = default

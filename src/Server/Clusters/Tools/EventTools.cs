@@ -41,7 +41,7 @@ internal sealed class EventTools(
         [Description("minimum severity")] Severity? atLeast = null,
         Source? source = null,
         NodeName? node = null,
-        [MaxLength(600), Description("node/NAME, guest/VMID, storage/ID or task/UPID")] string? target = null,
+        [MaxLength(600), Description("node/NAME, guest/VMID, storage/ID or task/UPID"), Format(ValueFormat.Resource)] string? target = null,
         Moment? from = null,
         Moment? to = null,
         [Range(1, 200)] int limit = 50,

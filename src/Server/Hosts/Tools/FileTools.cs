@@ -154,7 +154,7 @@ internal sealed class FileTools(
     public async Task<FolderListing> SearchFilesAsync(
         NodeName node,
         RemotePath path,
-        [Description("file name with * and ? wildcards"), Length(1, 255)] string pattern,
+        [Description("file name with * and ? wildcards"), Format(ValueFormat.FilePattern), Length(1, 255)] string pattern,
         [Range(1, 1000)] int limit = 50,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -347,7 +347,7 @@ internal sealed class FileTools(
     public async Task<FileWritten> UploadFileAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         RemotePath path,
-        [Description("the browser's upload ID"), Length(32, 32)] string upload,
+        [Description("the browser's upload ID"), Format(ValueFormat.Strict), Length(32, 32)] string upload,
         [Description("bytes"), Range(0, 1_000_000_000_000_000)] long size,
         ToolRun run,
         ClusterKey? cluster = null,

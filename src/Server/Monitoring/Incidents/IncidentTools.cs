@@ -161,7 +161,7 @@ internal sealed class IncidentTools(
     [Traits(ToolTraits.PublicPlan)]
     [CausesEvents("incident.changed", "alert.changed")]
     public async Task<AcknowledgeResult> AcknowledgeIncidentAsync(
-        [Length(1, 64), Description("from get_problems or get_incidents")] string id,
+        [Length(1, 64), Description("from get_problems or get_incidents"), ValuesFrom("get_problems")] string id,
         ToolRun run,
         [MaxLength(ProblemActions.MaxReasonLength)] string? reason = null,
         CancellationToken cancellationToken = default
@@ -200,7 +200,7 @@ internal sealed class IncidentTools(
     [Traits(ToolTraits.PublicPlan)]
     [CausesEvents("incident.changed", "alert.changed")]
     public async Task<SilenceResult> SilenceAlertAsync(
-        [Length(1, 64), Description("from get_problems or get_alerts")] string id,
+        [Length(1, 64), Description("from get_problems or get_alerts"), ValuesFrom("get_problems")] string id,
         [Range(1, 43_200)] int minutes,
         ToolRun run,
         [MaxLength(ProblemActions.MaxReasonLength)] string? reason = null,

@@ -35,7 +35,7 @@ internal sealed class CdDriveTools(DeviceChangeRunner runner)
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("e.g. local:iso/debian.iso")] VolumeId iso,
         ToolRun run,
-        [Description("e.g. ide2; a free IDE or SATA slot adds a drive"), Length(4, 6)] string? device = null,
+        [Description("e.g. ide2; a free IDE or SATA slot adds a drive"), ExampleValues("ide2"), Length(4, 6)] string? device = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -68,7 +68,7 @@ internal sealed class CdDriveTools(DeviceChangeRunner runner)
     public async Task<DeviceReport> EjectIsoAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,
-        [Description("e.g. ide2; default: every CD drive"), Length(4, 6)] string? device = null,
+        [Description("e.g. ide2; default: every CD drive"), ExampleValues("ide2"), Length(4, 6)] string? device = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )

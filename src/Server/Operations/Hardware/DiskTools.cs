@@ -33,7 +33,7 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
     public async Task<DeviceReport> UpdateDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        [Description("config key, e.g. scsi0 or mp0"), Length(3, 12)] string disk,
+        [Description("config key, e.g. scsi0 or mp0"), ExampleValues("scsi0", "mp0"), Length(3, 12)] string disk,
         ToolRun run,
         [Description("VMs only")] bool? discard = null,
         [Description("VMs only")] DiskCache? cache = null,
@@ -70,7 +70,7 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
     public async Task<DeviceReport> DetachDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
-        [Description("config key, e.g. scsi1 or mp0"), Length(3, 12)] string disk,
+        [Description("config key, e.g. scsi1 or mp0"), ExampleValues("scsi1", "mp0"), Length(3, 12)] string disk,
         ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -101,9 +101,9 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
     public async Task<DeviceReport> AttachDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        [Description("config key, e.g. unused0"), Length(7, 12)] string disk,
+        [Description("config key, e.g. unused0"), ExampleValues("unused0"), Length(7, 12)] string disk,
         ToolRun run,
-        [Description("a free slot, e.g. scsi1 or tpmstate0; default: the next one"), Length(3, 12)]
+        [Description("a free slot, e.g. scsi1 or tpmstate0; default: the next one"), ExampleValues("scsi1", "tpmstate0"), Length(3, 12)]
             string? device = null,
         [Description("containers only; default: /mnt/ and the slot"), Length(1, 255)] string? mountPath = null,
         [Description("include it in backups")] bool backup = true,

@@ -43,7 +43,7 @@ internal sealed class MoveDiskTools(DeviceChangeRunner runner, ProxmoxTaskRunner
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
     public async Task<TaskReport> MoveDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        [Description("config key, e.g. scsi0 or rootfs"), Length(3, 12)] string disk,
+        [Description("config key, e.g. scsi0 or rootfs"), ExampleValues("scsi0", "rootfs"), Length(3, 12)] string disk,
         StorageId storage,
         ToolRun run,
         [Description("delete the source after the copy")] bool deleteSource = false,

@@ -79,7 +79,7 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
     public async Task<DeviceReport> SetNetworkInterfaceAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,
-        [Description("e.g. net0; omit it to add an interface"), Length(4, 5)] string? device = null,
+        [Description("e.g. net0; omit it to add an interface"), ExampleValues("net0"), AddsIfOmitted, Length(4, 5)] string? device = null,
         [Description("bridge or SDN vnet"), Length(1, 15)] string? bridge = null,
         [Description("0 removes the tag"), Range(0, 4094)] int? vlan = null,
         [Description($"{NetworkSettings.AddressDescription}; none removes it"), MaxLength(64)] string? ipAddress = null,
@@ -128,7 +128,7 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
     [NeedsPrivileges(AclPaths.AnyBridge, "SDN.Use", MinVersion = 8)]
     public async Task<DeviceReport> RemoveNetworkInterfaceAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
-        [Description("e.g. net1"), Length(4, 5)] string device,
+        [Description("e.g. net1"), ExampleValues("net1"), Length(4, 5)] string device,
         ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

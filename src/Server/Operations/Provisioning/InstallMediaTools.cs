@@ -45,7 +45,7 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.Allocate")]
     public async Task<TaskReport> DeleteInstallMediaAsync(
         [Target(Kind.Storage, Effect = Effect.Changes)] StorageId storage,
-        [Length(1, 255), Description("file name, e.g. debian-….iso")] string file,
+        [Length(1, 255), Description("file name, e.g. debian-….iso"), Format(ValueFormat.FileName)] string file,
         ToolRun run,
         [Description("needed if each node has a storage of that name")] NodeName? node = null,
         ClusterKey? cluster = null,

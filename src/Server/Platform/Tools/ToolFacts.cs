@@ -32,7 +32,12 @@ internal sealed record ToolFacts
 
     public DestructiveAttribute? Destructive { get; private init; }
 
-    public bool HasGuestParameter { get; private init; }
+    public bool HasGuestParameter => Array.Exists(Signature, parameter => parameter.Name is "guest");
+
+    /// <summary>The declarations of the parameters, by their JSON names.</summary>
+    public IReadOnlyDictionary<string, ParameterFacts> Parameters => field ??= ParameterFacts.Read(Signature);
+
+    private ParameterInfo[] Signature { get; init; } = [];
 
     private ToolTraits Traits { get; init; }
 
@@ -55,7 +60,7 @@ internal sealed record ToolFacts
             CausedEvents = method.GetCustomAttribute<CausesEventsAttribute>()?.Types ?? [],
             SingleSuccessReason = method.GetCustomAttribute<SucceedsOnceAttribute>()?.Reason,
             Destructive = method.GetCustomAttribute<DestructiveAttribute>(),
-            HasGuestParameter = Array.Exists(method.GetParameters(), parameter => parameter.Name is "guest"),
+            Signature = method.GetParameters(),
             Traits = method.GetCustomAttribute<TraitsAttribute>()?.Traits ?? ToolTraits.None,
             Audiences = method.GetCustomAttribute<OfferedToAttribute>()?.Audiences ?? Audiences.None,
         };

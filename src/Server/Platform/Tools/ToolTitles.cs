@@ -6,8 +6,15 @@ namespace Jarvis.Server.Platform.Tools;
 /// <summary>Formats a tool's name for users.</summary>
 internal static class ToolTitles
 {
+    private const string ReadPrefix = "get_";
+
     /// <summary>Returns the title of an action for messages.</summary>
     public static string Describe(string tool) => ToolFacts.Get(tool).Title ?? Format(tool);
+
+    /// <summary>Returns the title for a choice, where a read is named after its result: "Weekly report".</summary>
+    public static string DescribeAsChoice(string tool) =>
+        ToolFacts.Get(tool).Title
+        ?? Format(tool.StartsWith(ReadPrefix, StringComparison.Ordinal) ? tool[ReadPrefix.Length..] : tool);
 
     /// <summary>A call without a plan of its own, such as a refused one, has the tool's name and description as its summary.</summary>
     public static ShownPlan? ReplaceToolName(ShownPlan? plan) =>

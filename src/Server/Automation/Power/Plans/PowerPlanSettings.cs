@@ -3,12 +3,13 @@ using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.Power.Plans;
 
 /// <summary>When a power plan acts. The first shutdown condition that is met starts the shutdown.</summary>
 public sealed record PowerPlanSettings(
-    [Description("the key of the UPS, from get_ups_status"), Length(1, 64)] string Ups,
+    [Description("the key of the UPS, from get_ups_status"), ValuesFrom("get_ups_status"), Length(1, 64)] string Ups,
     [Description("VMIDs of unimportant guests, which stop first")] IReadOnlyList<int>? EarlyGuests = null,
     [Description("minutes on battery until these guests stop"), Range(1, 1440)] int EarlyAfterMinutes = 3,
     [Description("shut down at this charge"), Range(5, 95)] int ShutdownChargePercent = 40,

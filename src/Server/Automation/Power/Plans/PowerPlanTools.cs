@@ -49,7 +49,7 @@ internal sealed class PowerPlanTools(
     public async Task<string> SetPowerPlanAsync(
         PowerPlanSettings settings,
         ToolRun run,
-        [Description(ShutdownPlanner.IncludeDescription)] IReadOnlyList<string>? includeProtected = null,
+        [Description(ShutdownPlanner.IncludeDescription), Format(ValueFormat.Resource)] IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null
     )
     {
@@ -115,7 +115,7 @@ internal sealed class PowerPlanTools(
         PowerPlanStep step,
         PowerPlanSettings settings,
         ToolRun run,
-        [Description(ShutdownPlanner.IncludeDescription)] IReadOnlyList<string>? includeProtected = null,
+        [Description(ShutdownPlanner.IncludeDescription), Format(ValueFormat.Resource)] IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )

@@ -41,8 +41,8 @@ internal sealed class IsoUploadTools(TargetResolver resolver, IsoUploader upload
     public Task<MediaDownloadReport> UploadIsoAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Target(Kind.Storage, Effect = Effect.Adds)] StorageId storage,
-        [Description("file name, e.g. debian-….iso"), Length(1, 255)] string fileName,
-        [Description("the browser's upload ID"), Length(32, 32)] string upload,
+        [Description("file name, e.g. debian-….iso"), Format(ValueFormat.FileName), Length(1, 255)] string fileName,
+        [Description("the browser's upload ID"), Format(ValueFormat.Strict), Length(32, 32)] string upload,
         [Description("bytes")] long size,
         ToolRun run,
         [Description("MD5, SHA-1 or SHA-2 in hex digits"), MaxLength(400)] string? checksum = null,
