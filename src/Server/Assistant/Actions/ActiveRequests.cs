@@ -1,10 +1,11 @@
 using System.Collections.Concurrent;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Assistant.Memory;
 
 namespace Jarvis.Server.Assistant.Actions;
 
 /// <summary>The requests that are being finished in the background, so that a later message can cancel them.</summary>
-internal sealed class ActiveRequests
+internal sealed class ActiveRequests(ActionHistoryRecorder actionHistory)
 {
     private readonly ConcurrentDictionary<ActionSequence, BackgroundRequest> _requests = new();
 
@@ -33,7 +34,7 @@ internal sealed class ActiveRequests
     }
 
     /// <summary>
-    /// Cancels the steps that have not started, in every request or in those that mention one of the names.
+    /// Cancels the steps that have not started, in every request or in those that act on one of the names.
     /// Returns a message for the user, or null if nothing was cancelled.
     /// </summary>
     public string? Cancel(string session, IReadOnlyList<string> names)
@@ -42,8 +43,8 @@ internal sealed class ActiveRequests
         foreach (var request in GetRequests(session))
         {
             var actions = request.Actions;
-            var words = actions.Steps.SelectMany(step => actions.Describe(step).Split(' ', '(', ')', ','));
-            if (actions.IsCancelled || (names.Count > 0 && !words.Intersect(names, StringComparer.Ordinal).Any()))
+            var known = actions.Steps.SelectMany(step => actionHistory.ListNames(AgentLoop.GetDisplayArguments(step.Call)));
+            if (actions.IsCancelled || (names.Count > 0 && !known.Intersect(names, StringComparer.Ordinal).Any()))
             {
                 continue;
             }

@@ -7,23 +7,11 @@ using Jarvis.Server.LanguageModels.ToolResults;
 
 namespace Jarvis.Server.Assistant.Answers;
 
-/// <summary>Names clusters in answers. Tool results identify a cluster only by its key.</summary>
+/// <summary>Adds the name of its cluster to each row of an answer.</summary>
 internal static class ClusterLabels
 {
     /// <summary>The property that <see cref="AddToRows"/> adds.</summary>
     public const string Property = "clusterLabel";
-
-    /// <summary>Returns the cluster's name, with its key if another cluster has the same name.</summary>
-    public static string? Find(IReadOnlyList<ClusterView> clusters, string? key)
-    {
-        if (clusters.FirstOrDefault(c => c.Key == key)?.Header.Name is not { } name)
-        {
-            return null;
-        }
-
-        var isShared = clusters.Count(c => c.Header.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) > 1;
-        return isShared ? $"{name} ({key})" : name;
-    }
 
     /// <summary>Labels every object of the result that belongs to a cluster, for <see cref="InCluster"/>.</summary>
     public static ToolAnswer AddToRows(ToolAnswer answer, ToolCallRequest? call, IReadOnlyList<ClusterView> clusters)
@@ -53,7 +41,7 @@ internal static class ClusterLabels
                     Label(value, null);
                 }
 
-                if (Find(clusters, row["cluster"]?.ToString() ?? requested) is { } label)
+                if (ClusterNames.Find(clusters, row["cluster"]?.ToString() ?? requested) is { } label)
                 {
                     row[Property] = label;
                 }

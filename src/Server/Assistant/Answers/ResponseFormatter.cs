@@ -157,7 +157,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
     private string GetClusterHeading(Intent.ToolCalls calls) =>
         Clusters.Count > 1
         && calls is { Requests: [{ Tool: not "get_cluster_status" }, ..] }
-        && ClusterLabels.Find(Clusters, FindOnlyCluster(calls)) is { } label
+        && ClusterNames.Find(Clusters, FindOnlyCluster(calls)) is { } label
             ? $"In {label}: "
             : "";
 

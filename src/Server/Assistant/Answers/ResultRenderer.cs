@@ -224,7 +224,7 @@ internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters
             return time > now ? $"in {DisplayFormat.Duration(time - now)}" : DisplayFormat.Ago(time, now);
         }
 
-        if (name is "cluster" && ClusterLabels.Find(clusters, text) is { } cluster)
+        if (name is "cluster" && ClusterNames.Find(clusters, text) is { } cluster)
         {
             text = cluster;
         }

@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Apps;
 using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
 
@@ -133,7 +134,7 @@ internal static class AppAnswers
             .Select(c => c.Current.View)
             .ToList();
         return clusters.Count > 1
-            ? $"{app.Guest.DisplayName} in {ClusterLabels.Find(clusters, app.Cluster.Key)}"
+            ? $"{app.Guest.DisplayName} in {ClusterNames.Find(clusters, app.Cluster.Key)}"
             : app.Guest.DisplayName;
     }
 

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
@@ -114,19 +113,10 @@ internal sealed class ChatApprovalService(
                 .Targets.Select(shown => shown.Target)
                 .OfType<NamedTarget>()
                 .SelectMany(target => new[] { target.Name ?? target.Id, target.Node }),
-            .. ListTexts(ActionHistoryRecorder.ParseArguments(plan.Arguments)),
+            .. CallDescriber.ListTexts(ActionHistoryRecorder.ParseArguments(plan.Arguments)),
         ];
         return known.Intersect(names, StringComparer.Ordinal).Any();
     }
-
-    private static IEnumerable<string> ListTexts(JsonElement value) =>
-        value.ValueKind switch
-        {
-            JsonValueKind.String => [value.GetString()!],
-            JsonValueKind.Array => value.EnumerateArray().SelectMany(ListTexts),
-            JsonValueKind.Object => value.EnumerateObject().SelectMany(property => ListTexts(property.Value)),
-            _ => [],
-        };
 
     /// <summary>Replies to an earlier "yes" do not count: the next queued step asks after such a reply.</summary>
     private static ChatLine? FindLatestAnswer(IReadOnlyList<ChatLine> lines)

@@ -44,7 +44,7 @@ internal static class GuestUpdateOffer
         var arguments = new JsonObject { ["guest"] = guest.Vmid, ["cluster"] = target.Cluster };
         var name =
             message.Clusters.Count > 1
-                ? $"{guest.DisplayName} in {ClusterLabels.Find(message.Clusters, target.Cluster)}"
+                ? $"{guest.DisplayName} in {ClusterNames.Find(message.Clusters, target.Cluster)}"
                 : guest.DisplayName;
         var title = $"Update the packages of {name}";
         return new Intent.Suggestion($"Nothing has changed yet: use the button to review and run the update of {name}.")

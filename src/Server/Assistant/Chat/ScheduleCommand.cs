@@ -91,7 +91,7 @@ internal sealed partial class ScheduleCommand
         }
 
         var matches = schedules
-            .Where(s => ScheduleFormatter.Covers(_target, s.Cluster, s.Targets) && _filters.TrueForAll(f => f(s)))
+            .Where(s => ScheduleFormatter.Covers(_target, s.Cluster, s.Resources) && _filters.TrueForAll(f => f(s)))
             .ToList();
         var changed = matches.FindAll(s => _tool is "delete_schedule" || s.Paused == (_tool is "resume_schedule"));
         if (changed.Count == 1 || (_selectsAll && changed.Count is > 0 and <= MaxSchedules))
@@ -120,7 +120,7 @@ internal sealed partial class ScheduleCommand
         static string List(List<ScheduleSummary> items) =>
             string.Join(
                 "; ",
-                items.Take(MaxSchedules).Select(s => ScheduleFormatter.Describe(s.Tool, s.Targets, s.Timing))
+                items.Take(MaxSchedules).Select(s => ScheduleFormatter.Describe(s.Tool, s.Targets, s.Description))
             );
     }
 
@@ -133,19 +133,10 @@ internal sealed partial class ScheduleCommand
             return true;
         }
 
-        Func<string, bool>? matchesTiming = word switch
-        {
-            "hourly" or "hour" => timing => timing.Contains("hour", StringComparison.Ordinal),
-            "daily" or "nightly" or "day" or "night" => timing => DailyTiming.IsMatch(timing),
-            "weekly" or "week" => timing => WeeklyTiming.IsMatch(timing),
-            "monthly" or "month" => timing => timing.Contains("every month", StringComparison.Ordinal),
-            _ when DayOrTime.IsMatch(word) => timing =>
-                timing.Contains(word.TrimEnd('s').PadLeft(5, '0'), StringComparison.OrdinalIgnoreCase),
-            _ => null,
-        };
+        var matchesTiming = TimingWords.FindFilter(word);
         if (matchesTiming is not null)
         {
-            _filters.Add(s => matchesTiming(s.Timing));
+            _filters.Add(s => s.Timing is { } timing && matchesTiming(timing));
         }
 
         return matchesTiming is not null || word is TokenizedText.NamePlaceholder || Filler.IsMatch(word);
@@ -187,19 +178,10 @@ internal sealed partial class ScheduleCommand
     )]
     private static partial Regex Filler { get; }
 
-    [GeneratedRegex(@"\A(?:(?:mon|tues|wednes|thurs|fri|satur|sun|week)days?|[0-9]{1,2}:[0-9]{2})\z", Options)]
-    private static partial Regex DayOrTime { get; }
-
     // "Pause it on Sunday" can ask to skip one run.
     [GeneratedRegex(@"\b(?:on|for|this) (?:the |this )?(?:[a-z]*day|night|hour|week|month)\b", Options)]
     private static partial Regex SingleDay { get; }
 
     [GeneratedRegex(@"\bits?\b", Options)]
     private static partial Regex Pronoun { get; }
-
-    [GeneratedRegex(@"\Aevery (?:week)?day", Options)]
-    private static partial Regex DailyTiming { get; }
-
-    [GeneratedRegex(@"\Aevery [A-Z]", Options)]
-    private static partial Regex WeeklyTiming { get; }
 }

@@ -94,6 +94,9 @@ internal abstract record Intent
     {
         /// <summary>Whether a cluster's name alone answers the reply.</summary>
         public bool AsksForCluster { get; init; }
+
+        /// <summary>The words of the message that the reply accounts for by quoting them, such as an unknown name.</summary>
+        public IReadOnlyList<string> QuotedWords { get; init; } = [];
     }
 
     /// <summary>A reply with buttons. An offer opens a dialog, and no later message can confirm it.</summary>

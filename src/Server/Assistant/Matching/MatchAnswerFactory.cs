@@ -7,6 +7,7 @@ using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -165,7 +166,7 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
             return "";
         }
 
-        var labels = named.Select(key => ClusterLabels.Find(message.Clusters, key)!).ToList();
+        var labels = named.Select(key => ClusterNames.Find(message.Clusters, key)!).ToList();
         var missing = labels.Where((_, index) => !requested.Contains(named[index]));
         return requested.Contains("") || requested.IsSupersetOf(named)
             ? $" The result is not limited to {DisplayFormat.List(labels)}."

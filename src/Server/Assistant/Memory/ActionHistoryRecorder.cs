@@ -106,6 +106,9 @@ internal sealed partial class ActionHistoryRecorder(
     /// <summary>Describes a completed call in the past tense: "Backed up cache (103)".</summary>
     public string DescribeCompleted(string tool, JsonElement args) => CreateDescriber().DescribeCompleted(tool, args);
 
+    /// <inheritdoc cref="CallDescriber.ListNames"/>
+    public IEnumerable<string> ListNames(JsonElement args) => CreateDescriber().ListNames(args);
+
     private CallDescriber CreateDescriber() => new([.. clusters.All.Select(cluster => cluster.Current.View)]);
 
     // The call of a command completes whatever its exit code is.

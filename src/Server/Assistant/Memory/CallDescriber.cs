@@ -31,6 +31,20 @@ internal sealed class CallDescriber(IReadOnlyList<ClusterView> clusters)
     public string DescribeCompleted(string tool, JsonElement args) =>
         DisplayFormat.Capitalize(ActionPhrases.ToPast(Describe(tool, args)));
 
+    /// <summary>Returns the names by which a user can refer to a call: those of its targets, and its text arguments.</summary>
+    public IEnumerable<string> ListNames(JsonElement args) =>
+        FindTargets(args.ReadElement("args") ?? args).Select(target => target.Name ?? target.Id).Concat(ListTexts(args));
+
+    /// <summary>Returns the strings in a value, at any depth.</summary>
+    public static IEnumerable<string> ListTexts(JsonElement value) =>
+        value.ValueKind switch
+        {
+            JsonValueKind.String => [value.GetString()!],
+            JsonValueKind.Array => value.EnumerateArray().SelectMany(ListTexts),
+            JsonValueKind.Object => value.EnumerateObject().SelectMany(property => ListTexts(property.Value)),
+            _ => [],
+        };
+
     // A model's arguments can have duplicate keys, on which a parsed JsonObject throws.
     private static JsonObject ToObject(JsonElement element)
     {

@@ -32,6 +32,10 @@ public sealed record ScheduleView
 
     /// <summary>The names of the targets. Those of a selector are as of the last run.</summary>
     public required string Targets { get; init; }
+
+    /// <summary>The guests, nodes and storages that the schedule acts on, such as <c>guest/100</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Resources { get; init; }
     public required bool Paused { get; init; }
 
     /// <summary>Why the schedule is paused and cannot be resumed, such as a deleted account. Otherwise null.</summary>

@@ -100,7 +100,7 @@ internal sealed class ScheduleService(
         [
             .. (await ownership.ListVisibleAsync(caller, cancellationToken))
                 .Where(s => s.Paused || HasFurtherRuns(s))
-                .Select(s => new ScheduleSummary(s.Id, s.Tool, s.Cluster, s.Targets, DescribeTiming(s), s.Paused)),
+                .Select(s => new ScheduleSummary(s.Id, s.Tool, s.Cluster, s.Targets, ScheduleResources.List(s, resolver), DescribeTiming(s), s.TryGetTiming(), s.Paused)),
         ];
 
     public async Task<IReadOnlyList<ScheduleRunView>> ListRunsAsync(
@@ -254,7 +254,7 @@ internal sealed class ScheduleService(
     private bool HasFurtherRuns(ScheduleEntity schedule) =>
         schedule.NextRunAt is not null || queue.HasWaitingRun(schedule.Id);
 
-    private static ScheduleView ToView(ScheduleEntity schedule, ScheduleRunEntity? lastRun, Caller caller)
+    private ScheduleView ToView(ScheduleEntity schedule, ScheduleRunEntity? lastRun, Caller caller)
     {
         var approval = schedule.GetApproval();
         var timing = schedule.TryGetTiming();
@@ -275,6 +275,7 @@ internal sealed class ScheduleService(
                 : [],
             Cluster = schedule.Cluster,
             Targets = schedule.Targets,
+            Resources = ScheduleResources.List(schedule, resolver),
             Paused = schedule.Paused,
             PausedReason = schedule.Paused ? schedule.PausedReason : null,
             IsOwn = ScheduleOwnership.IsOwner(schedule, caller),

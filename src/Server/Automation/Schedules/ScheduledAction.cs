@@ -49,6 +49,18 @@ internal sealed class ScheduledAction(string tool, string arguments)
     /// <summary>Returns an argument as text, or null if it is not set.</summary>
     public string? GetArgument(string name) => GetText(_arguments, name);
 
+    /// <summary>Returns the items of a list argument, or the one value of another argument.</summary>
+    public IEnumerable<string> GetArguments(string name)
+    {
+        if (GetArgument(name) is not { } text)
+        {
+            return [];
+        }
+
+        var value = _arguments.GetProperty(name);
+        return value.ValueKind is JsonValueKind.Array ? value.EnumerateArray().Select(item => item.ToString()) : [text];
+    }
+
     public bool HasItems(string name) =>
         _arguments.ValueKind is JsonValueKind.Object
         && _arguments.TryGetProperty(name, out var value)

@@ -73,7 +73,8 @@ internal sealed class BackupListTools(
                     throw new ReadFailedException(error);
                 }
 
-                unread.Add(new(liveCluster.Key, error));
+                var reason = BackupStatusReader.DescribeUnavailable(liveCluster, "The cluster") ?? error;
+                unread.Add(new(liveCluster.Key, reason));
                 continue;
             }
 
@@ -139,7 +140,7 @@ internal sealed class BackupListTools(
 
         if (unread.Count > 0 && clusters.Count > 1 && clusters.All(c => unread.Any(u => u.Source == c.Key)))
         {
-            throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.Source}: {u.Reason}")));
+            throw resolver.CreateReadFailure(unread);
         }
 
         var rows = newest.OrderByDescending(b => b.AgeDays ?? double.MaxValue).ToList();

@@ -154,18 +154,19 @@ internal sealed class BackupStatusReader(
 
     private ClusterConnection? FindConnection(LiveCluster cluster, out string reason)
     {
-        var unavailable = DescribeUnavailable(cluster);
+        var unavailable = DescribeUnavailable(cluster, cluster.Entry.Name);
         reason = unavailable ?? $"{cluster.Entry.Name} is not connected.";
         return unavailable is null ? clients.Find(cluster) : null;
     }
 
-    private static string? DescribeUnavailable(LiveCluster cluster) =>
+    /// <summary>Returns why the cluster's backups cannot be read, or null. The sentence calls the cluster <paramref name="subject"/>.</summary>
+    public static string? DescribeUnavailable(LiveCluster cluster, string subject) =>
         cluster.Current.View.Header switch
         {
-            _ when cluster.Entry.Paused => $"{cluster.Entry.Name} is paused.",
+            _ when cluster.Entry.Paused => $"{subject} is paused.",
             { UnreachableSince: not null } header =>
-                $"{header.Name} is unreachable: {header.ErrorDescription ?? header.Error ?? "no response"}",
-            { ObservedAt: null } header => $"{header.Name} has not been polled yet.",
+                $"{subject} is unreachable: {header.ErrorDescription ?? header.Error ?? "no response"}",
+            { ObservedAt: null } => $"{subject} has not been polled yet.",
             { Access: { CanSeeGuests: false } or { CanSeeStorage: false } } =>
                 "The API token needs VM.Audit and Datastore.Audit to see guests and storages.",
             _ => null,

@@ -39,7 +39,7 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         var clusters = resolver.GetClusters(cluster);
         var list = await jobs.ListAsync(clusters, cancellationToken);
         return list.Unavailable.Count > 0 && list.Unavailable.Count == clusters.Count
-            ? throw new ReadFailedException(string.Join(' ', list.Unavailable.Select(u => $"{u.Cluster}: {u.Reason}")))
+            ? throw resolver.CreateReadFailure(list.Unavailable.Select(u => new UnreadSource(u.Cluster, u.Reason)))
             : list;
     }
 

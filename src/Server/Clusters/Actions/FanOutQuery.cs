@@ -159,14 +159,13 @@ internal sealed class FanOutQuery(TargetResolver resolver)
             .ToList();
         if (unread.Count == targets.Count)
         {
-            throw new ReadFailedException(
-                targets.Count == 0
-                    ? "Nothing could be read: no nodes are known yet."
-                    : string.Join(
-                        ' ',
-                        unread.Select(u => targets.Count == 1 ? u.Reason : $"{u.Source}: {u.Reason}").Distinct()
-                    )
-            ).WithFixCommands(results.SelectMany(result => result.Error!.GetFixCommands()));
+            var failure = unread switch
+            {
+                [] => new ReadFailedException("Nothing could be read: no nodes are known yet."),
+                [var only] => new ReadFailedException(only.Reason),
+                _ => resolver.CreateReadFailure(unread),
+            };
+            throw failure.WithFixCommands(results.SelectMany(result => result.Error!.GetFixCommands()));
         }
 
         var rows = results.Where(a => a.Rows is not null).SelectMany(a => a.Rows!).OrderBy(sortKey).ToList();

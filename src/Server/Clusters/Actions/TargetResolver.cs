@@ -42,6 +42,13 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
             _ => null,
         };
 
+    /// <summary>Creates the error of a call that could read none of its sources.</summary>
+    public ReadFailedException CreateReadFailure(IEnumerable<UnreadSource> unread)
+    {
+        var views = clusters.All.Select(cluster => cluster.Current.View).ToList();
+        return new(string.Join(' ', unread.Select(u => $"{ClusterNames.DescribeSource(views, u.Source)}: {u.Reason}")));
+    }
+
     /// <summary>Returns the guest that the safety gate resolved.</summary>
     public GuestHandle GetGuest(GuestRef guest, ClusterKey? key)
     {

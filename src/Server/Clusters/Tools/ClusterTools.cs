@@ -176,11 +176,9 @@ internal sealed class ClusterTools(TargetResolver resolver, IHealthSource health
         var known = clusters.Where(c => c.Current.View.Header.ObservedAt is not null).ToList();
         if (known.Count == 0)
         {
-            throw new ReadFailedException(
-                clusters.Count == 0
-                    ? "No cluster is configured."
-                    : string.Join(' ', clusters.Select(c => $"{c.Key}: {TargetResolver.GetReadProblem(c)!.Reason}"))
-            );
+            throw clusters.Count == 0
+                ? new ReadFailedException("No cluster is configured.")
+                : resolver.CreateReadFailure(clusters.Select(c => TargetResolver.GetReadProblem(c)!));
         }
 
         return new(

@@ -147,7 +147,7 @@ internal sealed class EventTools(
         }
 
         return rows.Count == 0
-            ? throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.Source}: {u.Reason}")))
+            ? throw resolver.CreateReadFailure(unread)
             : new(rows, 0, unread);
     }
 }

@@ -150,14 +150,14 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
                 }
                 catch (ReadFailedException e)
                 {
-                    unread.Add(new($"{liveCluster.Key} pools", e.Message));
+                    unread.Add(new($"{liveCluster.Key}/pools", e.Message));
                 }
             }
         }
 
         if (rows.Count == 0 && unread.Count > 0)
         {
-            throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.Source}: {u.Reason}")));
+            throw resolver.CreateReadFailure(unread);
         }
 
         return CountedRows.Create(rows, unread, r => r.Status);
@@ -218,7 +218,7 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
             && clusters.All(c => unread.Any(u => u.Source == c.Key))
         )
         {
-            throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.Source}: {u.Reason}")));
+            throw resolver.CreateReadFailure(unread);
         }
 
         var best = matches
@@ -313,7 +313,7 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
         }
         catch (ReadFailedException e)
         {
-            unread.Add(new($"{liveCluster.Key} nodes", e.Message));
+            unread.Add(new($"{liveCluster.Key}/nodes", e.Message));
         }
 
         var running = liveCluster
@@ -323,7 +323,7 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
         {
             unread.Add(
                 new(
-                    $"{liveCluster.Key} guests",
+                    $"{liveCluster.Key}/guests",
                     $"{running.Count - MaxGuestsQueried} of {running.Count} running guests were not queried for their addresses."
                 )
             );
@@ -365,7 +365,7 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
         {
             unread.Add(
                 new(
-                    $"{liveCluster.Key} guests",
+                    $"{liveCluster.Key}/guests",
                     $"These guests did not report their addresses: {string.Join(", ", unresponsive.Order(StringComparer.Ordinal))}."
                 )
             );

@@ -28,6 +28,9 @@ internal sealed record ChangeEntry(string Id, ChangeEntryKind Kind, DateTimeOffs
     [Unit(UnitKind.GuestId)]
     public int? Vmid { get; init; }
 
+    /// <summary>Whether the summary already names the guest, as that of an event does.</summary>
+    internal bool NamesGuest { get; init; }
+
     public string? Storage { get; init; }
 
     /// <summary>The user behind an action of Jarvis, or else the Proxmox user that a task or the cluster log names.</summary>

@@ -89,7 +89,7 @@ internal sealed class ChangeTimeline(
 
     private static ChangeEntry NameGuest(LiveCluster cluster, ChangeEntry entry, Dictionary<int, string> formerNames)
     {
-        if (entry.Vmid is not { } vmid)
+        if (entry.NamesGuest || entry.Vmid is not { } vmid)
         {
             return entry;
         }
@@ -97,8 +97,7 @@ internal sealed class ChangeTimeline(
         var guest = cluster.Current.Guest(vmid)?.DisplayName
             ?? formerNames.GetValueOrDefault(vmid)
             ?? FormattableString.Invariant($"Guest {vmid}");
-        var isNamed = entry.Summary.Contains(FormattableString.Invariant($"{vmid})"), StringComparison.Ordinal);
-        return isNamed ? entry : entry with { Summary = $"{guest}: {entry.Summary}" };
+        return entry with { Summary = $"{guest}: {entry.Summary}", NamesGuest = true };
     }
 
     /// <summary>Replaces the API token with the user for whom Jarvis started each task.</summary>

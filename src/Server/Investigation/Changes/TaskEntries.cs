@@ -51,7 +51,7 @@ internal static class TaskEntries
             else if (observed.Kind is ChangeEntryKind.Migration)
             {
                 // Only the event names the target node.
-                entries[cause.Upid] = entries[cause.Upid] with { Summary = observed.Summary };
+                entries[cause.Upid] = entries[cause.Upid] with { Summary = observed.Summary, NamesGuest = true };
             }
         }
 
@@ -92,6 +92,7 @@ internal static class TaskEntries
         {
             Node = row.Event.Node,
             Vmid = ResourceRef.Parse(row.Event.Target).Vmid,
+            NamesGuest = true,
         };
 
     private static bool Explains(TaskView task, EventRow row)

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
@@ -39,14 +40,15 @@ internal sealed class ProblemTools(ProblemService problems, TargetResolver resol
         }
 
         var open = await problems.ListOpenAsync(cluster is null ? null : clusters[0], cancellationToken);
+        var onlyCluster = clusters is [var only] ? only.Key : null;
         return new(
-            [.. open.Take(FanOutQuery.MaxRows).Select(ToRow)],
+            [.. open.Take(FanOutQuery.MaxRows).Select(problem => ToRow(problem, onlyCluster))],
             Math.Max(0, open.Count - FanOutQuery.MaxRows),
             [.. clusters.Select(TargetResolver.GetReadProblem).OfType<UnreadSource>()]
         );
     }
 
-    internal static ProblemRow ToRow(Problem problem) =>
+    internal static ProblemRow ToRow(Problem problem, string? onlyCluster = null) =>
         new(
             problem.Id,
             problem.Cluster,
@@ -67,7 +69,17 @@ internal sealed class ProblemTools(ProblemService problems, TargetResolver resol
         )
         {
             IsDescriptionTrusted = problem.IsDescriptionTrusted,
+            Vmids = ListGuests(problem, onlyCluster ?? problem.Cluster) is { Count: > 0 } vmids ? vmids : null,
         };
+
+    // A backup server's problem can affect the guests of several clusters.
+    private static List<int> ListGuests(Problem problem, string? cluster) =>
+        [
+            .. problem
+                .Affected.Where(resource => resource.Cluster == cluster)
+                .Select(resource => ResourceRef.Parse(resource.Target).Vmid)
+                .OfType<int>(),
+        ];
 }
 
 /// <summary>An open problem. <c>Reason</c> is why a user silenced or acknowledged it.</summary>
@@ -87,6 +99,10 @@ public sealed record ProblemRow(
     string? Reason
 ) : IQuotingResult
 {
+    /// <summary>All affected guests in the requested cluster, or else in the problem's cluster.</summary>
+    [Unit(UnitKind.GuestId), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<int>? Vmids { get; init; }
+
     internal bool IsDescriptionTrusted { get; init; }
 
     public bool QuotesUntrustedText() => !IsDescriptionTrusted || Reason is not null;

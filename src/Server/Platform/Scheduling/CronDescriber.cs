@@ -5,20 +5,18 @@ namespace Jarvis.Server.Platform.Scheduling;
 /// <summary>Describes a cron expression in words.</summary>
 internal static class CronDescriber
 {
-    private const int MaxListedTimes = 6;
-
     private static readonly string[] WeekNames = ["first", "second", "third", "fourth", "fifth"];
 
     public static string Describe(CronPattern pattern)
     {
         var days = DescribeDays(pattern);
-        var interval = DescribeInterval(pattern);
-        if (interval is null)
+        if (!pattern.IsInterval)
         {
             var times = pattern.Hours.SelectMany(hour => pattern.Minutes.Select(minute => FormatTime(hour, minute)));
             return $"{days} at {Join(times)}{DescribeShortMonths(pattern)}";
         }
 
+        var interval = DescribeInterval(pattern);
         var isDaily = pattern is { HasEveryDay: true, HasEveryWeekday: true, HasEveryMonth: true, Week: null };
         return isDaily ? interval : $"{interval}, {days.TrimEnd(',')}{DescribeShortMonths(pattern)}";
     }
@@ -26,8 +24,7 @@ internal static class CronDescriber
     public static string FormatTime(int hour, int minute) =>
         string.Create(CultureInfo.InvariantCulture, $"{hour:00}:{minute:00}");
 
-    /// <summary>Returns null if the times of day are few enough to list.</summary>
-    private static string? DescribeInterval(CronPattern pattern)
+    private static string DescribeInterval(CronPattern pattern)
     {
         var (minutes, hours) = (pattern.Minutes, pattern.Hours);
         var hourStep = CronPattern.GetStep(hours, 24);
@@ -39,11 +36,6 @@ internal static class CronDescriber
         if (minutes.Length == 1 && hourStep < 12)
         {
             return $"every {hourStep} hours from {FormatTime(0, minutes[0])}";
-        }
-
-        if (minutes.Length * hours.Length <= MaxListedTimes)
-        {
-            return null;
         }
 
         var withinHour = CronPattern.GetStep(minutes, 60) switch

@@ -12,6 +12,8 @@ internal sealed record CronPattern(int[] Minutes, int[] Hours, int[] Days, int[]
 {
     public const int LastWeek = -1;
 
+    private const int MaxListedTimes = 6;
+
     private static readonly DateTime LeapYearStart = new(2024, 1, 1, 0, 0, 0, DateTimeKind.Utc);
 
     private static readonly FrozenDictionary<string, string> Macros = new Dictionary<string, string>
@@ -35,6 +37,10 @@ internal sealed record CronPattern(int[] Minutes, int[] Hours, int[] Days, int[]
     public bool HasEveryDay => Days.Length == 31 && SpecialDay is null;
     public bool HasEveryMonth => Months.Length == 12;
     public bool HasEveryWeekday => Weekdays.Length == 7;
+
+    /// <summary>Whether the runs of a day are an interval, such as every 6 hours, and not a short list of times.</summary>
+    public bool IsInterval =>
+        (Minutes.Length == 1 && GetStep(Hours, 24) < 12) || Minutes.Length * Hours.Length > MaxListedTimes;
 
     /// <summary>Expands an expression that Cronos has accepted. Weekdays count from Monday, which is 1.</summary>
     public static CronPattern Parse(string expression)

@@ -30,6 +30,9 @@ internal sealed class ScheduleTiming
     public Recurrence? Recurrence { get; }
     public bool IsRecurring => Recurrence is not null;
 
+    /// <summary>The local time of the only run. Null for a repetition.</summary>
+    public DateTimeOffset? SingleRun => IsRecurring ? null : TimeZoneInfo.ConvertTime(_at, Zone);
+
     /// <summary>Restores a timing from its <see cref="Text"/>. Its runs must never change, because they were approved.</summary>
     /// <exception cref="FormatException">The text is invalid, or the time zone is unknown.</exception>
     public static ScheduleTiming FromStored(string text, string timeZone) =>

@@ -19,6 +19,7 @@ public sealed record Rows<T>(
 }
 
 /// <summary>A node, storage or cluster (<c>what</c>) that could not be read, and the error (<c>why</c>).</summary>
+/// <remarks>A cluster is given by its key, and a part of it by a path such as <c>lab/pve1</c>.</remarks>
 public sealed record UnreadSource(
     [property: JsonPropertyName("what")] string Source,
     [property: JsonPropertyName("why")] string Reason

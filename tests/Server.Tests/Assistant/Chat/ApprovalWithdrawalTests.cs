@@ -1,5 +1,8 @@
+using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.Tests.Assistant.Intents;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
 
@@ -33,4 +36,12 @@ public sealed class ApprovalWithdrawalTests
     [InlineData("nas", false)]
     public void A_name_matches_a_target_or_an_argument_and_not_the_summary(string name, bool expected) =>
         Assert.Equal(expected, ChatApprovalService.ConcernsAny(Migration, [name]));
+
+    [Theory]
+    [InlineData("""{"guest":104}""", "jellyfin", true)]
+    [InlineData("""{"tool":"stop_vm","args":{"guest":104}}""", "jellyfin", true)]
+    [InlineData("""{"guest":104,"target":"pve2"}""", "pve2", true)]
+    [InlineData("""{"guest":104}""", "nas", false)]
+    public void A_name_matches_a_queued_step_by_its_arguments(string arguments, string name, bool expected) =>
+        Assert.Equal(expected, new CallDescriber(Lab.Clusters).ListNames(JsonElement.Parse(arguments)).Contains(name));
 }

@@ -118,6 +118,22 @@ public sealed class QueryAnswerTests
             };
     }
 
+    [Theory]
+    [InlineData("104", "no space left.")]
+    [InlineData("1040", "no error for jellyfin.")]
+    [InlineData("", "no error for jellyfin.")]
+    public void An_error_without_a_guest_counts_only_in_the_guests_own_task(string id, string expected)
+    {
+        var message = new Utterance("is jellyfin running?", Lab.Clusters);
+        var calls = Assert.IsType<Intent.ToolCalls>(IntentParser.Parse(message, DialogueContext.Empty, Lab.Now));
+        var upid = $"UPID:pve1:00001234:00005678:6560A000:vzdump:{id}:root@pam:";
+        string[] lines = ["ERROR: no space left"];
+
+        var text = TaskQuery.DescribeCauses(calls, [Result("get_task_log", new { upid, lines })], Lab.Clusters);
+
+        Assert.EndsWith(expected, text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_failed_backup_is_explained_from_the_log_of_the_backup_tasks_in_the_period()
     {

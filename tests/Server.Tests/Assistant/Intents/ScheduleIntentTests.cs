@@ -12,9 +12,9 @@ public sealed class ScheduleIntentTests
 {
     private static readonly ScheduleSummary[] Schedules =
     [
-        Summarize("a", "create_scheduled_snapshot", "gitea", "every day at 02:00"),
-        Summarize("b", "backup_guest", "gitea", "every Sunday at 03:00"),
-        Summarize("c", "restart_container", "jellyfin", "every Saturday at 04:00") with
+        Summarize("a", "create_scheduled_snapshot", "gitea", "0 2 * * *"),
+        Summarize("b", "backup_guest", "gitea", "0 3 * * 0"),
+        Summarize("c", "restart_container", "jellyfin", "0 4 * * 6") with
         {
             Paused = true,
         },
@@ -84,6 +84,25 @@ public sealed class ScheduleIntentTests
     }
 
     [Theory]
+    [InlineData("hourly", "15 */6 * * *", true)]
+    [InlineData("hourly", "*/15 * * * *", false)]
+    [InlineData("nightly", "0 2 * * 1-5", true)]
+    [InlineData("nightly", "0 * * * *", false)]
+    [InlineData("weekly", "0 2 * * 1,4", true)]
+    [InlineData("weekly", "0 2 * * 0#1", false)]
+    [InlineData("monthly", "0 2 * * 0#1", true)]
+    [InlineData("monthly", "0 2 1 1 *", false)]
+    [InlineData("tuesday", "0 2 * * 1-4", true)]
+    [InlineData("sundays", "0 2 * * 0", true)]
+    [InlineData("sunday", "0 2 * * *", false)]
+    [InlineData("weekdays", "0 2 * * 1-5", true)]
+    [InlineData("3:00", "0 3,15 * * *", true)]
+    [InlineData("3:00", "0 * * * *", false)]
+    [InlineData("3:00", "2026-11-23T02:00:00Z", true)]
+    public void A_word_selects_a_schedule_by_its_runs(string word, string schedule, bool expected) =>
+        Assert.Equal(expected, TimingWords.FindFilter(word)!(ScheduleTiming.FromStored(schedule, "Europe/Berlin")));
+
+    [Theory]
     [InlineData("remind me tomorrow at 9 to check the backup", "set_reminder Check the backup 2026-11-23T08:00:00Z")]
     [InlineData("remind me to call anna on friday at 5pm", "set_reminder Call anna 2026-11-27T16:00:00Z")]
     [InlineData("remind me every day at 9 to check the backup", "?")]
@@ -128,8 +147,12 @@ public sealed class ScheduleIntentTests
 
     private static Utterance CreateMessage(string text) => new(text, DemoLab.Clusters) { TimeZone = "Europe/Berlin" };
 
-    private static ScheduleSummary Summarize(string id, string tool, string guest, string timing) =>
-        new(id, tool, "homelab", DemoLab.Clusters[0].Guests.First(g => g.Name == guest).DisplayName, timing, false);
+    // The texts for display have no part in the selection.
+    private static ScheduleSummary Summarize(string id, string tool, string guest, string cron)
+    {
+        string reference = DemoLab.Clusters[0].Guests.First(g => g.Name == guest).Ref;
+        return new(id, tool, "homelab", "its targets", [reference], "its timing", new(cron, TimeZoneInfo.Utc), false);
+    }
 
     private static string Describe(Intent? intent)
     {

@@ -80,6 +80,7 @@ public sealed class ProblemScenarioTests
         Assert.Contains("db (102) crashed 3 times in 10 minutes. Restarts are paused.", history);
         var row = Assert.Single((await rig.Tools.ReadAsync("get_problems")).GetProperty("items").EnumerateArray());
         Assert.Equal((problem.GetText("id"), "db (102)"), (row.GetText("id"), row.GetText("affected")));
+        Assert.Equal("[102]", row.GetProperty("vmids").GetRawText());
 
         List<string> GetPushes() => [.. phone.Requests.Select(request => request.Body!["title"]!.ToString())];
     }

@@ -27,7 +27,7 @@ internal sealed class GuestQueryAnswer(GuestQuery query, IReadOnlyList<ClusterVi
         var labelsGuests =
             query.Property is not GuestProperty.Node && query.Guests.DistinctBy(g => g.Cluster).Count() > 1;
         var names = query.Guests.Select(g =>
-            labelsGuests && ClusterLabels.Find(clusters, g.Cluster) is { } label
+            labelsGuests && ClusterNames.Find(clusters, g.Cluster) is { } label
                 ? $"{g.Guest.Name} in {label}"
                 : g.Guest.Name
         );

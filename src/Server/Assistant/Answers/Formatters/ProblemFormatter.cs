@@ -16,9 +16,7 @@ internal sealed class ProblemFormatter(Intent.ToolCalls intent)
         var problems = page?.ReadRows() ?? [];
         if (intent is { Symptom: not null, Target.Guest: { } guest })
         {
-            var own = problems.Where(p =>
-                p.ReadString("affected")?.Contains(guest.DisplayName, StringComparison.Ordinal) is true
-            );
+            var own = problems.Where(p => p.ReadRows("vmids").Any(vmid => vmid.GetInt32() == guest.Vmid));
             return string.Join(
                 ' ',
                 own.Select(DescribeProblem).DefaultIfEmpty($"I found no open problem of {guest.DisplayName}.")

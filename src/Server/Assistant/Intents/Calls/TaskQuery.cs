@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
@@ -124,12 +125,8 @@ internal static partial class TaskQuery
             .ToList();
         // A line that another one repeats with more context adds nothing.
         causes = causes.FindAll(c => !causes.Exists(o => o != c && o.EndsWith(c, StringComparison.Ordinal)));
-        if (
-            guest is not null
-            && logs.Exists(log =>
-                log.ReadString("what")?.Contains($"{guest.Vmid}", StringComparison.Ordinal) is not true
-            )
-        )
+        // In the log of a job for several guests, a line without an ID may be about another guest.
+        if (guest is not null && logs.Exists(log => TaskPhrases.FindVmid(log.ReadString("upid")) != guest.Vmid))
         {
             causes = causes.FindAll(c => GuestId().IsMatch(c));
         }

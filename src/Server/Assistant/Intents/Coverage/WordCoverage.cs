@@ -1,11 +1,10 @@
-using System.Text.RegularExpressions;
 using Jarvis.Server.Assistant.Intents.Parsing;
 
 namespace Jarvis.Server.Assistant.Intents.Coverage;
 
 /// <summary>Checks an interpretation against every word of its message. A word is accounted for if the lexicon lists it
 /// under a facet of the interpretation, if it is a name that the calls use, or if it only explains the request.</summary>
-internal sealed partial class WordCoverage
+internal sealed class WordCoverage
 {
     private WordCoverage(IReadOnlyList<Token> tokens, IReadOnlyList<int> unaccounted, bool hasKeyWord, bool isAction)
     {
@@ -80,7 +79,7 @@ internal sealed partial class WordCoverage
             );
         }
 
-        var quoted = intent is Intent.DirectReply reply ? GetQuotedWords(reply.Text) : [];
+        var quoted = intent is Intent.DirectReply reply ? reply.QuotedWords : [];
         var unaccounted = Enumerable
             .Range(0, tokens.Count)
             .Where(i => !accounted.Contains(i) && !IsUsed(tokens[i]))
@@ -157,11 +156,4 @@ internal sealed partial class WordCoverage
         };
         return added is null ? token : token with { Classes = [.. token.Classes, added] };
     }
-
-    // A reply such as "I found no guest called “foo”" accounts for a word by quoting it.
-    private static HashSet<string> GetQuotedWords(string question) =>
-        [.. Quotation().Matches(question).Take(1).SelectMany(m => m.Groups[1].Value.Split(' '))];
-
-    [GeneratedRegex("(?:called|not) “([^”]+)”")]
-    private static partial Regex Quotation();
 }

@@ -60,6 +60,7 @@ internal static class ActionRequestParser
             )
             {
                 IsDeadEnd = true,
+                QuotedWords = innerTarget.Split(' '),
             };
         }
 

@@ -26,7 +26,7 @@ internal static class AmbiguousName
         var names = candidates.Select(m =>
         {
             var name = hasDuplicateNames && m.Guest is { } guest ? $"{guest.DisplayName} on {guest.Node}" : m.Called;
-            return spansClusters ? $"{name} in {ClusterLabels.Find(clusters, m.Cluster)}" : name;
+            return spansClusters ? $"{name} in {ClusterNames.Find(clusters, m.Cluster)}" : name;
         });
         return new($"Which one do you mean: {string.Join(" or ", names)}?") { AsksForCluster = spansClusters };
     }

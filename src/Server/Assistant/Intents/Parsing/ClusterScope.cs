@@ -73,7 +73,7 @@ internal sealed class ClusterScope
 
         var labels = group
             .Or.Prepend(group)
-            .Select(m => ClusterLabels.Find(_message.Clusters, m.Cluster))
+            .Select(m => ClusterNames.Find(_message.Clusters, m.Cluster))
             .Distinct()
             .ToList();
         return labels.Count > 1
@@ -105,8 +105,8 @@ internal sealed class ClusterScope
             return null;
         }
 
-        var otherLabel = ClusterLabels.Find(message.Clusters, other);
-        var chosenLabel = ClusterLabels.Find(message.Clusters, chosen);
+        var otherLabel = ClusterNames.Find(message.Clusters, other);
+        var chosenLabel = ClusterNames.Find(message.Clusters, chosen);
         return new(
             $"That would run in {otherLabel}, not in {chosenLabel}, so nothing was done. Name a target in {chosenLabel}."
         );

@@ -79,12 +79,7 @@ internal sealed class ActionCallBuilder(
                     actionKind,
                     isExact
                 )
-                : new Intent.DirectReply(
-                    $"{(Vocabulary.FindUnknownWords(input) is [var unknownWord] ? $"I found no guest called “{unknownWord}”. " : "")}{AskForTarget(actionKind)}"
-                )
-                {
-                    IsDeadEnd = Vocabulary.FindUnknownWords(input).Count > 0,
-                };
+                : CreateMissingGuestReply(input, actionKind);
         }
 
         if (actionKind is ActionKind.Destroy && input.HasAny("snapshot", "snapshots"))
@@ -462,6 +457,15 @@ internal sealed class ActionCallBuilder(
         {
             Action = actionKind,
         };
+    }
+
+    private static Intent.DirectReply CreateMissingGuestReply(TokenizedText input, ActionKind actionKind)
+    {
+        var unknownWords = Vocabulary.FindUnknownWords(input);
+        var question = AskForTarget(actionKind);
+        return unknownWords is [var name]
+            ? new($"I found no guest called “{name}”. {question}") { IsDeadEnd = true, QuotedWords = [name] }
+            : new(question) { IsDeadEnd = unknownWords.Count > 0 };
     }
 
     private static string AskForTarget(ActionKind actionKind) =>
