@@ -12,6 +12,7 @@ namespace Jarvis.Safety;
 [JsonSerializable(typeof(List<Target>))]
 [JsonSerializable(typeof(List<NamedTarget>))]
 [JsonSerializable(typeof(List<TargetRule>))]
+[JsonSerializable(typeof(List<UntrustedSource>))]
 [JsonSerializable(typeof(Policy))]
 [JsonSerializable(typeof(Verification))]
 internal sealed partial class SafetyJson : JsonSerializerContext;

@@ -80,7 +80,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
             }
 
             // What a model's call stores, such as a memory, keeps the taint of the conversation.
-            foreach (var source in caller is Caller.Model ? approval.Plan.AskedAfterReading : [])
+            foreach (var source in caller is Caller.Model ? approval.Plan.UntrustedSources : [])
             {
                 turn.Mark(source);
             }
@@ -96,7 +96,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
                 cancellationToken
             );
             // The caller that repeated the call receives its output, and therefore its taint.
-            foreach (var source in turn.Taints)
+            foreach (var source in turn.Sources)
             {
                 repeatingTurn?.Mark(source);
             }

@@ -384,7 +384,7 @@ public sealed class Approvals
             // In a conversation, a call that sends data out can have asked despite that taint.
             ConfirmsUnrequestedCalls = tool.Sends,
         };
-        foreach (var source in original.Plan.AskedAfterReading)
+        foreach (var source in original.Plan.UntrustedSources)
         {
             turn.Mark(source);
         }

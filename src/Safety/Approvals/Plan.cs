@@ -104,6 +104,13 @@ public sealed record ShownPlan
     /// <summary>The sources of untrusted text that were read before the call was requested.</summary>
     public required IReadOnlyList<string> AskedAfterReading { get; init; }
 
+    /// <summary>The same sources with their tools and targets.</summary>
+    public IReadOnlyList<UntrustedSource> UntrustedSources
+    {
+        get => field ?? [.. AskedAfterReading.Select(OldSourceReader.Read)];
+        init;
+    }
+
     /// <summary>The model's own explanation. It is not verified.</summary>
     public required string? ModelSays { get; init; }
 }

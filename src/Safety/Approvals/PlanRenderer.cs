@@ -24,6 +24,7 @@ internal sealed class PlanRenderer(OutputPolicy output)
         var warnings = ListWarnings(call)
             .Select(w => new ShownWarning(Sanitize(w.Text)!, w.Severity, w.Cause) { SkippedVmid = w.Skipped?.Vmid })
             .ToList();
+        var sources = caller is Caller.Operator ? [] : turn.Sources;
         return new()
         {
             Tool = call.Tool.Name,
@@ -49,7 +50,8 @@ internal sealed class PlanRenderer(OutputPolicy output)
             WarningDetails = warnings,
             Duration = Sanitize(call.Plan?.Duration),
             Undo = Sanitize(call.Plan?.Undo),
-            AskedAfterReading = caller is Caller.Operator ? [] : turn.Taints,
+            AskedAfterReading = [.. sources.Select(source => source.Text)],
+            UntrustedSources = sources,
             ModelSays = Sanitize(turn.Reason),
         };
     }

@@ -24,7 +24,7 @@ public sealed class KeyTurns(TimeProvider time)
     internal KeyTurns(KernelContext context)
         : this(context.Time) => _context = context;
 
-    private sealed record TaintEntry(IReadOnlyList<string> Sources, long At, TimeSpan Lifetime);
+    private sealed record TaintEntry(IReadOnlyList<UntrustedSource> Sources, long At, TimeSpan Lifetime);
 
     /// <summary>Marks the turn with the untrusted sources that the key has read recently.</summary>
     public Turn Begin(string key, Turn turn)
@@ -61,7 +61,7 @@ public sealed class KeyTurns(TimeProvider time)
 
         lock (_lock)
         {
-            _taintsByKey[key] = new([.. turn.Taints.TakeLast(MaxSources)], time.GetTimestamp(), TaintLifetime);
+            _taintsByKey[key] = new([.. turn.Sources.TakeLast(MaxSources)], time.GetTimestamp(), TaintLifetime);
             if (!_savedAt.TryGetValue(key, out var savedAt) || time.GetElapsedTime(savedAt) >= SaveInterval)
             {
                 _unsavedKeys.Add(key);
@@ -83,7 +83,7 @@ public sealed class KeyTurns(TimeProvider time)
             turn.Mark(tool!.Name);
         }
 
-        End(key, turn, readUntrustedText || turn.Taints.Count > before);
+        End(key, turn, readUntrustedText || turn.Sources.Count > before);
     }
 
     /// <summary>Loads the stored taints on first use, and stores those that are not stored yet.</summary>

@@ -13,7 +13,7 @@ public sealed class Turn(string channel, string conversation)
     /// <summary>The channel of the dashboard and the REST API.</summary>
     public const string RestChannel = "rest";
 
-    private ImmutableList<string> _taints = [];
+    private ImmutableList<UntrustedSource> _taints = [];
     private ImmutableHashSet<(string Tool, Target? Target)> _requestedCalls = [];
     private ImmutableList<(string Tool, JsonElement Arguments)> _exactCalls = [];
 
@@ -60,11 +60,13 @@ public sealed class Turn(string channel, string conversation)
     /// <summary>The text of the user's current message, and anything that the user agreed to in it.</summary>
     public string? Said { get; init; }
 
-    /// <summary>The sources of the untrusted text that was read.</summary>
     /// <summary>The model provider that requests the calls, if any. It has no effect on the gate's decisions.</summary>
     public string? Provider { get; set; }
 
-    public IReadOnlyList<string> Taints => _taints;
+    /// <summary>The descriptions of the sources of the untrusted text that was read.</summary>
+    public IReadOnlyList<string> Taints => _taints.ConvertAll(source => source.Text);
+
+    internal IReadOnlyList<UntrustedSource> Sources => _taints;
 
     public bool Tainted => _taints.Count > 0;
 
@@ -75,14 +77,14 @@ public sealed class Turn(string channel, string conversation)
     /// Records that untrusted text was read. The source is skipped if it, or a more specific form of it, is already
     /// recorded.
     /// </summary>
-    public void Mark(string source) =>
+    public void Mark(string source) => Mark(UntrustedSource.FromText(source));
+
+    /// <inheritdoc cref="Mark(string)"/>
+    internal void Mark(UntrustedSource source) =>
         ImmutableInterlocked.Update(
             ref _taints,
-            (taints, added) =>
-                taints.Exists(t => t == added || t.StartsWith($"{added} of ", StringComparison.Ordinal))
-                    ? taints
-                    : taints.Add(added),
-            PlainText.Shown(source, 200)
+            (taints, added) => taints.Exists(taint => taint.Covers(added)) ? taints : taints.Add(added),
+            source
         );
 
     /// <summary>

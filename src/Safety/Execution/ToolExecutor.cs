@@ -247,7 +247,7 @@ internal sealed class ToolExecutor(KernelContext context)
 
         if (invoked && call.Tool.Outside && outcome.MayContainUntrustedText())
         {
-            turn.Mark(call.Targets.Count == 0 ? call.Tool.Name : $"{call.Tool.Name} of {call.TargetsText}");
+            turn.Mark(UntrustedSource.FromCall(call));
         }
 
         RecordOutcome(call, caller, turn, outcome, upid, context.Time.GetElapsedTime(startedAt), recorded);

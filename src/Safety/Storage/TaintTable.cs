@@ -1,19 +1,19 @@
+using System.Text.Json;
+
 namespace Jarvis.Safety;
 
 /// <summary>The sources of the untrusted text that an API key has read, and when its taint expires.</summary>
-internal sealed record StoredTaint(string Key, IReadOnlyList<string> Sources, DateTimeOffset Until);
+internal sealed record StoredTaint(string Key, IReadOnlyList<UntrustedSource> Sources, DateTimeOffset Until);
 
 /// <summary>Stores the taint of API keys.</summary>
 internal sealed class TaintTable(StatementCache sql)
 {
-    private const char Separator = '\n';
-
     public List<StoredTaint> List(DateTimeOffset now) =>
         sql.Query(
             "SELECT key, sources, until FROM taints WHERE until > $0",
             r => new StoredTaint(
                 r.GetString(0),
-                r.GetString(1).Split(Separator),
+                ReadSources(r.GetString(1)),
                 DateTimeOffset.FromUnixTimeMilliseconds(r.GetInt64(2))
             ),
             ApprovalTable.ToUnixMilliseconds(now)
@@ -25,8 +25,27 @@ internal sealed class TaintTable(StatementCache sql)
         sql.Execute(
             "INSERT OR REPLACE INTO taints VALUES ($0, $1, $2)",
             taint.Key,
-            string.Join(Separator, taint.Sources),
+            JsonSerializer.Serialize(taint.Sources.ToList(), SafetyJson.Default.ListUntrustedSource),
             ApprovalTable.ToUnixMilliseconds(taint.Until)
         );
+    }
+
+    /// <summary>Never returns an empty list, so that a key stays tainted whatever its row contains.</summary>
+    private static List<UntrustedSource> ReadSources(string text)
+    {
+        try
+        {
+            var sources = JsonSerializer.Deserialize(text, SafetyJson.Default.ListUntrustedSource) ?? [];
+            if (sources.Count > 0 && sources.TrueForAll(source => source is { Text: not null, Targets: not null }))
+            {
+                return sources;
+            }
+        }
+        catch (JsonException)
+        {
+            // An earlier release stored one description per line.
+        }
+
+        return [.. text.Split('\n').Select(OldSourceReader.Read)];
     }
 }

@@ -63,6 +63,35 @@ public sealed class StoredTaintTests : IDisposable
         Assert.Equal(["a journal"], Begin().Taints);
     }
 
+    [Fact]
+    public async Task Sources_that_an_earlier_release_stored_keep_their_tools_and_targets()
+    {
+        Taint("a journal");
+        _rig.Tamper("UPDATE taints SET sources = 'get_notes of guest 102 of lab' || char(10) || 'events'");
+        _rig.Reopen();
+
+        var plan = (await _rig.RequestApproval("start_vm", """{"guest":101}""", Rig.Key, Begin())).Plan;
+
+        Assert.Equal(["get_notes of guest 102 of lab", "events"], plan.AskedAfterReading);
+        Assert.Equal(["get_notes", null], plan.UntrustedSources.Select(source => source.Tool));
+        Assert.Equal([new("lab", Kind.Guest, "102", null)], plan.UntrustedSources[0].Targets);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("[]")]
+    [InlineData("[{}]")]
+    [InlineData("[null]")]
+    [InlineData("[{")]
+    public void Key_stays_tainted_if_its_sources_are_damaged(string sources)
+    {
+        Taint("a journal");
+        _rig.Tamper($"UPDATE taints SET sources = '{sources}'");
+        _rig.Reopen();
+
+        Assert.True(Begin().Tainted);
+    }
+
     private Turn Begin(string? key = null) => _rig.Kernel.KeyTurns.Begin(key ?? Rig.Key.Key, new Turn("rest", "c1"));
 
     private void Taint(string source)

@@ -22,6 +22,19 @@ public sealed class TaintTests : IDisposable
     {
         var approval = await _rig.RequestApproval("stop_vm", """{"guest":101}""", Rig.Model, await ReadNotes());
         Assert.Equal(["get_notes of guest 102 of lab"], approval.Plan.AskedAfterReading);
+        var source = Assert.Single(_rig.Kernel.Approvals.Find(approval.Id)!.Plan.UntrustedSources);
+        Assert.Equal("get_notes", source.Tool);
+        Assert.Equal([new("lab", Kind.Guest, "102", null)], source.Targets);
+    }
+
+    [Fact]
+    public async Task Wrapping_the_result_of_a_call_adds_no_second_source()
+    {
+        var turn = await ReadNotes();
+
+        turn.Wrap("get_notes", "the notes");
+
+        Assert.Single(turn.Taints);
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Messaging;
 using Jarvis.Server.Messaging.Buttons;
 
@@ -27,11 +28,15 @@ public sealed class MessengerTextTests
     }
 
     [Theory]
-    [InlineData("get_journal of node pve1 of lab", "Get journal (node pve1 of lab)")]
-    [InlineData("web_search", "Web search")]
-    [InlineData("the conversation so far", "the conversation so far")]
-    public void A_plan_names_its_untrusted_sources_without_tool_names(string source, string expected) =>
-        Assert.Equal(expected, PlanText.DescribeSource(source));
+    [InlineData("get_journal", "pve1", "Get journal (node pve1 of lab)")]
+    [InlineData("web_search", null, "Web search")]
+    [InlineData(null, null, "the conversation so far")]
+    public void A_plan_names_its_untrusted_sources_without_tool_names(string? tool, string? node, string expected)
+    {
+        NamedTarget[] targets = node is null ? [] : [new("lab", Kind.Node, node, null)];
+
+        Assert.Equal(expected, PlanText.DescribeSource(new("the conversation so far", tool, targets)));
+    }
 
     [Theory]
     [InlineData("one two\nthree", new[] { "one two", "three" })]

@@ -44,6 +44,7 @@ export const buildPlan = (change: Partial<ShownPlan> = {}): ShownPlan => ({
   duration: null,
   undo: 'start it',
   askedAfterReading: [],
+  untrustedSources: [],
   modelSays: null,
   ...change,
 })

@@ -7,6 +7,8 @@ namespace Jarvis.Server.Messaging.Buttons;
 /// <summary>Describes an approval request and its result. The gate has already redacted the plan and escaped its texts.</summary>
 internal static class PlanText
 {
+    private const int MaxSourceTargetsLength = 200;
+
     /// <summary>The plan of an ORANGE call contains commands and files, so it is not sent to a chat service.</summary>
     public static bool CanShow(Approval approval) => approval.Tier is not Tier.Orange;
 
@@ -37,7 +39,7 @@ internal static class PlanText
             .. plan.Warnings.Select(warning => $"Warning: {warning}"),
             Label(
                 "Warning: Requested after reading untrusted text from",
-                string.Join(", ", plan.AskedAfterReading.Select(DescribeSource))
+                string.Join(", ", plan.UntrustedSources.Select(DescribeSource))
             ),
             Label("Higher risk because", plan.RaisedBecause),
             Label("Duration:", plan.Duration),
@@ -63,19 +65,19 @@ internal static class PlanText
         };
     }
 
-    /// <summary>Replaces the tool's name in a source of untrusted text, such as <c>get_journal of pve1</c>.</summary>
-    public static string DescribeSource(string source)
+    /// <summary>Describes a source of untrusted text with the title of its tool.</summary>
+    public static string DescribeSource(UntrustedSource source)
     {
-        var parts = source.Split(" of ", 2);
-        var words = parts[0].Split('_');
-        var isTool = words.Length > 1 && Array.TrueForAll(words, word => word.All(char.IsAsciiLetterLower));
-        if (!isTool)
+        if (source.Tool is null)
         {
-            return source;
+            return source.Text;
         }
 
-        var title = ToolTitles.Describe(parts[0]);
-        return parts.Length == 1 ? title : $"{title} ({parts[1]})";
+        var title = ToolTitles.Describe(source.Tool);
+        var targets = source.Targets.Select(target => new Target(target.Cluster ?? "", target.Kind, target.Id));
+        return source.Targets.Count == 0
+            ? title
+            : $"{title} ({PlainText.Shown(string.Join(", ", targets), MaxSourceTargetsLength)})";
     }
 
     private static string DescribeTarget(ShownTarget target)

@@ -57,7 +57,7 @@ export function PlanDetails({ plan, title }: Props) {
         <Fact name="Needs approval because" text={plan.raisedBecause} />
         <Fact
           name="Requested after reading"
-          text={plan.askedAfterReading.map(formatUntrustedSource).join(', ')}
+          text={plan.untrustedSources.map(formatUntrustedSource).join(', ')}
         />
         <Fact name="Assistant’s reason" text={plan.modelSays} />
       </dl>

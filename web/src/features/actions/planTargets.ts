@@ -1,8 +1,8 @@
-import type { NamedTarget, ShownTarget } from '../../contract/rest.gen.ts'
+import type { NamedTarget, ShownTarget, UntrustedSource } from '../../contract/rest.gen.ts'
 import { formatToolName } from './formatTool.ts'
 
 /** The name that the rest of the dashboard uses for the target. */
-function formatTarget(kind: string, id: string, name: string | null): string {
+function formatNamedTarget({ kind, id, name }: NamedTarget): string {
   const [node, localName] = id.split('/')
   switch (kind) {
     case 'guest':
@@ -17,8 +17,6 @@ function formatTarget(kind: string, id: string, name: string | null): string {
   }
 }
 
-const formatNamedTarget = ({ kind, id, name }: NamedTarget): string => formatTarget(kind, id, name)
-
 const formatList = (names: readonly string[]): string => [...new Set(names)].join(', ')
 
 export const formatPlanTargets = (targets: readonly ShownTarget[]): string =>
@@ -27,21 +25,11 @@ export const formatPlanTargets = (targets: readonly ShownTarget[]): string =>
 export const formatDependents = (targets: readonly ShownTarget[]): string =>
   formatList(targets.flatMap(({ dependents }) => dependents.map(formatNamedTarget)))
 
-/** A target in a source of untrusted text: "node pve1 of lab" or "storage pve1/local (local) in lab". */
-const SOURCE_TARGET =
-  /^(guest|node|service|storage|volume|path|entity) (?!\()(.+?)(?: \((.*)\))?(?: (?:in|of) [a-z0-9-]+)?(?: \((.*)\))?$/
-
-function formatSourceTarget(label: string): string {
-  const [, kind, id, name, laterName] = SOURCE_TARGET.exec(label) ?? []
-  return kind && id ? formatTarget(kind, id, name ?? laterName ?? null) : label
-}
-
-/** Formats the source of untrusted text, "get_journal of node pve1 of lab", as "Get journal: pve1". */
-export function formatUntrustedSource(source: string): string {
-  const [, tool, targets] = /^([a-z]+(?:_[a-z]+)+)(?: of (.+))?$/.exec(source) ?? []
+/** Formats a source of untrusted text, as in "Get journal: pve1". */
+export function formatUntrustedSource({ text, tool, targets }: UntrustedSource): string {
   if (!tool) {
-    return source
+    return text
   }
-  const names = targets?.split(', ').map(formatSourceTarget)
-  return names ? `${formatToolName(tool)}: ${formatList(names)}` : formatToolName(tool)
+  const title = formatToolName(tool)
+  return targets.length > 0 ? `${title}: ${formatList(targets.map(formatNamedTarget))}` : title
 }
