@@ -70,7 +70,12 @@ internal sealed class CameraTools(
     )]
     public async Task<Rows<CameraDetection>> QueryNvrDetectionsAsync(
         [Length(1, 64), Description(CameraDescription)] string? camera = null,
-        [Length(1, 40), Description("e.g. person, car, dog, cat, package"), ExampleValues("person", "car", "dog", "cat", "package")] string? label = null,
+        [
+            Length(1, 40),
+            Description("e.g. person, car, dog, cat, package"),
+            ExampleValues("person", "car", "dog", "cat", "package")
+        ]
+            string? label = null,
         [Range(1, 1_440)] int withinMinutes = 60,
         [Range(1, 50)] int limit = 20,
         CancellationToken cancellationToken = default

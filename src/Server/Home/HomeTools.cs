@@ -143,7 +143,12 @@ internal sealed class HomeTools(
             string thermostat,
         ToolRun run,
         [Range(-50.0, 150.0)] double? temperature = null,
-        [Description("e.g. heat or off; get_thermostat_status lists the modes"), ExampleValues("heat", "off"), MaxLength(30)] string? mode = null,
+        [
+            Description("e.g. heat or off; get_thermostat_status lists the modes"),
+            ExampleValues("heat", "off"),
+            MaxLength(30)
+        ]
+            string? mode = null,
         CancellationToken cancellationToken = default
     ) => deviceController.SetThermostatAsync(GetEntityId(run), temperature, mode, run, cancellationToken);
 

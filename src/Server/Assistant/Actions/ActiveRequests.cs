@@ -43,7 +43,9 @@ internal sealed class ActiveRequests(ActionHistoryRecorder actionHistory)
         foreach (var request in GetRequests(session))
         {
             var actions = request.Actions;
-            var known = actions.Steps.SelectMany(step => actionHistory.ListNames(AgentLoop.GetDisplayArguments(step.Call)));
+            var known = actions.Steps.SelectMany(step =>
+                actionHistory.ListNames(AgentLoop.GetDisplayArguments(step.Call))
+            );
             if (actions.IsCancelled || (names.Count > 0 && !known.Intersect(names, StringComparer.Ordinal).Any()))
             {
                 continue;

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Intents.Parsing.Subjects;

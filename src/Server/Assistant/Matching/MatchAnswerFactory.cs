@@ -24,8 +24,7 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
 
     /// <summary>Whether the change needs the ID of a row that a read returns, such as a backup job.</summary>
     public static bool SelectsRow(Candidate candidate) =>
-        candidate.IsChange
-        && candidate.Arguments.Missing.Any(p => p.Name is Volume || p.Facts.SourceTool is not null);
+        candidate.IsChange && candidate.Arguments.Missing.Any(p => p.Name is Volume || p.Facts.SourceTool is not null);
 
     /// <summary>Whether the candidate may be shown as a button. Buttons are guesses, so a deletion never is one.</summary>
     public bool IsChoice(Candidate candidate) =>
@@ -122,9 +121,10 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
         }
         else if (missing is [var parameter, ..])
         {
-            var question = parameter.Facts.Format is ValueFormat.TaskId
-                ? "Open the task on the Activity page to see its log."
-                : $"Which {parameter.Label}?";
+            var question =
+                parameter.Facts.Format is ValueFormat.TaskId
+                    ? "Open the task on the Activity page to see its log."
+                    : $"Which {parameter.Label}?";
             return new Intent.DirectReply($"{read.Title}: {question}") { Match = state, Subject = target };
         }
         else if (read.RepeatsForNodes && others.Count < MaxNodes)

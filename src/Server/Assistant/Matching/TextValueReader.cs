@@ -132,8 +132,7 @@ internal sealed partial class TextValueReader(MatchRequest request, CapabilityVo
 
     /// <summary>Without a value, the tool would add a device. A message that asks for none means the first.</summary>
     private string? FindExisting(ToolParameter parameter) =>
-        Take(FindLikeExample(parameter))
-        ?? (request.Matches("match.addition") ? null : parameter.Facts.Examples[0]);
+        Take(FindLikeExample(parameter)) ?? (request.Matches("match.addition") ? null : parameter.Facts.Examples[0]);
 
     /// <summary>Returns the longest run of words that is a time or a schedule.</summary>
     private string? FindSchedule()

@@ -33,7 +33,9 @@ internal sealed class CallDescriber(IReadOnlyList<ClusterView> clusters)
 
     /// <summary>Returns the names by which a user can refer to a call: those of its targets, and its text arguments.</summary>
     public IEnumerable<string> ListNames(JsonElement args) =>
-        FindTargets(args.ReadElement("args") ?? args).Select(target => target.Name ?? target.Id).Concat(ListTexts(args));
+        FindTargets(args.ReadElement("args") ?? args)
+            .Select(target => target.Name ?? target.Id)
+            .Concat(ListTexts(args));
 
     /// <summary>Returns the strings in a value, at any depth.</summary>
     public static IEnumerable<string> ListTexts(JsonElement value) =>

@@ -100,7 +100,16 @@ internal sealed class ScheduleService(
         [
             .. (await ownership.ListVisibleAsync(caller, cancellationToken))
                 .Where(s => s.Paused || HasFurtherRuns(s))
-                .Select(s => new ScheduleSummary(s.Id, s.Tool, s.Cluster, s.Targets, ScheduleResources.List(s, resolver), DescribeTiming(s), s.TryGetTiming(), s.Paused)),
+                .Select(s => new ScheduleSummary(
+                    s.Id,
+                    s.Tool,
+                    s.Cluster,
+                    s.Targets,
+                    ScheduleResources.List(s, resolver),
+                    DescribeTiming(s),
+                    s.TryGetTiming(),
+                    s.Paused
+                )),
         ];
 
     public async Task<IReadOnlyList<ScheduleRunView>> ListRunsAsync(

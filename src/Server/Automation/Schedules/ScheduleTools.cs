@@ -40,7 +40,11 @@ internal sealed class ScheduleTools(
     public async Task<ScheduleView> CreateScheduleAsync(
         [Length(1, 64)] string tool,
         [Description("the tool's arguments")] ToolArguments args,
-        [Length(1, ScheduleReader.MaxLength), Description("cron, or words: every sunday at 3am, tomorrow 03:00"), Format(ValueFormat.Strict)]
+        [
+            Length(1, ScheduleReader.MaxLength),
+            Description("cron, or words: every sunday at 3am, tomorrow 03:00"),
+            Format(ValueFormat.Strict)
+        ]
             string schedule,
         ToolRun run,
         [Length(1, 64), Description("IANA name; default: the server's setting")] string? timeZone = null,

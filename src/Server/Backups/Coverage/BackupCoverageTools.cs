@@ -83,7 +83,8 @@ internal sealed class BackupCoverageTools(
     [Traits(ToolTraits.PublicPlan)]
     public async Task<TaskReport> IncludeDiskInBackupAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        [Description("such as scsi1 or mp0"), Format(ValueFormat.Strict), ExampleValues("scsi1", "mp0"), MaxLength(16)] string disk,
+        [Description("such as scsi1 or mp0"), Format(ValueFormat.Strict), ExampleValues("scsi1", "mp0"), MaxLength(16)]
+            string disk,
         ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

@@ -41,7 +41,8 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
     [Phrase("run the backup job {job_name}", "run a backup job")]
     [Traits(ToolTraits.PublicPlan)]
     public async Task<BackupJobRunReport> RunBackupJobAsync(
-        [Description("ID from get_backup_jobs"), ValuesFrom("get_backup_jobs"), MaxLength(BackupJobTools.MaxIdLength)] string job,
+        [Description("ID from get_backup_jobs"), ValuesFrom("get_backup_jobs"), MaxLength(BackupJobTools.MaxIdLength)]
+            string job,
         ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

@@ -75,7 +75,8 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
     [Traits(ToolTraits.PublicPlan)]
     public async Task<PbsJobRun> RunPbsJobAsync(
         PbsJobType type,
-        [Length(1, 64), Description("job ID from get_pbs_status; for gc, the datastore"), ValuesFrom("get_pbs_status")] string job,
+        [Length(1, 64), Description("job ID from get_pbs_status; for gc, the datastore"), ValuesFrom("get_pbs_status")]
+            string job,
         ToolRun run,
         [MaxLength(60), Description(ServerDescription)] string? server = null,
         CancellationToken cancellationToken = default

@@ -41,7 +41,8 @@ internal sealed class EventTools(
         [Description("minimum severity")] Severity? atLeast = null,
         Source? source = null,
         NodeName? node = null,
-        [MaxLength(600), Description("node/NAME, guest/VMID, storage/ID or task/UPID"), Format(ValueFormat.Resource)] string? target = null,
+        [MaxLength(600), Description("node/NAME, guest/VMID, storage/ID or task/UPID"), Format(ValueFormat.Resource)]
+            string? target = null,
         Moment? from = null,
         Moment? to = null,
         [Range(1, 200)] int limit = 50,
@@ -146,9 +147,7 @@ internal sealed class EventTools(
             }
         }
 
-        return rows.Count == 0
-            ? throw resolver.CreateReadFailure(unread)
-            : new(rows, 0, unread);
+        return rows.Count == 0 ? throw resolver.CreateReadFailure(unread) : new(rows, 0, unread);
     }
 }
 

@@ -30,7 +30,11 @@ internal sealed class MetricsTools(TargetResolver resolver, MetricsReader metric
     )]
     [OfferedTo(Audiences.Chat | Audiences.Investigation)]
     public async Task<MetricSummary> GetMetricsHistoryAsync(
-        [Length(1, 300), Description("node/NAME, guest/VMID, storage/NAME, or storage/NODE/NAME if not shared"), Format(ValueFormat.Resource)]
+        [
+            Length(1, 300),
+            Description("node/NAME, guest/VMID, storage/NAME, or storage/NODE/NAME if not shared"),
+            Format(ValueFormat.Resource)
+        ]
             string target,
         Metric metric,
         MetricsRange range = MetricsRange.Hour,

@@ -154,7 +154,8 @@ internal sealed class FileTools(
     public async Task<FolderListing> SearchFilesAsync(
         NodeName node,
         RemotePath path,
-        [Description("file name with * and ? wildcards"), Format(ValueFormat.FilePattern), Length(1, 255)] string pattern,
+        [Description("file name with * and ? wildcards"), Format(ValueFormat.FilePattern), Length(1, 255)]
+            string pattern,
         [Range(1, 1000)] int limit = 50,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

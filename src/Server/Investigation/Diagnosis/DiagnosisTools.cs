@@ -31,7 +31,11 @@ internal sealed class DiagnosisTools(TargetResolver resolver, IDiagnosisService 
     )]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     public Task<DiagnosisResult> DiagnoseAsync(
-        [Length(1, 300), Description("guest/VMID, node/NAME, storage/NAME, storage/NODE/NAME or cluster"), Format(ValueFormat.Resource)]
+        [
+            Length(1, 300),
+            Description("guest/VMID, node/NAME, storage/NAME, storage/NODE/NAME or cluster"),
+            Format(ValueFormat.Resource)
+        ]
             string target,
         Symptom symptom = Symptom.Unspecified,
         [Description("when the fault happened; default: the latest fault")] Moment? at = null,

@@ -35,7 +35,8 @@ internal sealed class CdDriveTools(DeviceChangeRunner runner)
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("e.g. local:iso/debian.iso")] VolumeId iso,
         ToolRun run,
-        [Description("e.g. ide2; a free IDE or SATA slot adds a drive"), ExampleValues("ide2"), Length(4, 6)] string? device = null,
+        [Description("e.g. ide2; a free IDE or SATA slot adds a drive"), ExampleValues("ide2"), Length(4, 6)]
+            string? device = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )

@@ -103,7 +103,11 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("config key, e.g. unused0"), ExampleValues("unused0"), Length(7, 12)] string disk,
         ToolRun run,
-        [Description("a free slot, e.g. scsi1 or tpmstate0; default: the next one"), ExampleValues("scsi1", "tpmstate0"), Length(3, 12)]
+        [
+            Description("a free slot, e.g. scsi1 or tpmstate0; default: the next one"),
+            ExampleValues("scsi1", "tpmstate0"),
+            Length(3, 12)
+        ]
             string? device = null,
         [Description("containers only; default: /mnt/ and the slot"), Length(1, 255)] string? mountPath = null,
         [Description("include it in backups")] bool backup = true,

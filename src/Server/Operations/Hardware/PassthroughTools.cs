@@ -69,7 +69,8 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.HWType", "VM.Config.CDROM", AnyOf = true, For = GuestKinds.Vm)]
     public async Task<DeviceReport> RemoveDeviceAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
-        [Description("e.g. usb0, hostpci0 or ide2"), ExampleValues("usb0", "hostpci0", "ide2"), Length(4, 10)] string device,
+        [Description("e.g. usb0, hostpci0 or ide2"), ExampleValues("usb0", "hostpci0", "ide2"), Length(4, 10)]
+            string device,
         ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

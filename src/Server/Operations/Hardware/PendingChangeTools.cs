@@ -46,7 +46,8 @@ internal sealed class PendingChangeTools(DeviceChangeRunner runner)
     public async Task<RevertReport> RevertPendingChangesAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,
-        [Description("config keys, e.g. cores; default: all"), ExampleValues("cores"), Length(1, 50)] IReadOnlyList<string>? settings = null,
+        [Description("config keys, e.g. cores; default: all"), ExampleValues("cores"), Length(1, 50)]
+            IReadOnlyList<string>? settings = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )

@@ -69,12 +69,18 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         [Description("VMs only"), Range(1, 4)] int? sockets = null,
         [Description("containers only"), Range(0, 8_388_608)] int? swapMib = null,
         [Description("settings to reset to their default"), MaxLength(18)] IReadOnlyList<GuestSetting>? unset = null,
-        [Description("VMs only, e.g. x86-64-v2-AES or host"), ExampleValues("host"), Length(1, 64)] string? cpuType = null,
+        [Description("VMs only, e.g. x86-64-v2-AES or host"), ExampleValues("host"), Length(1, 64)]
+            string? cpuType = null,
         [Description("VMs only, e.g. l26 or win11"), ExampleValues("l26", "win11"), Length(3, 7)] string? osType = null,
-        [Description("VMs only, e.g. virtio-scsi-single"), ExampleValues("virtio-scsi-single"), Length(3, 18)] string? scsiController = null,
+        [Description("VMs only, e.g. virtio-scsi-single"), ExampleValues("virtio-scsi-single"), Length(3, 18)]
+            string? scsiController = null,
         [Description("VMs only: the QEMU guest agent")] bool? agent = null,
         [Description("VMs only: hardware virtualization")] bool? kvm = null,
-        [Description("VMs only: devices such as scsi0, ide2 or net0"), ExampleValues("scsi0", "ide2", "net0"), Length(1, 32)]
+        [
+            Description("VMs only: devices such as scsi0, ide2 or net0"),
+            ExampleValues("scsi0", "ide2", "net0"),
+            Length(1, 32)
+        ]
             IReadOnlyList<string>? bootOrder = null,
         [Description("at boot, lower numbers start first"), Range(0, 1_000_000)] int? startOrder = null,
         [Description("the wait before the next guest starts"), Range(0, 86_400)] int? startupDelayS = null,

@@ -79,7 +79,8 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
     public async Task<DeviceReport> SetNetworkInterfaceAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         ToolRun run,
-        [Description("e.g. net0; omit it to add an interface"), ExampleValues("net0"), AddsIfOmitted, Length(4, 5)] string? device = null,
+        [Description("e.g. net0; omit it to add an interface"), ExampleValues("net0"), AddsIfOmitted, Length(4, 5)]
+            string? device = null,
         [Description("bridge or SDN vnet"), Length(1, 15)] string? bridge = null,
         [Description("0 removes the tag"), Range(0, 4094)] int? vlan = null,
         [Description($"{NetworkSettings.AddressDescription}; none removes it"), MaxLength(64)] string? ipAddress = null,

@@ -39,7 +39,12 @@ internal sealed class MediaDownloadTools(
     public async Task<MediaDownloadReport> DownloadTemplateAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Target(Kind.Storage, Effect = Effect.Adds)] StorageId storage,
-        [Description("file name, e.g. debian-13-standard_13.1-2_amd64.tar.zst"), Format(ValueFormat.FileName), Length(1, 255)] string template,
+        [
+            Description("file name, e.g. debian-13-standard_13.1-2_amd64.tar.zst"),
+            Format(ValueFormat.FileName),
+            Length(1, 255)
+        ]
+            string template,
         ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

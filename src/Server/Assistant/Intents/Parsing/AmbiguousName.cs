@@ -1,4 +1,3 @@
-using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing;

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Clusters.Queries;

@@ -49,7 +49,8 @@ internal sealed class PowerPlanTools(
     public async Task<string> SetPowerPlanAsync(
         PowerPlanSettings settings,
         ToolRun run,
-        [Description(ShutdownPlanner.IncludeDescription), Format(ValueFormat.Resource)] IReadOnlyList<string>? includeProtected = null,
+        [Description(ShutdownPlanner.IncludeDescription), Format(ValueFormat.Resource)]
+            IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null
     )
     {
@@ -115,7 +116,8 @@ internal sealed class PowerPlanTools(
         PowerPlanStep step,
         PowerPlanSettings settings,
         ToolRun run,
-        [Description(ShutdownPlanner.IncludeDescription), Format(ValueFormat.Resource)] IReadOnlyList<string>? includeProtected = null,
+        [Description(ShutdownPlanner.IncludeDescription), Format(ValueFormat.Resource)]
+            IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )

@@ -41,7 +41,8 @@ internal sealed class ClusterPowerTools(
     public Task<PowerSequenceReport> ShutdownNodeAsync(
         [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
         ToolRun run,
-        [Description(ShutdownPlanner.IncludeDescription), Format(ValueFormat.Resource)] IReadOnlyList<string>? includeProtected = null,
+        [Description(ShutdownPlanner.IncludeDescription), Format(ValueFormat.Resource)]
+            IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) =>
@@ -87,7 +88,8 @@ internal sealed class ClusterPowerTools(
     )]
     public Task<PowerSequenceReport> ShutdownClusterAsync(
         ToolRun run,
-        [Description(ShutdownPlanner.IncludeDescription), Format(ValueFormat.Resource)] IReadOnlyList<string>? includeProtected = null,
+        [Description(ShutdownPlanner.IncludeDescription), Format(ValueFormat.Resource)]
+            IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) => runner.ShutDownAsync(planner.GetCluster(cluster), null, includeProtected ?? [], null, run, cancellationToken);
