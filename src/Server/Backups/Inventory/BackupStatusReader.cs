@@ -159,7 +159,7 @@ internal sealed class BackupStatusReader(
         return unavailable is null ? clients.Find(cluster) : null;
     }
 
-    /// <summary>Returns why the cluster's backups cannot be read, or null. The sentence calls the cluster <paramref name="subject"/>.</summary>
+    /// <summary>Returns why the backups cannot be read, or null. <paramref name="subject"/> names the cluster.</summary>
     public static string? DescribeUnavailable(LiveCluster cluster, string subject) =>
         cluster.Current.View.Header switch
         {
