@@ -3,7 +3,6 @@ using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 using StorageConfig = Jarvis.Proxmox.Wire.StorageConfig;
