@@ -6,7 +6,6 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Ups;
 
 namespace Jarvis.Server.Automation.Power;
 

@@ -6,7 +6,6 @@ using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 

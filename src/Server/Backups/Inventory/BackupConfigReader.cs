@@ -4,7 +4,6 @@ using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 

@@ -4,7 +4,6 @@ using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;

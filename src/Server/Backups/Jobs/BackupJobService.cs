@@ -5,7 +5,6 @@ using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Backups.Jobs;
 

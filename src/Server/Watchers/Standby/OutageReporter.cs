@@ -1,7 +1,6 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications;
-using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 

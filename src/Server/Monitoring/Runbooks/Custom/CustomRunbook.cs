@@ -1,7 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 

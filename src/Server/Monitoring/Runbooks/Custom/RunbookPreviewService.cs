@@ -2,7 +2,6 @@ using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
