@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Tools;
 
@@ -23,7 +24,7 @@ internal static class McpApprovalFormatter
         }
 
         return $"APPROVAL_REQUIRED id={approval.Id} url={GetUrl(approval, baseUrl)}\n{FormatPlan(approval)}\n"
-            + $"Show the plan and the URL to the user. A signed-in user must approve it by {approval.ExpiresAt:u}, "
+            + $"Show the plan and the URL to the user. A signed-in user must approve it by {Timestamps.FormatExact(approval.ExpiresAt)}, "
             + $"which runs the call. {wait}";
     }
 

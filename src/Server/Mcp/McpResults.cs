@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Prompting;
+using Jarvis.Server.Platform.Formatting;
 using ModelContextProtocol.Protocol;
 using Tool = Jarvis.Safety.Tool;
 
@@ -170,7 +171,8 @@ internal static class McpResults
                 .. result.Content,
                 new TextContentBlock
                 {
-                    Text = $"This is the outcome of the call requested at {approval.AskedAt:u}. {note}",
+                    Text =
+                        $"This is the outcome of the call requested at {Timestamps.FormatExact(approval.AskedAt)}. {note}",
                 },
             ];
         }

@@ -196,7 +196,7 @@ internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters
         {
             UnitKind.Bytes => $"{(number < 0 ? "-" : "")}{Sizes.Format(Math.Abs(number))}",
             UnitKind.BytesPerSecond => $"{Sizes.Format(number)}/s",
-            UnitKind.Seconds => DisplayFormat.Duration(TimeSpan.FromSeconds(number)),
+            UnitKind.Seconds => Durations.Format(TimeSpan.FromSeconds(number)),
             UnitKind.Fraction => Invariant($"{number * 100:0.##}%"),
             UnitKind.Percent => Invariant($"{number:0.##}%"),
             UnitKind.Dollars => Invariant($"{number:0.00##} USD"),
@@ -216,12 +216,7 @@ internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters
             && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
         )
         {
-            if ((now - time).Duration() < TimeSpan.FromMinutes(1))
-            {
-                return "now";
-            }
-
-            return time > now ? $"in {DisplayFormat.Duration(time - now)}" : DisplayFormat.Ago(time, now);
+            return Timestamps.FormatRelative(time, now);
         }
 
         if (name is "cluster" && ClusterNames.Find(clusters, text) is { } cluster)

@@ -124,7 +124,7 @@ internal static class AppAnswers
 
     /// <summary>Names the app's guest, with its cluster if the list covers several.</summary>
     private static string DescribeAge(CurrentGuestApps guest, DateTimeOffset now) =>
-        guest.Record?.CheckedAt is { } at ? $"Last read {DisplayFormat.Ago(at, now)}." : "";
+        guest.Record?.CheckedAt is { } at ? $"Last read {Timestamps.FormatAgo(at, now)}." : "";
 
     private static string DescribeGuest(CurrentApp app, IReadOnlyList<CurrentGuestApps> guests)
     {

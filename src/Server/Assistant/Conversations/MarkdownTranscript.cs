@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Conversations;
 
@@ -18,7 +19,8 @@ internal static class MarkdownTranscript
                 { Provider: { } provider } => $"Jarvis ({provider})",
                 _ => "Jarvis",
             };
-            text.Append(CultureInfo.InvariantCulture, $"\n## {author}, {line.At:yyyy-MM-dd HH:mm:ss} UTC\n\n");
+            var time = $"{Timestamps.FormatDate(line.At)} {Timestamps.FormatTimeOfDay(line.At)}";
+            text.Append(CultureInfo.InvariantCulture, $"\n## {author}, {time}\n\n");
             foreach (var tool in line.Tools)
             {
                 var audit = tool.AuditId is { Length: > 0 } id ? $" (audit {id})" : "";

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Scheduling;
 using Jarvis.Server.Platform.Tools;
 
@@ -157,7 +158,7 @@ internal sealed partial class TextValueReader(MatchRequest request, CapabilityVo
                 ?? QuantityParser.ParsePeriodStart(input, request.Now),
             _ => null,
         };
-        return time is { } value ? QuantityParser.FormatTimestamp(value) : null;
+        return time is { } value ? Timestamps.FormatIso(value) : null;
     }
 
     private string? Take(Regex pattern) =>

@@ -127,7 +127,7 @@ internal sealed class ImageAnalyzer(ProviderList providerList, ProviderChain cha
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            reasons.Add($"{chainEntry.Name} did not answer within {RequestTimeout.TotalSeconds:0} s.");
+            reasons.Add($"{chainEntry.Name} did not answer within {Durations.FormatSeconds(RequestTimeout)}.");
         }
 
         return null;

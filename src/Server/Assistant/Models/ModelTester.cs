@@ -1,6 +1,7 @@
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Registry;
+using Jarvis.Server.Platform.Formatting;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Models;
@@ -54,7 +55,7 @@ internal sealed class ModelTester(ProviderChain chain, ToolDeclarations declarat
 
         if ((await FindListingAsync(provider, card, cancellationToken))?.RetiresAt is { } retirement)
         {
-            warnings.Add(FormattableString.Invariant($"The provider retires {card.Id} on {retirement:yyyy-MM-dd}."));
+            warnings.Add($"The provider retires {card.Id} on {Timestamps.FormatDate(retirement)}.");
         }
 
         if (provider.ReportedContextTokens is { } reported && reported < card.ContextTokens)

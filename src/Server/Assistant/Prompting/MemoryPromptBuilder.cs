@@ -1,8 +1,8 @@
-using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.LanguageModels.Requests;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Prompting;
 
@@ -78,8 +78,7 @@ internal sealed class MemoryPromptBuilder(MemoryStore memoryStore, MemorySearch 
 
     private static bool IsTrustedFact(MemoryEntry memory) => memory is { Tier: MemoryTier.Semantic, Tainted: false };
 
-    private static string Format(MemoryEntry memory) =>
-        string.Create(CultureInfo.InvariantCulture, $"- {memory.At:yyyy-MM-dd}: {memory.Text}");
+    private static string Format(MemoryEntry memory) => $"- {Timestamps.FormatDate(memory.At)}: {memory.Text}";
 
     private static int CountTokens(string line) => ContextBudget.EstimateTokens(line) + 1;
 }

@@ -1,6 +1,6 @@
-using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Prompting;
 
@@ -50,7 +50,7 @@ internal static class PlanFormatter
         var tier = approval.Tier.ToString().ToUpperInvariant();
         string[] header =
         [
-            string.Create(CultureInfo.InvariantCulture, $"awaiting_approval ({tier}, until {approval.ExpiresAt:u})"),
+            $"awaiting_approval ({tier}, until {Timestamps.FormatExact(approval.ExpiresAt)})",
             Instruction,
             $"Plan: {plan.Summary}",
             .. Describe($"{tier} because", plan.RaisedBecause),

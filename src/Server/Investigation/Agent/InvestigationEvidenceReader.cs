@@ -2,6 +2,7 @@ using System.Data.Common;
 using Jarvis.Safety;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Investigation.Agent;
@@ -25,8 +26,10 @@ internal sealed class InvestigationEvidenceReader(
             Complete(
                 run,
                 [
-                    $"{incident.OpenedAt:u} {incident.Summary}",
-                    .. incident.Evidence.Select(e => $"{e.At:u} {e.Describe()}"),
+                    $"{Timestamps.FormatExact(incident.OpenedAt)} {incident.Summary}",
+                    .. incident.Evidence.Select(e =>
+                        $"{(e.At is null ? "" : Timestamps.FormatExact(e.At))} {e.Describe()}"
+                    ),
                 ]
             );
         }
@@ -53,9 +56,9 @@ internal sealed class InvestigationEvidenceReader(
         Complete(
             run,
             [
-                $"Diagnosis for {diagnosis.At:u}: {diagnosis.Summary}",
+                $"Diagnosis for {Timestamps.FormatExact(diagnosis.At)}: {diagnosis.Summary}",
                 .. (diagnosis.RecentActions ?? []).Select(a =>
-                    $"Action of Jarvis at {a.At:u}: {a.Title} ({a.Outcome})"
+                    $"Action of Jarvis at {Timestamps.FormatExact(a.At)}: {a.Title} ({a.Outcome})"
                 ),
                 .. diagnosis.Evidence.Select(e => $"{e.Source}: {e.Text}"),
                 .. diagnosis.Checked.Select(c =>
@@ -112,8 +115,10 @@ internal sealed class InvestigationEvidenceReader(
     private static string Describe(EarlierIncident incident)
     {
         var fixes = string.Join("; ", incident.Fixes.DefaultIfEmpty("none"));
-        var state = incident.ResolvedAt is { } resolvedAt ? $"Resolved {resolvedAt:u}" : "Still open";
-        return $"{incident.OpenedAt:u} {incident.Summary} Cause: {incident.Cause ?? "unknown."} Fixes: {fixes}. {state}.";
+        var state = incident.ResolvedAt is { } resolvedAt
+            ? $"Resolved {Timestamps.FormatExact(resolvedAt)}"
+            : "Still open";
+        return $"{Timestamps.FormatExact(incident.OpenedAt)} {incident.Summary} Cause: {incident.Cause ?? "unknown."} Fixes: {fixes}. {state}.";
     }
 
     private void Complete(InvestigationRun run, IEnumerable<string> lines) =>

@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Formatting;
+
 namespace Jarvis.Server.Investigation.Agent;
 
 /// <summary>The messages that an investigation sends to the model.</summary>
@@ -28,7 +30,10 @@ internal static class InvestigationPrompt
     public static string CreateTask(InvestigationRun run, DateTimeOffset now)
     {
         var subject = run.Subject;
-        List<string> parts = [$"It is {now:u}. Find the cause of the fault of {subject.Target} in {subject.Cluster}."];
+        List<string> parts =
+        [
+            $"It is {Timestamps.FormatExact(now)}. Find the cause of the fault of {subject.Target} in {subject.Cluster}.",
+        ];
         if (run.Question is { } question)
         {
             parts.Add($"The question:\n{run.Turn.Wrap("the question", question)}");

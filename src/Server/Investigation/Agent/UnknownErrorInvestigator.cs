@@ -6,6 +6,7 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Monitoring;
 using Jarvis.Server.Monitoring.Patrol;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
@@ -94,7 +95,7 @@ internal sealed class UnknownErrorInvestigator(
         // Counted first, so that a run that fails is not repeated.
         await store.SaveAsync(LatestId, cluster, run.Result, cancellationToken);
         run.StartStep("Read the repeated error");
-        run.CompleteStep($"{error.Count} times since {firstSeenAt:u} on {node}:\n{error.Line}");
+        run.CompleteStep($"{error.Count} times since {Timestamps.FormatExact(firstSeenAt)} on {node}:\n{error.Line}");
         await modelInvestigator.InvestigateAsync(run, provider, cancellationToken);
         run.Finish(InvestigationState.Completed);
         if (run.Result.Report is not { } report)

@@ -1,9 +1,9 @@
 using System.Data.Common;
-using System.Globalization;
 using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Formatting;
 using Upid = Jarvis.Proxmox.Upid;
 
 namespace Jarvis.Server.Investigation.Changes;
@@ -189,10 +189,7 @@ internal sealed class ChangeTimeline(
 
         var start = await store.GetHistoryStartAsync(cluster.Key, subject, cancellationToken);
         return start > query.Since
-            ? string.Create(
-                CultureInfo.InvariantCulture,
-                $"The history of the {subject.Describe(cluster.Current)} starts at {start.Value.UtcDateTime:yyyy-MM-dd HH:mm} UTC."
-            )
+            ? $"The history of the {subject.Describe(cluster.Current)} starts at {Timestamps.Format(start.Value)}."
             : null;
     }
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Outbound;
 using static Jarvis.Server.LanguageModels.Providers.JsonFields;
 
@@ -72,7 +73,7 @@ internal static class ModelListing
             throw new ProviderException(
                 provider,
                 ProviderErrorKind.TimedOut,
-                $"{provider} did not list its models within {timeout.TotalSeconds:0} s."
+                $"{provider} did not list its models within {Durations.FormatSeconds(timeout)}."
             );
         }
     }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Messaging.Chat;
 
@@ -81,14 +82,7 @@ internal static class LineChart
     }
 
     // Relative times need no time zone.
-    private static string FormatAge(TimeSpan age) =>
-        age switch
-        {
-            { Ticks: 0 } => "now",
-            { TotalHours: < 2 } => string.Create(CultureInfo.InvariantCulture, $"-{age.TotalMinutes:0} min"),
-            { TotalDays: < 2 } => string.Create(CultureInfo.InvariantCulture, $"-{age.TotalHours:0} h"),
-            _ => string.Create(CultureInfo.InvariantCulture, $"-{age.TotalDays:0.#} d"),
-        };
+    private static string FormatAge(TimeSpan age) => age == TimeSpan.Zero ? "now" : $"-{Durations.FormatForAxis(age)}";
 
     /// <summary>Returns every pixel of the lines between neighboring points.</summary>
     private static IEnumerable<(int X, int Y)> Trace(List<(int X, int Y)?> pixels)

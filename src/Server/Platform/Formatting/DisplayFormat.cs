@@ -3,7 +3,7 @@ using Jarvis.Safety;
 
 namespace Jarvis.Server.Platform.Formatting;
 
-/// <summary>Formats numbers, times and lists for display.</summary>
+/// <summary>Formats numbers and lists for display.</summary>
 internal static class DisplayFormat
 {
     public const int MaxListed = 12;
@@ -18,18 +18,6 @@ internal static class DisplayFormat
         used is { } usedBytes && total is > 0 and var totalBytes
             ? $"{Sizes.Format(usedBytes)} of {Sizes.Format(totalBytes)} ({Percent(usedBytes / totalBytes)})"
             : Sizes.Format(used);
-
-    public static string Duration(TimeSpan span) =>
-        span switch
-        {
-            { TotalDays: >= 2 } => string.Create(CultureInfo.InvariantCulture, $"{(int)span.TotalDays} days"),
-            { TotalHours: >= 2 } => string.Create(CultureInfo.InvariantCulture, $"{(int)span.TotalHours} hours"),
-            { TotalMinutes: >= 2 } => string.Create(CultureInfo.InvariantCulture, $"{(int)span.TotalMinutes} minutes"),
-            _ => Plural.Format(Math.Max(0, (int)span.TotalSeconds), "second"),
-        };
-
-    public static string Ago(DateTimeOffset? time, DateTimeOffset now) =>
-        time is { } timestamp ? $"{Duration(now - timestamp)} ago" : "at an unknown time";
 
     /// <summary>
     /// Formats a list as "a, b and c". Items over the limit are counted, including the <c>notShown</c> rows that a tool

@@ -28,7 +28,7 @@ internal sealed class ActivityFormatter(Intent.ToolCalls intent, DateTimeOffset 
             var status = row.ReadString("state") is "ok"
                 ? ""
                 : $" ({PlainText.Shown(row.ReadString("exitStatus") ?? row.ReadString("state") ?? "", 100)})";
-            var age = DisplayFormat.Ago(row.ReadTimestamp("startedAt"), now);
+            var age = Timestamps.FormatAgo(row.ReadTimestamp("startedAt"), now);
             return $"{row.ReadString("what")} on {row.ReadString("node")}{row.InCluster()} {age}{status}";
         }
     }
@@ -63,7 +63,7 @@ internal sealed class ActivityFormatter(Intent.ToolCalls intent, DateTimeOffset 
         return $"{heading}\n{string.Join('\n', rows.Select(FormatActivity))}{ending}";
 
         string FormatActivity(JsonElement row) =>
-            $"- {DisplayFormat.Capitalize(DisplayFormat.Ago(row.ReadTimestamp("at"), now))}{row.InCluster()}: "
+            $"- {DisplayFormat.Capitalize(Timestamps.FormatAgo(row.ReadTimestamp("at"), now))}{row.InCluster()}: "
             + PlainText.Shown($"{row.ReadString("text")} {row.ReadString("problem")}".TrimEnd(), 300);
     }
 }

@@ -31,7 +31,7 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
         string FormatSnapshot(JsonElement row)
         {
             var withMemory = row.ReadBoolean("withMemory") is true ? ", with memory" : "";
-            return $"{row.ReadString("name")} ({DisplayFormat.Ago(row.ReadTimestamp("at"), now)}{withMemory})";
+            return $"{row.ReadString("name")} ({Timestamps.FormatAgo(row.ReadTimestamp("at"), now)}{withMemory})";
         }
     }
 
@@ -103,7 +103,7 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
         var backedUp = DisplayFormat.Capitalize(DisplayFormat.Pluralize(backedUpCount, singular, plural));
         var newestAge =
             newest.Count > 0
-                ? $", the newest from {DisplayFormat.Ago(newest.Max(n => n.ReadTimestamp("at")), now)}"
+                ? $", the newest from {Timestamps.FormatAgo(newest.Max(n => n.ReadTimestamp("at")), now)}"
                 : "";
         var gaps = (withoutBackupCount, remarks) switch
         {
@@ -141,7 +141,7 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
             return isIncomplete ? $"{guest.Name} has no backup that I can see." : $"{guest.Name} has no backup.";
         }
 
-        var age = DisplayFormat.Ago(backup.ReadTimestamp("at"), now);
+        var age = Timestamps.FormatAgo(backup.ReadTimestamp("at"), now);
         var storage = backup.ReadString("storage");
         if (backup.ReadString("verified") is "failed")
         {

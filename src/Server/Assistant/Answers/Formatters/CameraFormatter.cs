@@ -38,7 +38,7 @@ internal sealed class CameraFormatter(Intent.ToolCalls intent, DateTimeOffset no
             var name = row.ReadString("name") ?? "";
             var location = FormatLocation(row.ReadString("lastCamera") ?? "");
             return row.ReadTimestamp("lastAt") is { } last
-                ? $"{name} (last seen {DisplayFormat.Ago(last, now)}{location})"
+                ? $"{name} (last seen {Timestamps.FormatAgo(last, now)}{location})"
                 : name;
         }
     }
@@ -56,7 +56,9 @@ internal sealed class CameraFormatter(Intent.ToolCalls intent, DateTimeOffset no
     private string DescribeSighting(IGrouping<string, JsonElement> detections)
     {
         var newest = detections.First();
-        var time = newest.ReadTimestamp("endedAt") is null ? "now" : DisplayFormat.Ago(newest.ReadTimestamp("at"), now);
+        var time = newest.ReadTimestamp("endedAt") is null
+            ? "now"
+            : Timestamps.FormatAgo(newest.ReadTimestamp("at"), now);
         return detections.Count() switch
         {
             1 => $"{detections.Key} {time}",
@@ -89,7 +91,7 @@ internal sealed class CameraFormatter(Intent.ToolCalls intent, DateTimeOffset no
             null => isDoorQuery ? "Nobody" : "Nothing",
             var label => $"No {label}",
         };
-        return $"{subject} was seen{location} in the last {DisplayFormat.Duration(TimeSpan.FromMinutes(minutes))}.";
+        return $"{subject} was seen{location} in the last {Durations.Format(TimeSpan.FromMinutes(minutes))}.";
     }
 
     private static string DescribeDetectedObject(JsonElement row) =>

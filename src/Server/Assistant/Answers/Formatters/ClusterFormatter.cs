@@ -32,7 +32,7 @@ internal sealed class ClusterFormatter(Intent.ToolCalls intent)
                 .Select(n => $"{n.Name} was {n.Value}")
                 .ToList()
             : [];
-        return $"At {result.ReadTimestamp("at"):u}{result.InCluster()} "
+        return $"At {Timestamps.FormatExact(result.ReadTimestamp("at"))}{result.InCluster()} "
             + $"{(nodes.Count == 0 ? "all nodes were online" : DisplayFormat.List(nodes))}"
             + $"{(result.ReadBoolean("quorate") is false ? ", without quorum" : "")}; "
             + $"guests: {counts}.{(result.ReadRows("gaps") is { Count: > 0 } gaps ? $" {string.Join(' ', gaps.Select(g => g.GetString()))}" : "")}";

@@ -42,7 +42,7 @@ internal static class DiagnosisFormatter
         return Join(
             context,
             summary,
-            now - at > Recently ? $"This happened {DisplayFormat.Ago(at, now)}." : null,
+            now - at > Recently ? $"This happened {Timestamps.FormatAgo(at, now)}." : null,
             DescribeEvidence(result),
             result.ReadString("nextStep") is { Length: > 0 } nextStep ? $"Next step: {nextStep}" : null,
             result.ReadString("symptom") is "slow" ? intent.Preamble : null,
@@ -61,7 +61,7 @@ internal static class DiagnosisFormatter
         var actions = result
             .ReadRows("recentActions")
             .Select(action =>
-                $"“{action.ReadString("title")}” {DisplayFormat.Ago(action.ReadTimestamp("at"), now)} "
+                $"“{action.ReadString("title")}” {Timestamps.FormatAgo(action.ReadTimestamp("at"), now)} "
                 + $"({action.ReadString("outcome")})"
             )
             .ToList();
@@ -95,8 +95,8 @@ internal static class DiagnosisFormatter
         }
 
         return now - until <= Recently
-            ? $"(since {DisplayFormat.Ago(from, now)})"
-            : $"({DisplayFormat.Duration(until - from)} until {DisplayFormat.Ago(until, now)})";
+            ? $"(since {Timestamps.FormatAgo(from, now)})"
+            : $"({Durations.Format(until - from)} until {Timestamps.FormatAgo(until, now)})";
     }
 
     private static string? DescribeUnread(IEnumerable<JsonElement> sources)

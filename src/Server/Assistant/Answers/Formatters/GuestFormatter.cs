@@ -18,7 +18,7 @@ internal sealed class GuestFormatter(Intent.ToolCalls intent)
         var memory = result.ReadNumber("memoryBytes");
         var maxMemory = result.ReadNumber("maxMemoryBytes");
         var uptime = result.ReadNumber("uptimeSeconds") is > 0 and var seconds
-            ? $" for {DisplayFormat.Duration(TimeSpan.FromSeconds(seconds))}"
+            ? $" for {Durations.Format(TimeSpan.FromSeconds(seconds))}"
             : "";
         var lockNote = result.ReadString("lock") is { } lockName ? $" It is locked ({lockName})." : "";
         switch (intent.Topic)

@@ -138,7 +138,7 @@ internal sealed class GuestQueryAnswer(GuestQuery query, IReadOnlyList<ClusterVi
         {
             GuestProperty.Cores => string.Create(CultureInfo.InvariantCulture, $"{value:0.#}"),
             GuestProperty.Memory => Sizes.Format(value),
-            _ => DisplayFormat.Duration(TimeSpan.FromSeconds(value ?? 0)),
+            _ => Durations.Format(TimeSpan.FromSeconds(value ?? 0)),
         };
 
     private string DescribeSnapshots(JsonElement snapshots) =>
@@ -146,7 +146,7 @@ internal sealed class GuestQueryAnswer(GuestQuery query, IReadOnlyList<ClusterVi
             ", ",
             snapshots
                 .ReadRows()
-                .Select(s => $"{s.ReadString("name")} from {DisplayFormat.Ago(s.ReadTimestamp("at"), now)}")
+                .Select(s => $"{s.ReadString("name")} from {Timestamps.FormatAgo(s.ReadTimestamp("at"), now)}")
         );
 
     private static bool StartsAtBoot(JsonElement config) => config.ReadElement("settings")?.ReadString("onboot") is "1";

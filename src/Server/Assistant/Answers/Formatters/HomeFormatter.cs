@@ -40,7 +40,7 @@ internal sealed class HomeFormatter(DateTimeOffset now)
                 ' ',
                 rows.Take(6)
                     .Select(r =>
-                        $"{r.ReadString("person")} {(r.ReadBoolean("home") is true ? "came home" : "left")} {DisplayFormat.Ago(r.ReadTimestamp("at"), now)}."
+                        $"{r.ReadString("person")} {(r.ReadBoolean("home") is true ? "came home" : "left")} {Timestamps.FormatAgo(r.ReadTimestamp("at"), now)}."
                     )
             );
 
@@ -77,7 +77,7 @@ internal sealed class HomeFormatter(DateTimeOffset now)
             var state = row.ReadString("state") is "unknown" ? "in an unknown state" : row.ReadString("state");
             var changed =
                 row.ReadTimestamp("since") is { } since && since > DateTimeOffset.UnixEpoch
-                    ? $" (last changed {DisplayFormat.Ago(since, now)})"
+                    ? $" (last changed {Timestamps.FormatAgo(since, now)})"
                     : "";
             return $"{row.ReadString("name")} is {state}{changed}.";
         }
@@ -106,5 +106,5 @@ internal sealed class HomeFormatter(DateTimeOffset now)
     private string FormatAway(JsonElement person) =>
         person.ReadString("state") is "justLeft"
             ? $"{person.ReadString("name")}, just left"
-            : $"{person.ReadString("name")}, for {DisplayFormat.Duration(now - (person.ReadTimestamp("since") ?? now))}";
+            : $"{person.ReadString("name")}, for {Durations.Format(now - (person.ReadTimestamp("since") ?? now))}";
 }

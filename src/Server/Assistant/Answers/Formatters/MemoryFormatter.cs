@@ -15,7 +15,7 @@ internal sealed class MemoryFormatter(DateTimeOffset now)
             ? ResultTotals.JoinLimited(
                 " ",
                 rows.Select(r =>
-                    $"In {DisplayFormat.Duration((r.ReadTimestamp("at") ?? now) - now)}: {DisplayFormat.Sentence(r.ReadString("text"))}"
+                    $"In {Durations.Format((r.ReadTimestamp("at") ?? now) - now)}: {DisplayFormat.Sentence(r.ReadString("text"))}"
                 ),
                 DisplayFormat.MaxListed
             )
@@ -30,7 +30,7 @@ internal sealed class MemoryFormatter(DateTimeOffset now)
 
         static string FormatMemory(JsonElement row) =>
             $"- {PlainText.Shown(row.ReadString("text") ?? "", 300)} "
-            + $"({row.ReadTimestamp("at"):yyyy-MM-dd}, number {row.ReadNumber("id")})";
+            + $"({Timestamps.FormatDate(row.ReadTimestamp("at"))}, number {row.ReadNumber("id")})";
     }
 
     public static string DescribeMemoryChange(ToolAnswer answer, ToolCallRequest? call)

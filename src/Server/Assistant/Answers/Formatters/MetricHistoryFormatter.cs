@@ -55,7 +55,7 @@ internal sealed class MetricHistoryFormatter(Intent.ToolCalls intent)
             && result.ReadNumber("changePerHour") is > 0 and var change
             && result.ReadNumber("latest") is { } latest
             && (total - latest) / change is > 0 and < 87_600 and var hours
-            ? $"At this rate, {name} will be full in {DisplayFormat.Duration(TimeSpan.FromHours(hours))}. "
+            ? $"At this rate, {name} will be full in {Durations.Format(TimeSpan.FromHours(hours))}. "
             : $"{name} is not filling up. ";
     }
 }

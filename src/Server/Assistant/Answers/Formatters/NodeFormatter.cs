@@ -24,9 +24,7 @@ internal sealed class NodeFormatter(Intent.ToolCalls intent, DateTimeOffset now)
             return $"{prefix}{name} is {status}.";
         }
 
-        var uptime = result.ReadTimestamp("startedAt") is { } started
-            ? $" for {DisplayFormat.Duration(now - started)}"
-            : "";
+        var uptime = result.ReadTimestamp("startedAt") is { } started ? $" for {Durations.Format(now - started)}" : "";
         switch (intent.Topic)
         {
             case Topic.Memory:

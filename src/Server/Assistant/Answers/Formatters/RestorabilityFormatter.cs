@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
@@ -50,10 +49,5 @@ internal static class RestorabilityFormatter
     }
 
     private static string FormatDate(DateTimeOffset? time, DateTimeOffset now) =>
-        time is { } at
-            ? string.Create(
-                CultureInfo.InvariantCulture,
-                $"{at.UtcDateTime:yyyy-MM-dd HH:mm} UTC ({DisplayFormat.Ago(at, now)})"
-            )
-            : "none";
+        time is { } at ? $"{Timestamps.Format(at)} ({Timestamps.FormatAgo(at, now)})" : "none";
 }

@@ -35,7 +35,7 @@ internal static class UpsFormatter
         var startedAt = powerCuts[0].ReadTimestamp("startedAt");
         var duration = powerCuts[0].ReadTimestamp("endedAt") - startedAt;
         return duration is { } lasted
-            ? $"The last power cut began {DisplayFormat.Ago(startedAt, now)} and lasted {DisplayFormat.Duration(lasted)}."
-            : $"The power cut began {DisplayFormat.Ago(startedAt, now)}.";
+            ? $"The last power cut began {Timestamps.FormatAgo(startedAt, now)} and lasted {Durations.Format(lasted)}."
+            : $"The power cut began {Timestamps.FormatAgo(startedAt, now)}.";
     }
 }

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Calls;
 
@@ -104,7 +105,7 @@ internal static class DiagnosisQuery
 
         if (intent.Focus.Period?.To is { } end)
         {
-            arguments["at"] = QuantityParser.FormatTimestamp(end);
+            arguments["at"] = Timestamps.FormatIso(end);
         }
 
         return intent with

@@ -35,9 +35,6 @@ internal static partial class QuantityParser
         ["hundred"] = 100,
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
-    public static string FormatTimestamp(DateTimeOffset timestamp) =>
-        timestamp.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
-
     public static DateTimeOffset? ParsePeriodStart(TokenizedText input, DateTimeOffset now) =>
         new PeriodReader(input.Words).GetStart(now);
 

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;
 
@@ -46,8 +47,8 @@ internal sealed class TimeoutClient(IChatClient inner, string provider, AgentOpt
                     provider,
                     ProviderErrorKind.TimedOut,
                     isStreaming
-                        ? $"{provider} stopped responding: no output for {betweenTokensTimeout.TotalSeconds:0} s (Agent:BetweenTokensSeconds)."
-                        : $"{provider} did not start answering within {firstTokenTimeout.TotalSeconds:0} s ({firstSetting})."
+                        ? $"{provider} stopped responding: no output for {Durations.FormatSeconds(betweenTokensTimeout)} (Agent:BetweenTokensSeconds)."
+                        : $"{provider} did not start answering within {Durations.FormatSeconds(firstTokenTimeout)} ({firstSetting})."
                 );
             }
 

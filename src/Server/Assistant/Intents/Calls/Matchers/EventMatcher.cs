@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 
@@ -121,12 +122,12 @@ internal sealed class EventMatcher(QueryContext context)
 
         if (QuantityParser.ParsePeriodStart(context.Input, context.Now) is { } from)
         {
-            arguments["from"] = QuantityParser.FormatTimestamp(from);
+            arguments["from"] = Timestamps.FormatIso(from);
         }
 
         if (QuantityParser.ParsePeriodEnd(context.Input, context.Now) is { } to)
         {
-            arguments["to"] = QuantityParser.FormatTimestamp(to);
+            arguments["to"] = Timestamps.FormatIso(to);
         }
 
         if (

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 
@@ -69,10 +70,10 @@ internal sealed class QueryRepeater(QueryContext context)
             if (tool is "get_events" && QuantityParser.ParsePeriodStart(context.Input, context.Now) is { } from)
             {
                 arguments.Remove("to");
-                SetArgument("from", QuantityParser.FormatTimestamp(from));
+                SetArgument("from", Timestamps.FormatIso(from));
                 if (QuantityParser.ParsePeriodEnd(context.Input, context.Now) is { } to)
                 {
-                    arguments["to"] = QuantityParser.FormatTimestamp(to);
+                    arguments["to"] = Timestamps.FormatIso(to);
                 }
             }
 
