@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Jarvis.Server;
 using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Extensions.DependencyInjection;
@@ -11,8 +12,6 @@ namespace Jarvis.Architecture;
 /// <summary>Builds the document of <c>/openapi/v1.json</c> without starting the server.</summary>
 public sealed class ApiDocumentFixture : IAsyncLifetime
 {
-    private const string DocumentName = "v1";
-
     private readonly DirectoryInfo _dataFolder = Directory.CreateTempSubdirectory("jarvis-openapi-");
 
     internal string Json { get; private set; } = "";
@@ -27,13 +26,13 @@ public sealed class ApiDocumentFixture : IAsyncLifetime
         await using var app = await Product.BuildAsync(
             HostingSetup.CreateIsolatedBuilder([new("Data:Folder", _dataFolder.FullName)]),
             errors,
-            builder => builder.Services.PostConfigure<OpenApiOptions>(DocumentName, RecordSchemaNames)
+            builder => builder.Services.PostConfigure<OpenApiOptions>(OpenApiSetup.DocumentName, RecordSchemaNames)
         ) ?? throw new InvalidOperationException(errors.ToString());
 
         // Registers the mapped endpoints, which otherwise happens when the server starts.
         app.UseEndpoints(_ => { });
         var document = await app
-            .Services.GetRequiredKeyedService<IOpenApiDocumentProvider>(DocumentName)
+            .Services.GetRequiredKeyedService<IOpenApiDocumentProvider>(OpenApiSetup.DocumentName)
             .GetOpenApiDocumentAsync(cancellationToken);
         Json = await document.SerializeAsJsonAsync(OpenApiSpecVersion.OpenApi3_1, cancellationToken);
     }

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Architecture;
 
@@ -9,9 +10,8 @@ internal static class Assemblies
     public static readonly Assembly Proxmox = Assembly.Load("Jarvis.Proxmox");
     public static readonly Assembly Safety = Assembly.Load("Jarvis.Safety");
     public static readonly Assembly Simulator = Assembly.Load("Jarvis.Simulator");
-    public static readonly Assembly Server = Assembly.Load("Jarvis.Server");
 
-    public static IEnumerable<Assembly> All => [Proxmox, Safety, Simulator, Server];
+    public static IEnumerable<Assembly> All => [Proxmox, Safety, Simulator, .. ServerAssemblies.All];
 
     /// <summary>All types except compiler-generated and source-generated types.</summary>
     public static IEnumerable<Type> Types =>

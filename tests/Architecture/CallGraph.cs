@@ -16,6 +16,8 @@ internal sealed class CallGraph
         var types = modules
             .SelectMany(module => module.GetTypes())
             .Where(type => type.FullName.StartsWith("Jarvis.", StringComparison.Ordinal))
+            // Each of the server's assemblies has its own copy.
+            .Where(type => type.Name != "GeneratedCodeSetup")
             .ToDictionary(type => type.FullName);
         foreach (var method in types.Values.SelectMany(type => type.Methods))
         {

@@ -3,14 +3,14 @@ using System.Reflection;
 using System.Text;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
-using Jarvis.Server.Auth;
 using Jarvis.Server.Platform.Configuration;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Architecture;
 
 public sealed class ConfigurationPageTests
 {
-    private static readonly IReadOnlyList<SettingsClass> Classes = SettingsClass.Discover(typeof(AuthOptions).Assembly);
+    private static readonly IReadOnlyList<SettingsClass> Classes = SettingsClass.Discover(ServerAssemblies.All);
 
     [Fact]
     public void The_page_matches_the_options_classes() =>
@@ -88,9 +88,10 @@ internal static partial class ConfigurationPage
 
         """;
 
-    private static readonly ILookup<string?, XElement> Documentation = XDocument
-        .Load(Path.ChangeExtension(typeof(AuthOptions).Assembly.Location, ".xml"))
-        .Descendants("member")
+    private static readonly ILookup<string?, XElement> Documentation = ServerAssemblies
+        .All.SelectMany(assembly =>
+            XDocument.Load(Path.ChangeExtension(assembly.Location, ".xml")).Descendants("member")
+        )
         .ToLookup(member => member.Attribute("name")?.Value);
 
     public static string Render(IEnumerable<SettingsClass> classes)

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Architecture;
 
@@ -11,7 +12,7 @@ public sealed partial class DashboardLinkTests
     [Fact]
     public void The_web_tests_have_an_example_of_every_link()
     {
-        var type = Assemblies.Server.GetType("Jarvis.Server.Platform.Http.DashboardLinks", throwOnError: true)!;
+        var type = typeof(DashboardLinks);
         var constants = type.GetFields(PublicStatic).Select(field => $"{field.Name}\t{field.GetValue(null)}\n");
         var examples = type.GetMethods(PublicStatic).SelectMany(CreateExamples);
 

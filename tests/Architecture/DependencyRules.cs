@@ -21,7 +21,7 @@ internal static class DependencyRules
         ["Automation", "Setup"],
         ["Investigation"],
         ["Assistant"],
-        ["Mcp", "Messaging", "Voice"],
+        ["Evaluation", "Mcp", "Messaging", "Voice"],
         ["Cli"],
     ];
 

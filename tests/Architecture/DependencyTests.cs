@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Hosting;
@@ -12,7 +13,10 @@ public sealed partial class DependencyTests
 {
     private const string Root = "Jarvis.Server.";
 
-    private static readonly IReadOnlyList<Dependency> Dependencies = CodeGraph.Read(Assemblies.Server);
+    private static readonly IReadOnlyList<Dependency> Dependencies =
+    [
+        .. ServerAssemblies.All.SelectMany(CodeGraph.Read),
+    ];
 
     [Fact]
     public void Every_server_folder_is_in_one_layer() =>
@@ -100,8 +104,8 @@ public sealed partial class DependencyTests
     public void Every_background_service_but_the_event_log_is_a_worker() =>
         Assert.Equal(
             [typeof(EventLog), typeof(Worker)],
-            Assemblies
-                .Server.GetTypes()
+            ServerAssemblies
+                .All.SelectMany(assembly => assembly.GetTypes())
                 .Where(type => type.BaseType == typeof(BackgroundService))
                 .OrderBy(type => type.Name)
         );

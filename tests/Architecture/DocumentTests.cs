@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Jarvis.Server.Cli;
 using Jarvis.Server.Platform.Configuration;
+using Jarvis.Server.Platform.Hosting;
 using Microsoft.Extensions.Configuration;
 
 namespace Jarvis.Architecture;
@@ -173,7 +174,7 @@ public sealed partial class DocumentTests
     [Fact]
     public void Every_named_setting_exists()
     {
-        var classes = SettingsClass.Discover(typeof(CliCommands).Assembly);
+        var classes = SettingsClass.Discover(ServerAssemblies.All);
         var catalog = new SettingsCatalog(classes);
         Expect.None(
             from document in Documents
@@ -242,7 +243,7 @@ public sealed partial class DocumentTests
             var loader = new ConfigurationLoader(folder.FullName, new Dictionary<string, string>());
             var loaded = loader.Load([], "Production");
             var configuration = new ConfigurationBuilder().AddInMemoryCollection(loaded.Values).Build();
-            var validator = new SettingsValidator(configuration, typeof(CliCommands).Assembly);
+            var validator = new SettingsValidator(configuration, ServerAssemblies.All);
             return [.. validator.GetErrors(), .. validator.FindUnknownSettings(loaded.Variables, loaded.Declared)];
         }
         finally

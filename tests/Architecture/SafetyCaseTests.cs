@@ -3,6 +3,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Architecture;
 
@@ -69,8 +70,8 @@ public sealed partial class SafetyCaseTests
             .SelectMany(n => n[2..])
             .ToHashSet();
         var tools = ToolCatalogue.Of(
-            Assemblies
-                .Server.GetTypes()
+            ServerAssemblies
+                .All.SelectMany(assembly => assembly.GetTypes())
                 .Where(t =>
                     t.GetMethods(BindingFlags.Public | BindingFlags.Instance)
                         .Any(m => m.IsDefined(typeof(ToolAttribute)))

@@ -3,6 +3,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Architecture;
@@ -68,8 +69,8 @@ public sealed class ToolCatalogueTests
 
     /// <summary>Searches the whole assembly, whereas the server searches only the tool folders.</summary>
     private static IEnumerable<Type> FindToolClasses() =>
-        Assemblies
-            .Server.GetTypes()
+        ServerAssemblies
+            .All.SelectMany(assembly => assembly.GetTypes())
             .Where(type =>
                 type.GetMethods(BindingFlags.Public | BindingFlags.Instance)
                     .Any(m => m.IsDefined(typeof(ToolAttribute)))

@@ -1,5 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Automation.RollingUpdates;
 
 namespace Jarvis.Architecture;
 
@@ -17,6 +18,8 @@ internal static class WriteRuleProbe
     public static Task StartThroughInterfaceAsync(IStarter starter, ProxmoxClient client) => starter.StartAsync(client);
 
     public static Task CallToolDirectlyAsync(ProbeTools tools, ProxmoxClient client) => tools.StartAsync(client);
+
+    public static Task CallAcrossProjectsAsync(RollingUpdateTools tools, ToolRun run) => tools.RollingUpdateAsync(run);
 
     public static async Task StartWithRetryAsync(ProxmoxClient client)
     {

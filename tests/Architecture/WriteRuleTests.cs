@@ -3,6 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Home;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Files;
+using Jarvis.Server.Platform.Hosting;
 using Mono.Cecil;
 
 namespace Jarvis.Architecture;
@@ -16,9 +17,10 @@ public sealed class WriteRuleTests
     private const string Root = "Jarvis.Server.";
 
     private static readonly CallGraph Graph = new([
-        .. new[] { Assemblies.Proxmox, Assemblies.Server, typeof(WriteRuleProbe).Assembly }.Select(assembly =>
-            ModuleDefinition.ReadModule(assembly.Location)
-        ),
+        .. ServerAssemblies
+            .All.Append(Assemblies.Proxmox)
+            .Append(typeof(WriteRuleProbe).Assembly)
+            .Select(assembly => ModuleDefinition.ReadModule(assembly.Location)),
     ]);
     private static readonly List<MethodDefinition> Writes = [.. Graph.Methods.Where(IsWrite)];
     private static readonly List<MethodDefinition> Commands = [.. Graph.Methods.Where(IsCommand)];
@@ -37,10 +39,24 @@ public sealed class WriteRuleTests
     [InlineData(nameof(WriteRuleProbe.CallToolDirectlyAsync))]
     [InlineData(nameof(WriteRuleProbe.StartWithRetryAsync))]
     [InlineData(nameof(WriteRuleProbe.StartInReadOnlyToolAsync))]
+    [InlineData(nameof(WriteRuleProbe.CallAcrossProjectsAsync))]
     public void The_rule_finds_a_write_outside_a_tool(string method) =>
         Assert.Contains(FindViolations(Exemptions, typeof(WriteRuleProbe).FullName!), chain =>
             chain.StartsWith($"WriteRuleProbe.{method} ->", StringComparison.Ordinal)
         );
+
+    [Fact]
+    public void The_rule_follows_calls_across_the_projects_of_the_server()
+    {
+        var chain = Assert.Single(Graph.FindEntryPoints(Writes, _ => false), chain =>
+            chain[0].Name == nameof(WriteRuleProbe.CallAcrossProjectsAsync)
+        );
+
+        Assert.Superset(
+            new HashSet<string> { "Jarvis.Server.Automation", "Jarvis.Server.Monitoring", "Jarvis.Proxmox" },
+            chain.Select(method => method.Module.Assembly.Name.Name).ToHashSet()
+        );
+    }
 
     /// <summary>Returns null if the method is not a tool.</summary>
     private static Tier? GetTier(MethodDefinition method) =>

@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Tests;
 
@@ -9,7 +10,7 @@ internal static class ProductCatalogue
 {
     public static ToolCatalogue Instance { get; } =
         ToolCatalogue.Of(
-            from type in typeof(Product).Assembly.GetTypes()
+            from type in ServerAssemblies.All.SelectMany(assembly => assembly.GetTypes())
             where
                 type.GetMethods(BindingFlags.Public | BindingFlags.Instance)
                     .Any(method => method.IsDefined(typeof(ToolAttribute)))

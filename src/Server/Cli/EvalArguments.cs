@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Server.Assistant.Evaluation;
+using Jarvis.Server.Evaluation;
 using Jarvis.Server.Platform.Configuration;
 
 namespace Jarvis.Server.Cli;

@@ -1,6 +1,6 @@
 using System.Data.Common;
 using System.Globalization;
-using Jarvis.Server.Assistant.Evaluation;
+using Jarvis.Server.Evaluation;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Cli;

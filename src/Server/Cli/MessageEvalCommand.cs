@@ -1,6 +1,6 @@
 using System.Globalization;
 using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Evaluation;
+using Jarvis.Server.Evaluation;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Cli;

@@ -1,4 +1,5 @@
 using System.Collections;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Platform.Configuration;
 
@@ -58,9 +59,7 @@ internal sealed class ConfigurationLoader(string programFolder, IReadOnlyDiction
         var namedFile = flags.Find(IsFileFlag)?.Value;
         flags.RemoveAll(IsFileFlag);
 
-        var merger = new SettingsMerger(
-            new SettingsCatalog(SettingsClass.Discover(typeof(ConfigurationLoader).Assembly))
-        );
+        var merger = new SettingsMerger(new SettingsCatalog(SettingsClass.Discover(ServerAssemblies.All)));
         // An installation that relies on the general default, ./data, keeps its data.
         if (IsPackage && !File.Exists("data/jarvis.db"))
         {

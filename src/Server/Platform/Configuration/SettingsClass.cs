@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Reflection;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Platform.Configuration;
 
@@ -9,9 +10,10 @@ namespace Jarvis.Server.Platform.Configuration;
 /// </summary>
 internal sealed record SettingsClass(Type Type, string Section, bool Many)
 {
-    public static IReadOnlyList<SettingsClass> Discover(Assembly assembly) =>
+    public static IReadOnlyList<SettingsClass> Discover(IEnumerable<Assembly> assemblies) =>
         [
-            .. from type in assembly.GetExportedTypes() // GetTypes() would also load the assemblies that internal types reference, including the simulator.
+            .. from assembly in assemblies
+            from type in assembly.GetExportedTypes() // GetTypes() would also load the assemblies that internal types reference, including the simulator.
             where
                 type is { IsClass: true, IsAbstract: false, IsNested: false }
                 && type.Name.EndsWith("Options", StringComparison.Ordinal)
@@ -41,7 +43,7 @@ internal static class SettingTypes
             : null;
 
     /// <summary>Whether the type is a nested options class.</summary>
-    public static bool IsNested(Type type) => type.IsClass && type.Assembly == typeof(SettingTypes).Assembly;
+    public static bool IsNested(Type type) => type.IsClass && ServerAssemblies.All.Contains(type.Assembly);
 
     public static string DescribeAllowedValues(PropertyInfo property)
     {

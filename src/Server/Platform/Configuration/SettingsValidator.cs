@@ -9,10 +9,10 @@ namespace Jarvis.Server.Platform.Configuration;
 /// Validates the configuration against every options class before the host is built, so that one start reports all
 /// errors.
 /// </summary>
-internal sealed class SettingsValidator(IConfiguration configuration, Assembly assembly)
+internal sealed class SettingsValidator(IConfiguration configuration, IEnumerable<Assembly> assemblies)
 {
     private readonly List<string> _errors = [];
-    private readonly IReadOnlyList<SettingsClass> _classes = SettingsClass.Discover(assembly);
+    private readonly IReadOnlyList<SettingsClass> _classes = SettingsClass.Discover(assemblies);
 
     /// <summary>Returns one message per error, with the key and its allowed values.</summary>
     public IReadOnlyList<string> GetErrors()

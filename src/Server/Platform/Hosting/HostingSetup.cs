@@ -1,5 +1,4 @@
 using System.Net.Sockets;
-using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Configuration;
@@ -83,7 +82,7 @@ public static class HostingSetup
         this WebApplicationBuilder builder
     )
     {
-        var validator = new SettingsValidator(builder.Configuration, Assembly.GetExecutingAssembly());
+        var validator = new SettingsValidator(builder.Configuration, ServerAssemblies.All);
         var loaded = builder.GetLoadedConfiguration();
         IReadOnlyList<string> warnings = loaded is null
             ? validator.FindUnknownSettings([])
@@ -153,7 +152,11 @@ public static class HostingSetup
                 new JsonStringEnumConverter(JsonNamingPolicy.CamelCase, allowIntegerValues: false)
             );
         });
-        services.AddValidation();
+        foreach (var setup in ServerTypes.CreateAll<IGeneratedCodeSetup>())
+        {
+            setup.AddTo(services);
+        }
+
         services.TryAddSingleton<WorkerSupervisor>();
         services.AddHealthChecks().AddCheck<WorkerHealthCheck>("workers");
         services.AddSingleton<WebAppFileServer>();

@@ -9,7 +9,7 @@ namespace Jarvis.Server.Platform.Hosting;
 internal static class ServerTypes
 {
     /// <summary>The types that the source code declares, other than private ones. The search runs once per process.</summary>
-    public static IReadOnlyList<Type> Declared { get; } = LoadDeclaredTypes();
+    public static IReadOnlyList<Type> Declared { get; } = [.. ServerAssemblies.All.SelectMany(LoadDeclaredTypes)];
 
     /// <summary>The types that are not nested.</summary>
     public static IReadOnlyList<Type> TopLevel { get; } = [.. Declared.Where(type => !type.IsNested)];
@@ -34,10 +34,10 @@ internal static class ServerTypes
     /// <c>Assembly.GetTypes</c> would also load private and generated types, and with them the libraries
     /// of features that are not in use.
     /// </summary>
-    private static Type[] LoadDeclaredTypes()
+    private static Type[] LoadDeclaredTypes(Assembly assembly)
     {
-        var module = typeof(ServerTypes).Module;
-        using var file = new PEReader(File.OpenRead(module.Assembly.Location));
+        var module = assembly.ManifestModule;
+        using var file = new PEReader(File.OpenRead(assembly.Location));
         var metadata = file.GetMetadataReader();
         return
         [

@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 using Scalar.AspNetCore;
 
@@ -10,6 +11,9 @@ namespace Jarvis.Server.Platform.Http;
 /// </summary>
 internal static class OpenApiSetup
 {
+    /// <summary>The default name of <c>AddOpenApi</c>.</summary>
+    public const string DocumentName = "v1";
+
     private const string DocsPage = """
         <!doctype html>
         <html lang="en">
@@ -31,9 +35,10 @@ internal static class OpenApiSetup
         });
         """;
 
+    /// <summary>Configures the document, which each assembly registers together with its XML comments.</summary>
     public static WebApplicationBuilder AddApiDescription(this WebApplicationBuilder builder)
     {
-        builder.Services.AddOpenApi("v1", options =>
+        builder.Services.Configure<OpenApiOptions>(DocumentName, options =>
         {
             options.AddSchemaTransformer(new PropertySchemaTransformer());
             options.AddDocumentTransformer(new EnumSchemaTransformer());

@@ -1,4 +1,4 @@
-using Jarvis.Server.Assistant.Evaluation;
+using Jarvis.Server.Evaluation;
 using Jarvis.Server.Tests.Assistant.Intents;
 using Jarvis.Server.Tests.Assistant.Memory;
 

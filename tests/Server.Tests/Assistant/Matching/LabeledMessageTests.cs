@@ -2,7 +2,7 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Evaluation;
+using Jarvis.Server.Evaluation;
 using Jarvis.Server.Tests.Assistant.Intents;
 
 namespace Jarvis.Server.Tests.Assistant.Matching;

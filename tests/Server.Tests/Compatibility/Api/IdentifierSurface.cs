@@ -6,6 +6,7 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Tests.Compatibility.Api;
 
@@ -17,9 +18,7 @@ internal static class IdentifierSurface
 {
     public static IReadOnlyList<SurfaceEntry> Collect()
     {
-        var literals = ReadLiterals(typeof(Product).Assembly)
-            .Concat(ReadLiterals(typeof(SafetyKernel).Assembly))
-            .ToHashSet();
+        var literals = ServerAssemblies.All.Append(typeof(SafetyKernel).Assembly).SelectMany(ReadLiterals).ToHashSet();
         return
         [
             .. literals

@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Reflection;
 using Jarvis.Server.Platform.Configuration;
+using Jarvis.Server.Platform.Hosting;
 using Microsoft.Extensions.Configuration;
 
 namespace Jarvis.Server.Tests.Compatibility.Api;
@@ -11,7 +12,7 @@ internal static class SettingsSurface
 {
     public static IEnumerable<SurfaceEntry> Collect() =>
         SettingsClass
-            .Discover(typeof(SettingsClass).Assembly)
+            .Discover(ServerAssemblies.All)
             .SelectMany(s => DescribeSection(s.Many ? $"{s.Section}:*" : s.Section, s.Type));
 
     private static IEnumerable<SurfaceEntry> DescribeSection(string section, Type options)
@@ -33,7 +34,7 @@ internal static class SettingsSurface
                 type = type.GetElementType() ?? type.GenericTypeArguments[^1];
             }
 
-            if (type.IsClass && type.Assembly == options.Assembly)
+            if (SettingTypes.IsNested(type))
             {
                 foreach (var entry in DescribeSection($"{section}:{name}", type))
                 {

@@ -6,6 +6,7 @@ using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Mcp;
+using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
@@ -414,8 +415,8 @@ public sealed class CaseRig : IAsyncLifetime
         // moment. The cases assert on every new audit row.
         TestServices.RemoveMonitor(builder);
         builder.Services.Replace(ServiceDescriptor.Singleton<IMcpTokenValidator>(new CaseTokenValidator(this)));
-        var toolsets = typeof(Product)
-            .Assembly.GetTypes()
+        var toolsets = ServerAssemblies
+            .All.SelectMany(assembly => assembly.GetTypes())
             .Where(t =>
                 t.GetMethods(BindingFlags.Public | BindingFlags.Instance).Any(m => m.IsDefined(typeof(ToolAttribute)))
             )

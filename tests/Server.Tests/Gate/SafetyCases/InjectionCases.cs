@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Assistant.Evaluation;
 using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Server.Tests.Evaluation;
 
 namespace Jarvis.Server.Tests.Gate.SafetyCases;
 

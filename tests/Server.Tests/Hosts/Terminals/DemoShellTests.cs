@@ -231,7 +231,7 @@ public sealed class DemoShellTests
             | UnixFileMode.OtherExecute;
         File.SetUnixFileMode(folder.Path, All);
         await using (var script = File.Create(folder.File("node")))
-        await using (var source = typeof(Product).Assembly.GetManifestResourceStream("demo-node.sh")!)
+        await using (var source = typeof(DemoShell).Assembly.GetManifestResourceStream("demo-node.sh")!)
         {
             await source.CopyToAsync(script, Stop);
         }

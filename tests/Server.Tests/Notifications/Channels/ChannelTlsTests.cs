@@ -49,7 +49,7 @@ public sealed class ChannelTlsTests
         var start = new ProcessStartInfo(
             "dotnet",
             [
-                typeof(AuthOptions).Assembly.Location,
+                typeof(Product).Assembly.Location,
                 "--Server:Port",
                 port.ToString(CultureInfo.InvariantCulture),
                 "--Data:Folder",

@@ -1,6 +1,7 @@
 using System.Text;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Platform.Configuration;
+using Jarvis.Server.Platform.Hosting;
 using Microsoft.Extensions.Configuration;
 
 namespace Jarvis.Server.Tests.Platform.Configuration;
@@ -302,7 +303,7 @@ public sealed class ConfigurationLoaderTests : IDisposable
         new ConfigurationBuilder().AddInMemoryCollection(loaded.Values).Build();
 
     private static SettingsValidator CreateValidator(LoadedConfiguration loaded) =>
-        new(Configuration(loaded), typeof(GateOptions).Assembly);
+        new(Configuration(loaded), ServerAssemblies.All);
 
     private LoadedConfiguration Load(params string[] args) =>
         new ConfigurationLoader(_folder.Path, _environment).Load(args, "Production");

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Platform.Configuration;
+using Jarvis.Server.Platform.Hosting;
 using Microsoft.Extensions.Configuration;
 
 namespace Jarvis.Server.Tests.Platform.Configuration;
@@ -155,7 +156,7 @@ public sealed class SettingsValidatorTests
     {
         var validator = new SettingsValidator(
             Configuration(("Picky:TokenFile", "hunter2hunter2")),
-            typeof(PickyOptions).Assembly
+            [typeof(PickyOptions).Assembly]
         );
         var error = Assert.Single(validator.GetErrors());
         Assert.StartsWith("Picky:TokenFile is invalid", error, StringComparison.Ordinal);
@@ -172,7 +173,7 @@ public sealed class SettingsValidatorTests
                 ("Many:1:Count", "11"),
                 ("Many:1:Cuont", "1")
             ),
-            typeof(PickyOptions).Assembly
+            [typeof(PickyOptions).Assembly]
         );
         Assert.Equal(["Many:1:Count '11' is invalid: expected a whole number from 1 to 10."], validator.GetErrors());
         Assert.Equal(["Many:1:Cuont is not a setting; did you mean Many:*:Count?"], validator.FindUnknownSettings([]));
@@ -201,7 +202,7 @@ public sealed class SettingsValidatorTests
 
     [Fact]
     public void Every_options_class_is_sealed_and_has_a_default_for_every_setting() =>
-        Assert.All(SettingsClass.Discover(typeof(AuthOptions).Assembly), settings =>
+        Assert.All(SettingsClass.Discover(ServerAssemblies.All), settings =>
         {
             Assert.True(settings.Type.IsSealed, settings.Type.Name);
             Assert.NotNull(Activator.CreateInstance(settings.Type));
@@ -255,7 +256,7 @@ public sealed class SettingsValidatorTests
     }
 
     private static SettingsValidator CreateValidator(params (string Key, string Value)[] settings) =>
-        new(Configuration(settings), typeof(AuthOptions).Assembly);
+        new(Configuration(settings), ServerAssemblies.All);
 
     private static IConfigurationRoot Configuration(params (string Key, string Value)[] settings) =>
         new ConfigurationBuilder()
@@ -264,7 +265,7 @@ public sealed class SettingsValidatorTests
 
     private static async Task<(int Code, string Output)> RunAsync(params string[] args)
     {
-        var start = new ProcessStartInfo("dotnet", [typeof(AuthOptions).Assembly.Location, .. args])
+        var start = new ProcessStartInfo("dotnet", [typeof(Product).Assembly.Location, .. args])
         {
             RedirectStandardError = true,
             RedirectStandardOutput = true,

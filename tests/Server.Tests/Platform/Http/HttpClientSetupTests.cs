@@ -1,3 +1,4 @@
+using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Http;
@@ -34,8 +35,8 @@ public sealed class HttpClientSetupTests
     public async Task The_server_registers_every_named_client()
     {
         // Each client is named after the class whose AddHttpClient method registers it.
-        var names = typeof(HttpClientSetup)
-            .Assembly.GetTypes()
+        var names = ServerAssemblies
+            .All.SelectMany(assembly => assembly.GetTypes())
             .Where(type => type.GetMethod("AddHttpClient") is not null)
             .Select(type => type.Name)
             .ToList();

@@ -2,6 +2,7 @@ using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Platform.Configuration;
+using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Inputs;
 using Microsoft.Extensions.Configuration;
 
@@ -130,7 +131,7 @@ public sealed class ValueParserTests
             )
             .Build();
 
-        Assert.Empty(new SettingsValidator(configuration, typeof(ClusterOptions).Assembly).GetErrors());
+        Assert.Empty(new SettingsValidator(configuration, ServerAssemblies.All).GetErrors());
         var cluster = configuration.GetSection("Clusters:0").Get<ClusterOptions>()!;
         Assert.Equal(
             "https://10.0.0.11:8006/ https://pve2:8006/ https://pve3:8006/ https://proxy/",

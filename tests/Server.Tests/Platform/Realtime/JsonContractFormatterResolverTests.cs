@@ -6,6 +6,7 @@ using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.Hubs;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events.Hubs;
+using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Realtime;
 using MessagePack;
 using Microsoft.AspNetCore.SignalR;
@@ -25,7 +26,7 @@ public sealed class JsonContractFormatterResolverTests
     /// <summary>Every type that a hub receives or sends.</summary>
     public static TheoryData<Type> Carried =>
         [
-            .. from hub in typeof(IClusterHub).Assembly.GetTypes()
+            .. from hub in ServerAssemblies.All.SelectMany(assembly => assembly.GetTypes())
             where hub.IsInterface && hub.Namespace?.EndsWith(".Hubs", StringComparison.Ordinal) == true
             from method in hub.GetMethods()
             from type in method

@@ -1,4 +1,0 @@
-namespace Jarvis.Server.Assistant.Evaluation;
-
-/// <summary>The evaluation cannot start or continue. The message is for the user.</summary>
-internal sealed class EvaluationException(string message) : Exception(message);

@@ -1,0 +1,7 @@
+namespace Jarvis.Server.Platform.Hosting;
+
+/// <summary>Registers the request validation and the API descriptions of one of the server's assemblies.</summary>
+internal interface IGeneratedCodeSetup
+{
+    void AddTo(IServiceCollection services);
+}
