@@ -68,7 +68,6 @@ internal static class MonitoringSetup
             .AddSingleton<DuplicateFilter>()
             .AddSingleton<ThresholdReplayer>()
             .AddSingleton<HealthSource>()
-            .AddSingleton<IHealthSource>(s => s.GetRequiredService<HealthSource>())
             .AddSingleton<ProblemService>()
             .AddSingleton<ProblemActions>()
             .AddSingleton<IGaugeSource, ResourceGaugeSource>()

@@ -1,5 +1,6 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -23,7 +24,7 @@ public sealed class FailingWorkerTests
         );
 
         var health = rig
-            .Cluster.Server.Services.GetRequiredService<IHealthSource>()
+            .Cluster.Server.Services.GetRequiredService<HealthSource>()
             .GetHealth(rig.Cluster.Clusters.Find(rig.Lab)!);
         Assert.Contains(health.Problems, problem => problem.Title == "Errors in Jarvis's background work: broken job");
         var checks = (await rig.SendAsync(HttpMethod.Get, "/api/health")).GetProperty("checks").EnumerateArray();

@@ -4,6 +4,7 @@ using System.Text;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Prompting;
@@ -11,7 +12,7 @@ namespace Jarvis.Server.Assistant.Prompting;
 /// <summary>
 /// Builds the system prompt from the rules, the cluster state, memories and the conversation summary.
 /// </summary>
-internal sealed class SystemPromptBuilder(LiveClusters clusters, IHealthSource health, TimeProvider time)
+internal sealed class SystemPromptBuilder(LiveClusters clusters, HealthSource health, TimeProvider time)
 {
     /// <summary>Extra instructions for an answer that is read aloud.</summary>
     public const string VoiceInstructions =

@@ -65,12 +65,3 @@ public sealed record HealthDetails(
     IReadOnlyList<HealthProblem> Problems,
     IReadOnlyList<PendingFix> PendingFixes
 );
-
-/// <summary>The single source of cluster health. Implemented by monitoring, for features that may not depend on it.</summary>
-internal interface IHealthSource
-{
-    HealthDetails GetHealth(LiveCluster cluster);
-
-    /// <summary>Counts the open problems of all clusters and backup servers, each once.</summary>
-    int CountAllProblems();
-}

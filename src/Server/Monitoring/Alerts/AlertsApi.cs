@@ -6,6 +6,7 @@ using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Callers;
@@ -131,7 +132,7 @@ internal static class AlertsApi
             .WithSummary("Tests thresholds against metric history and returns the alerts they would have raised.");
     }
 
-    private static Ok<HealthPage> ListHealth(LiveClusters clusters, [FromServices] IHealthSource health) =>
+    private static Ok<HealthPage> ListHealth(LiveClusters clusters, [FromServices] HealthSource health) =>
         TypedResults.Ok(new HealthPage([.. clusters.All.Select(health.GetHealth)]));
 
     private static Ok<UncheckedPage> ListUnchecked(LiveClusters clusters, UncheckedItems items) =>

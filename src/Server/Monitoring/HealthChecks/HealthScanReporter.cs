@@ -45,7 +45,7 @@ public sealed record HealthScanReport
 internal sealed class HealthScanReporter(
     EventLog events,
     AlertStore alerts,
-    IHealthSource health,
+    HealthSource health,
     LlmSummarizer summarizer,
     IOptions<MonitoringOptions> options,
     TimeProvider time

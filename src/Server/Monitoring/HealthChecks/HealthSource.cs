@@ -21,10 +21,11 @@ internal sealed class HealthSource(
     SimulatedSources demo,
     WorkerSupervisor workers,
     TimeProvider time
-) : IHealthSource
+)
 {
     public HealthDetails GetHealth(LiveCluster cluster) => HealthEvaluator.Evaluate(GetInputs(cluster));
 
+    /// <summary>Counts the open problems of all clusters and backup servers, each once.</summary>
     public int CountAllProblems() => GetAllProblems().Count;
 
     /// <summary>Returns the problems that <see cref="GetHealth"/> counts.</summary>

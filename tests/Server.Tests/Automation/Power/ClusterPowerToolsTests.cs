@@ -4,6 +4,7 @@ using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Tests.Compatibility.Api;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine;
@@ -215,7 +216,7 @@ public sealed class ClusterPowerToolsTests
     {
         await using var rig = await PowerRig.StartAsync(withMonitor: true);
         var cluster = rig.Tools.Cluster.Clusters.Find(PowerRig.Key)!;
-        var health = rig.Services.GetRequiredService<IHealthSource>();
+        var health = rig.Services.GetRequiredService<HealthSource>();
 
         var run = await rig.Tools.ApproveAsync("shutdown_cluster", new { });
         await rig.WaitForStepAsync(PowerSequenceStep.StopGuests);

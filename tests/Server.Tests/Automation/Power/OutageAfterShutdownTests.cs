@@ -3,6 +3,7 @@ using Jarvis.Server.Automation.Power;
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Tests.Consistency;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
@@ -144,8 +145,5 @@ public sealed class OutageAfterShutdownTests
         [.. rig.Services.GetRequiredService<AlertStore>().Active.Select(alert => alert.Kind)];
 
     private static HealthState GetHealth(PowerRig rig) =>
-        rig
-            .Services.GetRequiredService<IHealthSource>()
-            .GetHealth(rig.Tools.Cluster.Clusters.Find(PowerRig.Key)!)
-            .State;
+        rig.Services.GetRequiredService<HealthSource>().GetHealth(rig.Tools.Cluster.Clusters.Find(PowerRig.Key)!).State;
 }

@@ -1,5 +1,6 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Tests.Clusters;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -23,7 +24,7 @@ public sealed class StaleStatisticsTests
         Assert.InRange(alert.RaisedAt - stalledAt, TimeSpan.Zero, TimeSpan.FromMinutes(1));
         Assert.Equal((NodeStatus.Unknown, null), (rig.Snapshot.Node("pve3")!.Status, rig.Snapshot.Node("pve3")!.Cpu));
         Assert.Equal(GuestStatus.Unknown, rig.Snapshot.Guest(104)!.Status);
-        var health = rig.Cluster.Server.Services.GetRequiredService<IHealthSource>();
+        var health = rig.Cluster.Server.Services.GetRequiredService<HealthSource>();
         Assert.Equal(HealthLevel.Warning, health.GetHealth(rig.Cluster.Clusters.Only!).State.Level);
 
         // Proxmox drops the statistics after five minutes.

@@ -13,7 +13,7 @@ internal sealed class DailyDigest(
     NotificationOutbox outbox,
     EventLog events,
     LiveClusters clusters,
-    IHealthSource health,
+    HealthSource health,
     SimulatedSources demo,
     TimeProvider time
 )

@@ -12,7 +12,7 @@ internal sealed class WeeklyReportBuilder(
     LiveClusters clusters,
     HealthScanWorker scans,
     HealthScanReporter scanReports,
-    IHealthSource health,
+    HealthSource health,
     EventLog events,
     IncidentStore incidents,
     AvailabilityReader availability,
