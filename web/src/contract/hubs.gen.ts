@@ -46,6 +46,7 @@ export interface TerminalHub {
 }
 
 export interface TerminalClient {
+  UsesConsole(): void;
   Ready(sessionId: string, title: string, past: number): void;
   Output(bytes: Uint8Array, cursor: number): void;
   Taken(bytes: number): void;
@@ -305,6 +306,7 @@ export interface Routed {
   readonly provider: string;
   readonly model: string | null;
   readonly reasons: readonly string[];
+  readonly providerErrors: readonly string[];
 }
 
 export interface RunEvent {

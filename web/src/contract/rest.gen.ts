@@ -12136,6 +12136,8 @@ export interface components {
             readonly cut: null | components["schemas"]["ChatTruncationReason"];
             readonly timing: null | components["schemas"]["Timing"];
             readonly choices: null | readonly components["schemas"]["ChatChoice"][];
+            /** @description The reasons that say why a provider failed or was skipped. */
+            readonly providerErrors?: null | readonly string[];
         };
         /**
          * @description A message as shown to the user. An answer includes its provider and tool calls. The role is `user`,
@@ -14956,6 +14958,8 @@ export interface components {
             readonly target: string;
             /** @description A short statement without a final period. The only untrusted text in it is the name of an app. */
             readonly title: string;
+            /** @description The title for a place that already names the target, such as "Offline". */
+            readonly shortTitle?: null | string;
             /** @description The most specific description. May contain untrusted text. */
             readonly summary: string;
             /** @description The summaries of the other alerts with the same cause. */
@@ -15281,6 +15285,8 @@ export interface components {
             readonly text: string;
             /** Format: double */
             readonly share: null | number;
+            /** @description Whether the text says how much is done, such as "2 of 3", so that a percentage would add nothing. */
+            readonly hasAmount?: boolean;
         };
         /** @description A running call. `mine` is true if the current caller started it. */
         readonly RunView: {
@@ -15481,6 +15487,8 @@ export interface components {
             readonly cluster: string;
             /** @description The names of the targets. Those of a selector are as of the last run. */
             readonly targets: string;
+            /** @description The guests, nodes and storages that the schedule acts on, such as `guest/100`. */
+            readonly resources?: null | readonly string[];
             readonly paused: boolean;
             /** @description Why the schedule is paused and cannot be resumed, such as a deleted account. Otherwise null. */
             readonly pausedReason: null | string;
@@ -15896,6 +15904,8 @@ export interface components {
             readonly undo: null | string;
             /** @description The sources of untrusted text that were read before the call was requested. */
             readonly askedAfterReading: readonly string[];
+            /** @description The same sources with their tools and targets. */
+            readonly untrustedSources: readonly components["schemas"]["UntrustedSource"][];
             /** @description The model's own explanation. It is not verified. */
             readonly modelSays: null | string;
         };
@@ -16363,6 +16373,10 @@ export interface components {
             readonly commands: readonly string[];
             /** @description Optional features whose commands follow Commands. */
             readonly extras: readonly components["schemas"]["TokenExtra"][];
+            /** @description The description without its risk. Null if the level has no risk. */
+            readonly summary?: null | string;
+            /** @description What the level's privileges allow beyond its purpose, or null. */
+            readonly risk?: null | string;
         };
         /** @description The ways to create an API token for a cluster. */
         readonly TokenSetup: {
@@ -16392,6 +16406,8 @@ export interface components {
             /** @description The reason why the call failed, needs approval or has an unknown outcome. */
             readonly why: null | string;
             readonly cause: null | components["schemas"]["CauseCode"];
+            /** @description The shell commands that `why` tells the user to run on a node. */
+            readonly commands?: null | readonly string[];
             /** @description The argument that caused the refusal of a dry run, in snake_case. */
             readonly argument: null | string;
             readonly approval: null | components["schemas"]["ApprovalView"];
@@ -16477,9 +16493,14 @@ export interface components {
         readonly TurnEventRouted: {
             /** @enum {string} */
             readonly $type: "routed";
+            /** @description The provider's name. */
             readonly provider: string;
+            /** @description Null for the built-in assistant. */
             readonly model: null | string;
+            /** @description All reasons for the selection. */
             readonly reasons: readonly string[];
+            /** @description The reasons that say why another provider failed or was skipped. */
+            readonly providerErrors: readonly string[];
         };
         /** @description The buttons to show below the answer. */
         readonly TurnEventSuggested: {
@@ -16582,6 +16603,10 @@ export interface components {
             readonly lastAttempt: string;
             /** @description False when the cause is a setting, such as a missing privilege or disabled SMART, or has its own alert. */
             readonly isError: boolean;
+            /** @description The shell commands that the reason tells the user to run on a node. */
+            readonly commands?: null | readonly string[];
+            /** @description The reason without the target's own name. It is the same for all targets that have one cause. */
+            readonly generalReason?: null | string;
         };
         /** @description Everything whose last check failed. */
         readonly UncheckedPage: {
@@ -16616,6 +16641,15 @@ export interface components {
         readonly UnreadableStorage: {
             readonly storage: string;
             readonly why: string;
+        };
+        /** @description The origin of untrusted text that a turn has read. */
+        readonly UntrustedSource: {
+            /** @description The description, escaped to a single line. */
+            readonly text: string;
+            /** @description The tool that returned the text. Null for another origin, such as a memory. */
+            readonly tool: null | string;
+            /** @description The targets of the tool's call, without their names. */
+            readonly targets: readonly components["schemas"]["NamedTarget"][];
         };
         readonly UpdateUserRequest: {
             readonly role?: null | string;
@@ -17738,6 +17772,7 @@ export type UnreadAuditData = components['schemas']['UnreadAuditData'];
 export type UnreadGuest = components['schemas']['UnreadGuest'];
 export type UnreadOption = components['schemas']['UnreadOption'];
 export type UnreadableStorage = components['schemas']['UnreadableStorage'];
+export type UntrustedSource = components['schemas']['UntrustedSource'];
 export type UpdateUserRequest = components['schemas']['UpdateUserRequest'];
 export type UpsConnection = components['schemas']['UpsConnection'];
 export type UpsConnectionList = components['schemas']['UpsConnectionList'];

@@ -11,7 +11,7 @@ export const toolTitles: Readonly<Record<string, string>> = {
   execute_ssh: "Run SSH command",
   expire_safety_snapshots: "Delete old safety snapshots",
   forget: "Delete or restore a memory",
-  get_pbs_status: "Get backup server status",
+  get_pbs_status: "Backup server status",
   insert_iso: "Insert ISO",
   inspect_guest: "Run read-only command in guest",
   maintain_node: "Run node maintenance",

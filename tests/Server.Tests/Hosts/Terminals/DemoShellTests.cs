@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Demo;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Files;
 using Jarvis.Server.Hosts.Ssh;
