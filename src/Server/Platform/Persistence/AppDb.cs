@@ -66,6 +66,7 @@ public sealed partial class AppDb(DataFolder folder, TimeProvider time, ILogger<
         await _writeLock.WaitAsync(cancellationToken);
         try
         {
+            ObjectDisposedException.ThrowIf(_disposed, this);
             ThrowIfUnusable();
             _writeContext ??= new(_writer!);
             return _writeContext.RunInTransaction(write);
@@ -108,15 +109,26 @@ public sealed partial class AppDb(DataFolder folder, TimeProvider time, ILogger<
         }
 
         _file.ClearReaderPool();
-        if (!_disposed && _writer is not null)
+
+        // Work that outlasts the shutdown, such as a cancelled action, may still be writing. The lock is not disposed,
+        // because the writers that wait for it would never continue.
+        _writeLock.Wait();
+        try
         {
-            _writeContext?.Dispose();
-            _writer.Dispose();
-            _file.Checkpoint();
+            if (!_disposed && _writer is not null)
+            {
+                _writeContext?.Dispose();
+                _writeContext = null;
+                _writer.Dispose();
+                _file.Checkpoint();
+            }
+        }
+        finally
+        {
+            _disposed = true;
+            _writeLock.Release();
         }
 
-        _disposed = true;
-        _writeLock.Dispose();
         _folderLock?.Dispose();
     }
 

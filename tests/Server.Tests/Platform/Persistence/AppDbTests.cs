@@ -33,6 +33,34 @@ public sealed class AppDbTests : IDisposable
     }
 
     [Fact]
+    public async Task Closing_the_database_waits_for_a_write_in_progress()
+    {
+        using (var host = await StartHostAsync())
+        {
+            await host.StopAsync(Cancellation);
+            var db = Db(host);
+            var closer = new Thread(db.Dispose);
+
+            await db.WriteAsync(
+                context =>
+                {
+                    closer.Start();
+                    SpinWait.SpinUntil(() => !closer.IsAlive || closer.ThreadState.HasFlag(ThreadState.WaitSleepJoin));
+                    InsertAlias("Rex")(context);
+                },
+                Cancellation
+            );
+            closer.Join();
+
+            await Assert.ThrowsAsync<ObjectDisposedException>(() => db.WriteAsync(InsertAlias("Tom"), Cancellation));
+        }
+
+        using var restarted = await StartHostAsync();
+        Assert.Equal("Rex", await QueryScalarAsync(restarted, "SELECT group_concat(name) FROM pseudonyms"));
+        await restarted.StopAsync(Cancellation);
+    }
+
+    [Fact]
     public async Task An_invalid_database_file_is_reported_and_recreated_once_it_is_deleted()
     {
         await File.WriteAllTextAsync(_folder.File("jarvis.db"), new string('x', 5000), Cancellation);
