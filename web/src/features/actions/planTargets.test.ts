@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Kind, ShownTarget } from '../../contract/rest.gen.ts'
+import type { Kind, ShownTarget, UntrustedSource } from '../../contract/rest.gen.ts'
 import { formatDependents, formatPlanTargets, formatUntrustedSource } from './planTargets.ts'
 
 const unread: ShownTarget = { text: 'a label', effect: 'changes', holds: [], target: null, dependents: [] }
@@ -22,10 +22,12 @@ it('shows the label of a target that the server could not read', () => {
   expect(formatPlanTargets([unread])).toBe('a label')
 })
 
-it.each([
-  ['get_journal of node pve1 of lab', 'Get journal: pve1'],
-  ['web_search', 'Web search'],
-  ['an earlier message', 'an earlier message'],
-])('names the source "%s"', (source, text) => {
+const pve1 = { cluster: 'lab', kind: 'node', id: 'pve1', name: null, node: null } as const
+
+it.each<[UntrustedSource, string]>([
+  [{ text: 'get_journal of node pve1 of lab', tool: 'get_journal', targets: [pve1] }, 'Get journal: pve1'],
+  [{ text: 'web_search', tool: 'web_search', targets: [] }, 'Web search'],
+  [{ text: 'an earlier message', tool: null, targets: [] }, 'an earlier message'],
+])('names the source $text', (source, text) => {
   expect(formatUntrustedSource(source)).toBe(text)
 })
