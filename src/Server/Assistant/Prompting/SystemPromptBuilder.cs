@@ -94,10 +94,7 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, HealthSource he
         Func<ClusterView, string>? describeHealth
     )
     {
-        var header = string.Create(
-            CultureInfo.InvariantCulture,
-            $"# Current state (from the server, not the operator)\nIt is {now:yyyy-MM-dd HH:mm} UTC."
-        );
+        var header = $"# Current state (from the server, not the operator)\nIt is {Timestamps.Format(now)}.";
         return views.Count == 0
             ? $"{header} No cluster is connected yet."
             : string.Concat([

@@ -13,6 +13,10 @@ internal static class ScheduleResources
 
     public static IReadOnlyList<string> List(ScheduleEntity schedule, TargetResolver resolver)
     {
+        // A selector matches only what the schedule may change, and the list shows only what its reader may see.
+        using var scope = AmbientScope.Enter(
+            AccessScope.Intersect(AmbientScope.Current, AccessScope.FromJson(schedule.Scope))
+        );
         var approval = schedule.GetApproval();
         var action = new ScheduledAction(approval.Tool, approval.Arguments);
         ResourceRef[] resources =

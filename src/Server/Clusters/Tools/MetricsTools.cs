@@ -64,7 +64,8 @@ internal sealed class MetricsTools(TargetResolver resolver, MetricsReader metric
         };
         var span = range.ToString().ToLowerInvariant();
         var result = await metricsReader.ReadAsync(liveCluster, target, span, cancellationToken);
-        var history = result.Value ?? throw new ReadFailedException(result.Error!.Detail);
+        var history = result.Value
+            ?? throw new ReadFailedException(result.Error!.Detail).WithFixCommands(result.Error.FixCommands);
         var series = history.Series.GetValueOrDefault(char.ToLowerInvariant($"{metric}"[0]) + $"{metric}"[1..]) ?? [];
         var path = $"/api/clusters/{liveCluster.Key}/metrics/{target}?range={span}";
         return MetricSummary.Create(

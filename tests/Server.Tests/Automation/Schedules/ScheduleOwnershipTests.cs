@@ -72,6 +72,23 @@ public sealed class ScheduleOwnershipTests(SharedServers shared) : IClassFixture
     }
 
     [Fact]
+    public async Task A_selector_lists_only_the_guests_in_the_scope_of_its_schedule()
+    {
+        var rig = await shared.GetToolRigAsync();
+        var onNode = new { selector = new { node = "pve2" } };
+        var scoped = await rig.ScheduleAsync("create_snapshot", onNode, Yearly, await AddUserAsync(rig, "pia"));
+        var unrestricted = await rig.ScheduleAsync("create_snapshot", onNode, Yearly);
+
+        var resources = (await rig.ListAsync(Schedules)).ToDictionary(
+            schedule => schedule.GetProperty("id").GetString()!,
+            schedule => schedule.GetProperty("resources").EnumerateArray().Select(resource => resource.GetString())
+        );
+
+        Assert.Equal(["guest/102"], resources[scoped]);
+        Assert.Equal(["guest/102", "guest/103"], resources[unrestricted]);
+    }
+
+    [Fact]
     public async Task One_user_cannot_use_up_the_schedules_of_the_others()
     {
         var rig = await shared.GetToolRigAsync();
