@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Jarvis.Server.Auth;
 using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Hosting;
 using Microsoft.Extensions.Configuration;
