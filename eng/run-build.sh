@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by run.sh: builds what is out of date, and reports the progress.
+# Sourced by run.sh: builds what is out of date, and reports the progress. test.sh uses needs_web_build.
 : "${root:?}" "${web:?}"
 
 # In seconds.

@@ -25,7 +25,7 @@ const TESTS = {
 }
 
 function createCheckout(): Checkout {
-  const checkout = new Checkout('test.sh', 'eng/test', 'eng/lint-workflows.sh')
+  const checkout = new Checkout('test.sh', 'eng/test', 'eng/run-build.sh', 'eng/lint-workflows.sh')
   checkout.write('eng/test/install.sh', INSTALLERS, 'a')
   const programs = ['bin/dotnet', 'bin/npm', 'bin/dpkg', 'bin/actionlint', 'eng/lint.sh', 'packaging/dist.sh']
   for (const program of [...programs, 'artifacts/bin/Bench/debug/Jarvis.Bench']) {
@@ -176,6 +176,22 @@ it('does not record a run with a pattern', () => {
   expect(checkout.run('./test.sh Sample').code).toBe(0)
 
   expect(checkout.run('./test.sh --status').lastLine).toBe('0 passed, 7 failed')
+})
+
+it('builds the web UI for a pattern only if its sources have changed', () => {
+  const checkout = createCheckout()
+  const buildsWeb = (command: string) =>
+    checkout.run(command).calls.some((call) => call.includes('silent build'))
+  checkout.write('web/src/main.ts', '')
+  checkout.write('web/dist/index.html', '')
+  expect(buildsWeb('./test.sh Sample')).toBe(true)
+
+  checkout.write('web/dist/index.html.br', '')
+  expect(buildsWeb('./test.sh Sample')).toBe(false)
+  expect(buildsWeb('./test.sh')).toBe(true)
+
+  checkout.run('touch -d 2020-01-01 web/dist/index.html')
+  expect(buildsWeb('./test.sh Sample')).toBe(true)
 })
 
 it('runs a whole level outside a Git checkout, but no single part', () => {
