@@ -220,7 +220,7 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
 
         Assert.Contains("web", await ChatAsync(new { message = "list the vms" }, user), StringComparison.Ordinal);
         var problems = await ChatAsync(new { message = "what is wrong with web", provider = "built-in" }, user);
-        Assert.True(problems.Contains("web (100)", StringComparison.Ordinal), problems);
+        Assert.True(problems.Contains("web has a problem.", StringComparison.Ordinal), problems);
         await ChatAsync(new { message = "Write a poem", provider = "Mock" }, user);
         Assert.Contains(fixture.Model.Requests, r => r.PromptText.Contains("100 web", StringComparison.Ordinal));
         Assert.All(fixture.Model.Requests, r => AssertNothingHidden("the prompt", r.PromptText));
