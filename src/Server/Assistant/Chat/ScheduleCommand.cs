@@ -165,7 +165,7 @@ internal sealed partial class ScheduleCommand
 
     [GeneratedRegex(
         @"\b(?:scheduled|planned|recurring|automatic|hourly|daily|nightly|weekly|monthly|[a-z]+day) (?:· )?"
-            + "(?:snapshot|backup|restart|update|upgrade|shut down|start|(?:restore )?drill|restore test)"
+            + @"(?:snapshot|backup|restart|update|upgrade|shut down|start|(?:restore )?drill|restore test|ones?\b)"
             + @"|\A[a-z]+ing .*\b(?:every|daily|nightly|weekly|monthly)\b",
         Options
     )]
@@ -173,13 +173,13 @@ internal sealed partial class ScheduleCommand
 
     [GeneratedRegex(
         @"\A(?:the|my|our|that|this|all|both|of|for|on|at|to|it|its|up|down|downs|every|again|restore"
-            + @"|schedules?|scheduled|planned|recurring|automatic|actions?|tasks?)\z",
+            + @"|schedules?|scheduled|planned|recurring|automatic|actions?|tasks?|ones?)\z",
         Options
     )]
     private static partial Regex Filler { get; }
 
-    // "Pause it on Sunday" can ask to skip one run.
-    [GeneratedRegex(@"\b(?:on|for|this) (?:the |this )?(?:[a-z]*day|night|hour|week|month)\b", Options)]
+    // "Pause it on Sunday" can ask to skip one run, and the "one" of "at one" is a time.
+    [GeneratedRegex(@"\b(?:on|for|this) (?:the |this |one )?(?:[a-z]*day|night|hour|week|month)\b|\bat one\b", Options)]
     private static partial Regex SingleDay { get; }
 
     [GeneratedRegex(@"\bits?\b", Options)]
