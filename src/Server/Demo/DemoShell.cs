@@ -168,7 +168,10 @@ internal sealed partial class DemoShell(
         ).Split(' ');
         var fingerprint =
             fields.Length > 1 ? fields[1] : throw new InvalidDataException("ssh-keygen printed no fingerprint.");
-        var port = FindFreePort();
+        // Bound until sshd listens, so that no other socket is given the port. Both set SO_REUSEADDR.
+        using var reservation = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        reservation.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        var port = ((IPEndPoint)reservation.LocalEndPoint!).Port;
         // HOME is overridden so that commands do not run the user's shell startup files, which are slow and may print
         // output.
         await File.WriteAllTextAsync(
@@ -339,13 +342,6 @@ internal sealed partial class DemoShell(
 
     private static string LastErrorLine(string errors) =>
         errors.Trim().Split('\n')[^1].Trim().TrimEnd('.') is { Length: > 0 } line ? $"{line}." : "no error output.";
-
-    private static int FindFreePort()
-    {
-        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        return ((IPEndPoint)socket.LocalEndPoint!).Port;
-    }
 
     /// <summary>Matches host names, which are also safe as file names and shell arguments.</summary>
     [GeneratedRegex(@"\A[A-Za-z0-9][A-Za-z0-9\-]{0,62}\z")]

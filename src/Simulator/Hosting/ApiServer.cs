@@ -156,6 +156,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(1), TimeProvider.System);
         await app.StopAsync(timeout.Token);
         await app.DisposeAsync();
+        transport.Dispose();
         certificates.Dispose();
         stopping.Dispose();
         if (options.DataFolder is null)

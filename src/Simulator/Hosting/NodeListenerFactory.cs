@@ -9,21 +9,14 @@ using Microsoft.Extensions.Options;
 namespace Jarvis.Simulator.Hosting;
 
 /// <summary>Kestrel's socket transport with listeners that can be switched off one by one.</summary>
-internal sealed class NodeListenerFactory : IConnectionListenerFactory
+internal sealed class NodeListenerFactory(ILoggerFactory loggers) : IConnectionListenerFactory, IDisposable
 {
     private readonly ConcurrentDictionary<IPEndPoint, NodeListener> listeners = new();
-    private readonly ConcurrentDictionary<IPEndPoint, Socket> reserved = new();
-
-    public NodeListenerFactory(ILoggerFactory loggers)
-    {
-        var options = new SocketTransportOptions { IOQueueCount = 0 };
-        options.CreateBoundListenSocket = endpoint =>
-            reserved.TryRemove((IPEndPoint)endpoint, out var socket) ? socket : Bind((IPEndPoint)endpoint);
-        Sockets = new SocketTransportFactory(Options.Create(options), loggers);
-    }
+    private readonly List<Socket> reserved = [];
 
     /// <summary>The underlying transport. It can be replaced until the server starts.</summary>
-    public IConnectionListenerFactory Sockets { get; set; }
+    public IConnectionListenerFactory Sockets { get; set; } =
+        new SocketTransportFactory(Options.Create(new SocketTransportOptions { IOQueueCount = 0 }), loggers);
 
     /// <summary>The certificate of each address that uses TLS.</summary>
     public Dictionary<IPEndPoint, X509Certificate2> Certificates { get; } = [];
@@ -31,6 +24,10 @@ internal sealed class NodeListenerFactory : IConnectionListenerFactory
     /// <summary>
     /// Binds the same port on all addresses. For port 0, retries until it finds a port that is free on all of them.
     /// </summary>
+    /// <remarks>
+    /// These sockets never listen, and stay bound until disposal. Linux lets a node's listener share the address, but
+    /// does not assign the port to another socket while the node is off.
+    /// </remarks>
     public IReadOnlyList<IPEndPoint> Reserve(IReadOnlyList<IPAddress> addresses, int port)
     {
         for (var attempt = 0; ; attempt++)
@@ -43,13 +40,8 @@ internal sealed class NodeListenerFactory : IConnectionListenerFactory
                     bound.Add(Bind(new IPEndPoint(address, port == 0 && bound.Count > 0 ? Port(bound[0]) : port)));
                 }
 
-                var endpoints = bound.ConvertAll(s => (IPEndPoint)s.LocalEndPoint!);
-                for (var i = 0; i < bound.Count; i++)
-                {
-                    reserved[endpoints[i]] = bound[i];
-                }
-
-                return endpoints;
+                reserved.AddRange(bound);
+                return bound.ConvertAll(s => (IPEndPoint)s.LocalEndPoint!);
             }
             catch (SocketException) when (port == 0 && attempt < 50)
             {
@@ -74,6 +66,8 @@ internal sealed class NodeListenerFactory : IConnectionListenerFactory
     }
 
     public NodeListener this[IPEndPoint address] => listeners[address];
+
+    public void Dispose() => reserved.ForEach(s => s.Dispose());
 
     private static int Port(Socket socket) => ((IPEndPoint)socket.LocalEndPoint!).Port;
 

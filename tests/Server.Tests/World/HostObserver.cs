@@ -41,12 +41,13 @@ internal sealed class HostObserver : IObserver<DiagnosticListener>, IObserver<Ke
         var transport = services.LastOrDefault(service => service.ServiceType == typeof(IConnectionListenerFactory));
         if (transport?.ImplementationInstance is NodeListenerFactory nodes)
         {
-            nodes.Sockets = new MemoryListenerFactory(nodes.Sockets, nodes.Certificates);
+            nodes.Sockets = new MemoryListenerFactory(nodes.Sockets, work.Ports, nodes.Certificates);
         }
         else if (transport?.ImplementationType is { } type)
         {
             services.AddSingleton<IConnectionListenerFactory>(provider => new MemoryListenerFactory(
                 (IConnectionListenerFactory)ActivatorUtilities.CreateInstance(provider, type),
+                work.Ports,
                 certificates: null
             ));
         }

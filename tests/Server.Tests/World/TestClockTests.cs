@@ -116,6 +116,20 @@ public sealed class TestClockTests
         Assert.Equal(IncidentState.Proposed, rig.LatestIncident("guest/102")?.State);
     }
 
+    [Fact]
+    public async Task The_port_of_a_stopped_server_stays_reserved()
+    {
+        var server = await StartServerAsync(_ => Task.CompletedTask);
+        var address = new IPEndPoint(IPAddress.Loopback, new Uri(server.Urls.Single()).Port);
+        await server.DisposeAsync();
+        // Without a protocol, .NET does not set SO_REUSEADDR. The kernel then applies the rules for assigning a free port.
+        using var other = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Unspecified);
+
+        var error = Assert.Throws<SocketException>(() => other.Bind(address));
+
+        Assert.Equal(SocketError.AddressAlreadyInUse, error.SocketErrorCode);
+    }
+
     private static async Task<WebApplication> StartServerAsync(RequestDelegate respond)
     {
         var builder = WebApplication.CreateSlimBuilder();

@@ -19,6 +19,8 @@ internal sealed class TestWork
 
     public static TestWork? Current => Flow.Value;
 
+    public ReservedPorts Ports { get; } = new();
+
     /// <summary>Assigns the current flow to the running test's collection.</summary>
     public static TestWork Enter() =>
         Flow.Value ??= ByCollection.GetOrAdd(TestContext.Current.TestCollection?.UniqueID ?? "", _ => new());

@@ -18,6 +18,8 @@ internal sealed class WorldAttribute : BeforeAfterTestAttribute
     public override void Before(MethodInfo methodUnderTest, IXunitTest test) =>
         TestWork.Enter().SetUnmarkedSocket(null);
 
+    public override void After(MethodInfo methodUnderTest, IXunitTest test) => TestWork.Enter().Ports.Release();
+
     [ModuleInitializer]
     internal static void Initialize()
     {

@@ -125,6 +125,22 @@ public sealed class RawSocketTests
         Assert.Equal(200, (await rig.GetAsync("/version", 2)).Status);
     }
 
+    [Fact]
+    public async Task A_node_without_power_keeps_its_port_reserved()
+    {
+        await using var rig = await Rig.StartAsync();
+        await rig.AddFaultAsync("node-off", "pve2");
+        var endpoint = rig.Host.Endpoints[1];
+        // Without a protocol, .NET does not set SO_REUSEADDR. The kernel then applies the rules for assigning a free port.
+        using var other = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Unspecified);
+
+        var error = Assert.Throws<SocketException>(() =>
+            other.Bind(new IPEndPoint(IPAddress.Parse(endpoint.Host), endpoint.Port))
+        );
+
+        Assert.Equal(SocketError.AddressAlreadyInUse, error.SocketErrorCode);
+    }
+
     private static async Task<int> ReadOrZeroAsync(Stream stream, byte[] buffer)
     {
         try
