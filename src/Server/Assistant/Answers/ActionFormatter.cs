@@ -39,13 +39,11 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
             ToolStatus.Queued => $"Queued: {description}.",
             ToolStatus.Refused when answer.Verdict is ActionStep.SkippedVerdict =>
                 $"Not run: {description}. {answer.Text}",
-            // Such a refusal already names the action.
-            ToolStatus.Refused
-                when answer.Verdict is "DENY_STATE"
-                    && answer.Text?.StartsWith("Cannot ", StringComparison.Ordinal) is true =>
-                $"{answer.Text}{GetSnapshotHint(answer)}",
+            // The reason may name the action, so name it here only to tell several actions apart.
+            ToolStatus.Refused when answer.Verdict is "DENY_STATE" && intent.Requests.Count == 1 =>
+                $"Not run. {answer.Text}{GetSnapshotHint(answer)}",
             ToolStatus.Refused when answer.Verdict is "DENY_STATE" =>
-                $"Cannot {description}: {answer.Text}{GetSnapshotHint(answer)}",
+                $"Not run: {description}. {answer.Text}{GetSnapshotHint(answer)}",
             ToolStatus.Unknown => $"The outcome of “{description}” is unknown: {answer.Text}",
             ToolStatus.Failed when answer.IsUnconfirmed => $"Failed to {description}. {answer.Text}",
             ToolStatus.Failed => $"Failed to {description}: {answer.Text}",

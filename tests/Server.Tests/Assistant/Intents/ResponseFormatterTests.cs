@@ -72,7 +72,7 @@ public sealed class ResponseFormatterTests
         );
 
     [Theory]
-    [InlineData(VerdictCode.DenyState, "Cannot start plex")]
+    [InlineData(VerdictCode.DenyState, "Not run. The reason.")]
     [InlineData(VerdictCode.DenyRole, "I was not allowed to start plex")]
     public void A_wrong_state_is_not_reported_as_a_missing_permission(VerdictCode code, string expectedPrefix)
     {
@@ -122,7 +122,22 @@ public sealed class ResponseFormatterTests
             ToolAnswer.FromOutcome(refusal, calls.Requests[0].Tool, null),
         ]);
 
-        Assert.Equal(Reason, text);
+        Assert.Equal($"Not run. {Reason}", text);
+    }
+
+    [Fact]
+    public void A_refusal_among_several_actions_names_its_action()
+    {
+        var calls = Assert.IsType<Intent.ToolCalls>(
+            IntentParser.Parse(new("restart web and db", Lab.Clusters), DialogueContext.Empty, Lab.Now)
+        );
+        var refusal = new ToolOutcome.Refused { AuditId = "", Verdict = new(VerdictCode.DenyState, "The reason.") };
+
+        var text = new ResponseFormatter(calls, Lab.Now).Format([
+            .. calls.Requests.Select(call => ToolAnswer.FromOutcome(refusal, call.Tool, null)),
+        ]);
+
+        Assert.Equal("Not run: reboot web (100). The reason. Not run: reboot db (101). The reason.", text);
     }
 
     [Theory]
