@@ -143,7 +143,8 @@ internal static class Guardrails
         return IsWithin(context, last, coolDown)
             ? new(
                 GuardrailKind.CoolDown,
-                $"{ToolTitles.QuoteRunbook(context.Runbook.Name)} ran on this target recently. The cooldown ends at {Timestamps.FormatTimeOfDay(last.At + coolDown)}."
+                $"{ToolTitles.QuoteRunbook(context.Runbook.Name)} ran on this target recently. "
+                    + $"The cooldown ends at {Timestamps.FormatTimeOfDay(last.At + coolDown)}."
             )
             : null;
     }
