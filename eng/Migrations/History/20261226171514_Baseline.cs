@@ -11,9 +11,7 @@ public partial class Baseline : Migration
 {
     protected override void Up(MigrationBuilder migrationBuilder)
     {
-        foreach (var step in AppDbMigrator.Baseline.SelectMany(schema => schema.Steps))
-        {
-            migrationBuilder.Sql(step);
-        }
+        using var reader = new StreamReader(typeof(AppDbContext).Assembly.GetManifestResourceStream("Baseline.sql")!);
+        migrationBuilder.Sql(reader.ReadToEnd());
     }
 }
