@@ -10,6 +10,8 @@ namespace Jarvis.Server.Tests.World;
 internal static class IdleMonitor
 {
     private static readonly List<Waiter> Waiters = [];
+    private static readonly Stopwatch RealTime = Stopwatch.StartNew();
+    private static long _lastProgressTicks;
 
     static IdleMonitor() => new Thread(Watch) { IsBackground = true, Name = nameof(IdleMonitor) }.UnsafeStart();
 
@@ -28,6 +30,9 @@ internal static class IdleMonitor
         return waiter.Task;
     }
 
+    /// <summary>Records that a test or a wait has ended, so the process as a whole is not stuck.</summary>
+    public static void ReportProgress() => Volatile.Write(ref _lastProgressTicks, RealTime.Elapsed.Ticks);
+
     private static void Watch()
     {
         lock (Waiters)
@@ -44,7 +49,7 @@ internal static class IdleMonitor
     private sealed class Waiter(TestWork work, Func<bool> includesExternalWork, CancellationToken cancellationToken)
     {
         private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        private readonly long _started = Stopwatch.GetTimestamp();
+        private readonly HangDetector _hangDetector = new(RealTime.Elapsed);
 
         public Task Task => _ended.Task;
 
@@ -57,10 +62,12 @@ internal static class IdleMonitor
 
             if (work.IsIdle(includesExternalWork()))
             {
+                ReportProgress();
                 return _ended.TrySetResult();
             }
 
-            return Stopwatch.GetElapsedTime(_started) > TestTimeout.Hang
+            var lastProgress = TimeSpan.FromTicks(Volatile.Read(ref _lastProgressTicks));
+            return _hangDetector.IsHanging(RealTime.Elapsed, work.HasOwnWork(includesExternalWork()), lastProgress)
                 && _ended.TrySetException(
                     new TimeoutException($"The test's work never ended: {work}.\n{PoolStacks.Describe()}")
                 );

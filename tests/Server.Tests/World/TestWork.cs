@@ -61,10 +61,18 @@ internal sealed class TestWork
         // therefore held by a busy thread without a flow at the second.
         lock (ThreadsLock)
         {
-            return _threads == 0
-                && (_externalWaits <= 0 || !includesExternalWork)
+            return !HasOwnWork(includesExternalWork)
                 && ThreadPool.PendingWorkItemCount == 0
                 && CountBusyThreads() == _knownThreads;
+        }
+    }
+
+    /// <summary>Whether work that is known to belong to this collection is in progress.</summary>
+    public bool HasOwnWork(bool includesExternalWork)
+    {
+        lock (ThreadsLock)
+        {
+            return _threads != 0 || (_externalWaits > 0 && includesExternalWork);
         }
     }
 

@@ -18,7 +18,11 @@ internal sealed class WorldAttribute : BeforeAfterTestAttribute
     public override void Before(MethodInfo methodUnderTest, IXunitTest test) =>
         TestWork.Enter().SetUnmarkedSocket(null);
 
-    public override void After(MethodInfo methodUnderTest, IXunitTest test) => TestWork.Enter().Ports.Release();
+    public override void After(MethodInfo methodUnderTest, IXunitTest test)
+    {
+        TestWork.Enter().Ports.Release();
+        IdleMonitor.ReportProgress();
+    }
 
     [ModuleInitializer]
     internal static void Initialize()
