@@ -31,21 +31,28 @@ wait_for_lanes() {
   return "$status"
 }
 
-# The parent first, so that it does not continue with its next command.
-stop_process_tree() {
-  local children child
-  children=$(pgrep -P "$1") || true
-  kill "$1" 2>/dev/null || true
-  for child in $children; do
-    stop_process_tree "$child"
+# The parent first, so that it is stopped before it continues with its next command.
+list_process_tree() {
+  local child
+  echo "$1"
+  for child in $(pgrep -P "$1"); do
+    list_process_tree "$child"
   done
 }
 
+# Playwright's workers and a test program that hosts a web server ignore SIGTERM. They are killed after 5 seconds.
 stop_lanes() {
-  local lane
+  local lane processes=() attempt
   for lane in $(jobs -p); do
-    stop_process_tree "$lane"
+    mapfile -t -O "${#processes[@]}" processes < <(list_process_tree "$lane")
   done
+  ((${#processes[@]})) || return 0
+  kill "${processes[@]}" 2>/dev/null || true
+  for ((attempt = 0; attempt < 50; attempt++)); do
+    ps -p "${processes[*]}" >/dev/null || return 0
+    sleep 0.1
+  done
+  kill -KILL "${processes[@]}" 2>/dev/null || true
 }
 
 # record_counts PASSED FAILED SKIPPED
