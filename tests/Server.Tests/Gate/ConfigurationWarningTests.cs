@@ -104,6 +104,7 @@ public sealed class ConfigurationWarningTests
             $"--data={folder.File("data")}",
             "--port=0",
             "--Clusters:0:Key=lab",
+            $"--Clusters:0:TimeoutSeconds={TestTimeout.Hang.TotalSeconds}",
             $"--Clusters:0:Endpoints={simulator.Endpoints[0]}",
             $"--Clusters:0:TokenFile={folder.File("token")}",
             $"--Clusters:0:Fingerprints={string.Join(',', simulator.Fingerprints.Values)}",

@@ -61,7 +61,7 @@ internal sealed partial class PbsConnectionService(PbsRegistry registry, PbsConn
 
         // A server that is powered off can still be renamed, or marked as one that may be offline.
         var isSameConnection = token == storedToken && settings.Fingerprint == current?.Settings.Fingerprint;
-        if (!isSameConnection && await PbsConnectionTester.TestAsync(settings, token, cancellationToken) is { } error)
+        if (!isSameConnection && await tester.TestAsync(settings, token, cancellationToken) is { } error)
         {
             return error;
         }

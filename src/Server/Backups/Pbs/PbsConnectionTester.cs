@@ -7,7 +7,7 @@ using Jarvis.Server.Platform.Outbound;
 namespace Jarvis.Server.Backups.Pbs;
 
 /// <summary>Probes and tests a server before it is saved. It shares the rate limit of cluster connection tests.</summary>
-internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester)
+internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester, OutboundTransport transport)
 {
     private const string PortHint = "Proxmox Backup Server uses port 8007.";
 
@@ -78,7 +78,7 @@ internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester)
     }
 
     /// <summary>Returns null if the token can sign in and may list datastores.</summary>
-    public static async Task<ApiError?> TestAsync(
+    public async Task<ApiError?> TestAsync(
         PbsConnectionSettings settings,
         string token,
         CancellationToken cancellationToken
@@ -86,7 +86,7 @@ internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester)
     {
         var address = ProxmoxAddress.Format(settings.Address);
         using var work = ExternalWork.Begin();
-        using var client = new PbsClient(settings.Address, settings.Fingerprint, token);
+        using var client = new PbsClient(settings.Address, settings.Fingerprint, token, transport.ForProxmox());
         try
         {
             var privileges = new PbsPrivileges(await client.GetPermissionsAsync(cancellationToken));

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters;
+using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Cli.Reports;
@@ -30,7 +31,7 @@ internal static class ReportCollector
         CancellationToken cancellationToken
     )
     {
-        using var client = Connect(options, clock);
+        using var client = ClusterDiagnostics.CreateClient(options, clock);
         List<JsonElement>? lastRows = null;
         var plan = new ReportPlan(() => lastRows);
         var redactor = new ResponseRedactor();
@@ -121,19 +122,4 @@ internal static class ReportCollector
             plan.HasResources ? null : firstError ?? "The response to /cluster/resources is invalid."
         );
     }
-
-    private static ProxmoxClient Connect(ClusterOptions options, TimeProvider clock) =>
-        new(
-            new()
-            {
-                Endpoints = options.Endpoints,
-                LearnedEndpoints = options.LearnedEndpoints,
-                Credential = options.CreateCredential(),
-                Fingerprints = options.Fingerprints,
-                LearnedFingerprints = options.LearnedFingerprints,
-                CaPem = options.ReadCaPem(),
-                Timeout = TimeSpan.FromSeconds(options.TimeoutSeconds),
-            },
-            clock
-        );
 }

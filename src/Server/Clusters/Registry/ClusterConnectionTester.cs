@@ -157,6 +157,7 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
                 Credential = ProxmoxCredential.FromToken(parsedToken),
                 Fingerprints = fingerprints,
                 Timeout = TestTimeout,
+                ConnectTimeout = TestTimeout / 2,
             },
             clock
         );

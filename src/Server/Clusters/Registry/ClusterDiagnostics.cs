@@ -6,7 +6,7 @@ namespace Jarvis.Server.Clusters.Registry;
 /// <summary>Tests a cluster without a running poller: first each address, then the token's privileges.</summary>
 internal static class ClusterDiagnostics
 {
-    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
+    private const double MinConnectSeconds = 5;
 
     /// <returns>One result per check. Successful results have no fix.</returns>
     public static async Task<IReadOnlyList<ClusterDiagnostic>> RunAsync(
@@ -29,8 +29,9 @@ internal static class ClusterDiagnostics
         return findings;
     }
 
-    /// <summary>Creates a client with the timeout of these checks.</summary>
-    internal static ProxmoxClient CreateClient(ClusterOptions options) => Open(options, options.Endpoints);
+    /// <summary>Creates a client for a command, which runs without the server's connections.</summary>
+    internal static ProxmoxClient CreateClient(ClusterOptions options, TimeProvider? clock = null) =>
+        Open(options, options.Endpoints, clock);
 
     private static async Task<ClusterDiagnostic> CheckEndpointAsync(
         ClusterOptions options,
@@ -79,7 +80,11 @@ internal static class ClusterDiagnostics
         }
     }
 
-    private static ProxmoxClient Open(ClusterOptions options, IReadOnlyList<Uri> endpoints) =>
+    private static ProxmoxClient Open(
+        ClusterOptions options,
+        IReadOnlyList<Uri> endpoints,
+        TimeProvider? clock = null
+    ) =>
         new(
             new()
             {
@@ -89,9 +94,10 @@ internal static class ClusterDiagnostics
                 Fingerprints = options.Fingerprints,
                 LearnedFingerprints = options.LearnedFingerprints,
                 CaPem = options.ReadCaPem(),
-                Timeout = RequestTimeout,
+                Timeout = TimeSpan.FromSeconds(options.TimeoutSeconds),
+                ConnectTimeout = TimeSpan.FromSeconds(Math.Max(MinConnectSeconds, options.TimeoutSeconds / 3)),
             },
-            TimeProvider.System
+            clock ?? TimeProvider.System
         );
 
     private static string SuggestFix(ProxmoxException e, ClusterOptions options) =>

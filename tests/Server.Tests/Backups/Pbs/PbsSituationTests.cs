@@ -1,5 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Server.Backups.Pbs;
+using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Simulator.Pbs;
@@ -187,7 +188,12 @@ public sealed class PbsSituationTests
     /// <summary>Refreshes twice, because some alerts need a repetition, and returns the summaries of the alerts.</summary>
     private async Task<List<string>> RefreshAsync(PbsHost pbs)
     {
-        using var client = new PbsClient(pbs.Address, pbs.Fingerprint, pbs.Token);
+        using var client = new PbsClient(
+            pbs.Address,
+            pbs.Fingerprint,
+            pbs.Token,
+            new TestClock(Noon).Transport.ForProxmox()
+        );
         _state ??= new("vault", "vault", pbs.Address, pbs.Fingerprint);
         for (var refresh = 0; refresh < 2; refresh++)
         {

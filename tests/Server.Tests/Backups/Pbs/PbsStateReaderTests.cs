@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using Jarvis.Proxmox;
 using Jarvis.Server.Backups.Pbs;
+using Jarvis.Server.Clusters.Registry;
 using Jarvis.Simulator;
 using Jarvis.Simulator.Pbs;
 using Microsoft.Extensions.Time.Testing;
@@ -137,7 +138,12 @@ public sealed class PbsStateReaderTests
 
     private async Task<PbsServerState> ReadAsync(PbsHost pbs, PbsServerState? previous = null)
     {
-        using var client = new PbsClient(pbs.Address, pbs.Fingerprint, pbs.Token);
+        using var client = new PbsClient(
+            pbs.Address,
+            pbs.Fingerprint,
+            pbs.Token,
+            new TestClock(Noon).Transport.ForProxmox()
+        );
         previous ??= new("pbs", "pbs", pbs.Address, pbs.Fingerprint);
         return await new PbsStateReader(client, _clock).ReadAsync(previous, Cancellation);
     }

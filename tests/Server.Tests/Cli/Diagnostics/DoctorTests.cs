@@ -161,6 +161,7 @@ public sealed class DoctorTests : IDisposable
         string[] ClusterArguments(int index, string key, string endpoint, string token, string? fingerprint = null) =>
             [
                 $"--Clusters:{index}:Key={key}",
+                $"--Clusters:{index}:TimeoutSeconds={TestTimeout.Hang.TotalSeconds}",
                 $"--Clusters:{index}:Endpoints:0={endpoint}",
                 $"--Clusters:{index}:TokenFile={_folder.File(token)}",
                 .. (fingerprint is null ? simulator.Fingerprints.Values : [fingerprint]).Select(
@@ -187,6 +188,7 @@ public sealed class DoctorTests : IDisposable
             _folder.File("data"),
             "--port=0",
             "--Clusters:0:Key=slow",
+            $"--Clusters:0:TimeoutSeconds={TestTimeout.Hang.TotalSeconds}",
             $"--Clusters:0:Endpoints:0=https://{listener.LocalEndpoint}/",
             $"--Clusters:0:TokenFile={_folder.File("token")}"
         );

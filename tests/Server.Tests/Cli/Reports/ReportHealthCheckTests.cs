@@ -54,6 +54,7 @@ public sealed class ReportHealthCheckTests
         {
             ["Data:Folder"] = rig.Folder.File("doctor"),
             ["Clusters:0:Key"] = "lab",
+            ["Clusters:0:TimeoutSeconds"] = $"{TestTimeout.Hang.TotalSeconds}",
             ["Clusters:0:Endpoints:0"] = rig.Simulators[0].Endpoints[0].AbsoluteUri,
             ["Clusters:0:TokenFile"] = rig.Folder.File("token0"),
             ["Clusters:0:Fingerprints:0"] = ClusterRig.GetFingerprint(rig.Simulators[0]),

@@ -130,6 +130,7 @@ public sealed class ReportRoundTripTests : IDisposable
             Endpoints = [original.Endpoints[0]],
             TokenFile = _folder.File("token"),
             Fingerprints = [ClusterRig.GetFingerprint(original)],
+            TimeoutSeconds = TestTimeout.Hang.TotalSeconds,
         };
 
         var report = await ReportCollector.CollectAsync(options, 30_000, _clock, Cancellation);
@@ -225,6 +226,8 @@ public sealed class ReportRoundTripTests : IDisposable
                 Endpoints = [host.Endpoints[0]],
                 Credential = ProxmoxCredential.FromToken(Token),
                 Fingerprints = [ClusterRig.GetFingerprint(host)],
+                Timeout = TestTimeout.Hang,
+                ConnectTimeout = TestTimeout.Hang,
             },
             _clock
         );
@@ -238,6 +241,7 @@ public sealed class ReportRoundTripTests : IDisposable
                 {
                     ["Data:Folder"] = _folder.File("data"),
                     ["Clusters:0:Key"] = "lab",
+                    ["Clusters:0:TimeoutSeconds"] = $"{TestTimeout.Hang.TotalSeconds}",
                     ["Clusters:0:Endpoints:0"] = endpoint.AbsoluteUri,
                     ["Clusters:0:TokenFile"] = _folder.File("token"),
                     ["Clusters:0:Fingerprints:0"] = fingerprint,

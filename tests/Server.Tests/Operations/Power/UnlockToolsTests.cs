@@ -1,5 +1,6 @@
 using System.Net;
 using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Registry;
 using Jarvis.Simulator;
 
 namespace Jarvis.Server.Tests.Operations.Power;
@@ -104,6 +105,7 @@ public sealed class UnlockToolsTests
                 Endpoints = [.. simulator.Endpoints],
                 Credential = ProxmoxCredential.FromLogin("root@pam", "simulated"),
                 Fingerprints = [.. simulator.Fingerprints.Values],
+                Transport = rig.Cluster.Server.Time.Transport.ForProxmox(),
             },
             TimeProvider.System
         );
