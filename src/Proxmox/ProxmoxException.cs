@@ -30,7 +30,7 @@ public enum ProxmoxFailure
     OutcomeUnknown,
 }
 
-/// <summary>A failed Proxmox request, with diagnostic details. Never contains a secret.</summary>
+/// <summary>A failed Proxmox request. The message is the cause, for a user. Never contains a secret.</summary>
 public sealed partial class ProxmoxException(ProxmoxFailure kind, string message, Exception? inner = null)
     : Exception(message, inner)
 {
@@ -57,8 +57,11 @@ public sealed partial class ProxmoxException(ProxmoxFailure kind, string message
     /// <summary>The error message from Proxmox.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>The cause for a user: the message without the request's method, path, address and status.</summary>
-    public string Description
+    /// <summary>The same as <see cref="Exception.Message"/>.</summary>
+    public string Description => Message;
+
+    /// <summary>The cause with the request's method, path, address and status, for logs.</summary>
+    public string Diagnostic
     {
         get => field ?? Message;
         internal init;
@@ -84,8 +87,11 @@ public sealed partial class ProxmoxException(ProxmoxFailure kind, string message
 
     private static readonly IReadOnlyDictionary<string, string> EmptyErrors = new Dictionary<string, string>();
 
+    public override string ToString() =>
+        Diagnostic == Message ? base.ToString() : $"{Diagnostic}{Environment.NewLine}{base.ToString()}";
+
     /// <summary>Returns an exception with the same details, and with this exception as its cause.</summary>
-    internal ProxmoxException Wrap(ProxmoxFailure newKind, string newMessage, string? newDescription = null) =>
+    internal ProxmoxException Wrap(ProxmoxFailure newKind, string newMessage, string? newDiagnostic = null) =>
         new(newKind, newMessage, this)
         {
             Endpoint = Endpoint,
@@ -93,7 +99,7 @@ public sealed partial class ProxmoxException(ProxmoxFailure kind, string message
             Path = Path,
             Status = Status,
             Reason = Reason,
-            Description = newDescription ?? newMessage,
+            Diagnostic = newDiagnostic ?? newMessage,
             Excerpt = Excerpt,
             Errors = Errors,
             PresentedFingerprint = PresentedFingerprint,

@@ -144,9 +144,10 @@ public sealed class EndpointTests
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.GetVersionAsync(Cancellation));
 
         Assert.Equal(ProxmoxFailure.Unreachable, failure.Kind);
-        Assert.Contains(first.Address.Authority, failure.Message, StringComparison.Ordinal);
-        Assert.Contains(second.Address.Authority, failure.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain("GET /", failure.Description, StringComparison.Ordinal);
+        Assert.Contains(first.Address.Authority, failure.Diagnostic, StringComparison.Ordinal);
+        Assert.Contains(second.Address.Authority, failure.Diagnostic, StringComparison.Ordinal);
+        Assert.Contains(failure.Diagnostic, failure.ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain("GET /", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact]

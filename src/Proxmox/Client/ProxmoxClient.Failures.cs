@@ -6,6 +6,7 @@ public sealed partial class ProxmoxClient
 {
     private const string TicketPath = "/access/ticket";
     private const string NodesPath = "/nodes";
+    private const string NoTaskId = "Proxmox accepted the request but returned no task ID.";
     private const string UnknownOutcome = "It is unknown whether the request took effect";
 
     private static bool IsEndpointFailure(ProxmoxException failure) =>
@@ -29,7 +30,7 @@ public sealed partial class ProxmoxClient
         failure.Wrap(
             ProxmoxFailure.OutcomeUnknown,
             $"{UnknownOutcome}: {failure.Message}",
-            $"{UnknownOutcome}: {failure.Description}"
+            $"{UnknownOutcome}: {failure.Diagnostic}"
         );
 
     private ProxmoxException ApplyErrorDescription(ProxmoxException failure) =>
@@ -48,11 +49,11 @@ public sealed partial class ProxmoxClient
             return primary;
         }
 
-        var causes = failures.Select(failure => failure.Description.TrimEnd('.')).Distinct(StringComparer.Ordinal);
+        var causes = failures.Select(failure => failure.Message.TrimEnd('.')).Distinct(StringComparer.Ordinal);
         return primary.Wrap(
             primary.Kind,
-            string.Join(" | ", failures.Select(failure => failure.Message)),
-            $"{string.Join("; ", causes)}."
+            $"{string.Join("; ", causes)}.",
+            string.Join(" | ", failures.Select(failure => failure.Diagnostic))
         );
     }
 
@@ -197,11 +198,9 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     ) =>
         await StartOptionalTaskAsync(method, path, form, cancellationToken)
-        ?? throw new ProxmoxException(
-            ProxmoxFailure.OutcomeUnknown,
-            $"{method} {path.Value}: Proxmox accepted the request but returned no task ID."
-        )
+        ?? throw new ProxmoxException(ProxmoxFailure.OutcomeUnknown, NoTaskId)
         {
+            Diagnostic = $"{method} {path.Value}: {NoTaskId}",
             Method = method.Method,
             Path = path.Value,
         };

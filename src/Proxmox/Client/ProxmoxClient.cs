@@ -388,12 +388,10 @@ public sealed partial class ProxmoxClient : IDisposable
         }
         catch (JsonException invalid)
         {
-            throw new ProxmoxException(
-                ProxmoxFailure.BadAnswer,
-                $"{method} {path.Value}: the response is not a valid Proxmox API response ({invalid.Message})",
-                invalid
-            )
+            var message = $"the response is not a valid Proxmox API response ({invalid.Message}).";
+            throw new ProxmoxException(ProxmoxFailure.BadAnswer, message, invalid)
             {
+                Diagnostic = $"{method} {path.Value}: {message}",
                 Method = method.Method,
                 Path = path.Value,
             };

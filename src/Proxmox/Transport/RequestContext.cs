@@ -16,14 +16,14 @@ internal sealed record RequestContext(HttpMethod Method, ApiPath Path, Endpoint 
     )
     {
         var location = $"{Method} {Path.Value} at {Endpoint.Address.Authority}";
-        return new ProxmoxException(kind, $"{location}: {Redact(message)}", inner)
+        return new ProxmoxException(kind, $"{Redact(description ?? message).TrimEnd('.')}.", inner)
         {
             Endpoint = Endpoint.Address,
             Method = Method.Method,
             Path = Path.Value,
             Status = status,
             Reason = reason is null ? null : Redact(reason),
-            Description = $"{Redact(description ?? message).TrimEnd('.')}.",
+            Diagnostic = $"{location}: {Redact(message)}",
             Excerpt = excerpt is null || Path.ReturnsSecrets ? null : Redact(ProxmoxExceptionFactory.Excerpt(excerpt)),
             Errors = errors?.ToDictionary(error => error.Key, error => Redact(error.Value)) ?? [],
             PresentedFingerprint = presentedFingerprint,

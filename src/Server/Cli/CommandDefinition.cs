@@ -1,3 +1,5 @@
+using Jarvis.Proxmox;
+
 namespace Jarvis.Server.Cli;
 
 /// <summary>A command of the <c>jarvis</c> program.</summary>
@@ -45,4 +47,8 @@ internal sealed record ParsedArguments(
 /// <param name="Input">Returns standard input, or null if it is an interactive terminal.</param>
 /// <param name="Output">Standard output.</param>
 /// <param name="Error">Standard error.</param>
-internal sealed record CommandConsole(Func<TextReader?> Input, TextWriter Output, TextWriter Error);
+internal sealed record CommandConsole(Func<TextReader?> Input, TextWriter Output, TextWriter Error)
+{
+    /// <summary>How <c>doctor</c> connects to clusters.</summary>
+    public ProxmoxTransport Transport { get; init; } = ProxmoxTransport.Default;
+}

@@ -1,10 +1,19 @@
+using Jarvis.Proxmox;
 using Jarvis.Server.Cli;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests.Cli;
 
 /// <summary>Runs a command and captures its exit code and output.</summary>
 internal sealed record CliRun(int Code, string Output, string Error)
 {
+    /// <summary>On a busy machine, a TLS handshake alone can exceed a real timeout.</summary>
+    private static readonly ProxmoxTransport WithoutTimeouts = new()
+    {
+        TimeoutClock = new FakeTimeProvider(),
+        ConfigureHandler = handler => handler.ConnectTimeout = Timeout.InfiniteTimeSpan,
+    };
+
     public static Task<CliRun> ExecuteAsync(params string[] args) => ExecuteWithInputAsync(null, args);
 
     public static async Task<CliRun> ExecuteWithInputAsync(string? input, params string[] args)
@@ -14,7 +23,7 @@ internal sealed record CliRun(int Code, string Output, string Error)
         using var reader = new StringReader(input ?? "");
         var code = await CliCommands.RunAsync(
             args,
-            new(() => reader, output, error),
+            new(() => reader, output, error) { Transport = WithoutTimeouts },
             TestContext.Current.CancellationToken
         );
         return new(code, output.ToString(), error.ToString());

@@ -24,7 +24,6 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
     public string DescribeOutcome(ToolAnswer answer, ToolCallRequest? call)
     {
         var description = CreatePhrase(call ?? new(answer.Tool, []), isProposal: false);
-        answer = answer with { Text = answer.Text is { } text ? RequestErrorText.Simplify(text) : null };
         return answer.Status switch
         {
             ToolStatus.Completed when answer.IsUnconfirmed => $"Tried to {description}.{answer.VerificationNote}",

@@ -40,7 +40,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
     {
         if (intent.Action is null)
         {
-            answers = [.. answers.Select(answer => ReadErrorText.Rewrite(answer, Clusters))];
+            answers = [.. answers.Select(answer => UnreadSourceNames.Apply(answer, Clusters))];
         }
 
         if (intent.Action is null && Clusters.Count > 1 && FindOnlyCluster(intent) is null)
@@ -166,7 +166,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
         {
             ToolStatus.Refused => $"I was not allowed to look that up: {answer.Text}",
             ToolStatus.Running => "The lookup is still running.",
-            _ => $"The lookup failed: {RequestErrorText.Simplify(answer.Text ?? "")}",
+            _ => $"The lookup failed: {answer.Text}",
         };
 
     /// <summary>Describes one result of a lookup from the capability index, which may have run for several nodes.</summary>

@@ -265,7 +265,7 @@ internal sealed class FileRestoreService(ClusterClients clients, EventLog events
                 "FILE_RESTORE_PENDING",
                 "Proxmox is still opening the backup. Try again in a few seconds."
             ),
-            _ => new(StatusCodes.Status502BadGateway, "PROXMOX_FAILED", failure.Description),
+            _ => new(StatusCodes.Status502BadGateway, "PROXMOX_FAILED", failure.Message),
         };
 
     private static ApiError CreateTooLargeError() =>

@@ -121,7 +121,7 @@ internal sealed class BackupConfigReader(LookupService lookupService)
         catch (ProxmoxException failure)
         {
             // Returned instead of thrown, so that the failure is cached and a slow node does not delay every request.
-            return new([], failure.Description);
+            return new([], failure.Message);
         }
     }
 

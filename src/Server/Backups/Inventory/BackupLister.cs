@@ -164,7 +164,7 @@ internal sealed class BackupLister(LookupService lookupService)
         }
         catch (ProxmoxException failure) when (failure.Kind is not ProxmoxFailure.Forbidden)
         {
-            return ([], new(backupStorage.Id, failure.Description));
+            return ([], new(backupStorage.Id, failure.Message));
         }
     }
 

@@ -164,7 +164,7 @@ internal sealed class BackupStatusReader(
         {
             _ when cluster.Entry.Paused => $"{subject} is paused.",
             { UnreachableSince: not null } header =>
-                $"{subject} is unreachable: {header.ErrorDescription ?? header.Error ?? "no response"}",
+                $"{subject} is unreachable: {header.ErrorDescription ?? "no response"}",
             { ObservedAt: null } => $"{subject} has not been polled yet.",
             { Access: { CanSeeGuests: false } or { CanSeeStorage: false } } =>
                 "The API token needs VM.Audit and Datastore.Audit to see guests and storages.",

@@ -40,7 +40,7 @@ internal sealed class BackupJobService(LookupService lookupService, BackupStatus
             }
             else
             {
-                unavailable.Add(new(cluster.Key, null, result.Error!.Description ?? result.Error.Detail));
+                unavailable.Add(new(cluster.Key, null, result.Error!.Detail));
             }
         }
 

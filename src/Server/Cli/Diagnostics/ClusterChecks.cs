@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Proxmox;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Platform.Persistence;
@@ -14,6 +15,7 @@ internal static class ClusterChecks
     public static async Task<IReadOnlyList<CheckResult>> RunAsync(
         IConfiguration configuration,
         DataFolder data,
+        ProxmoxTransport transport,
         CancellationToken cancellationToken
     )
     {
@@ -61,7 +63,9 @@ internal static class ClusterChecks
         }
 
         var results = await Task.WhenAll(
-            clusters.Select(async c => (c.Key, Findings: await ClusterDiagnostics.RunAsync(c, cancellationToken)))
+            clusters.Select(async c =>
+                (c.Key, Findings: await ClusterDiagnostics.RunAsync(c, transport, cancellationToken))
+            )
         );
         findings.AddRange(
             from cluster in results

@@ -36,8 +36,11 @@ internal static class DoctorCommand
             findings.AddRange(KnownErrorsCheck.Run(builder.Configuration, data));
             findings.AddRange(NetworkChecks.Run(builder.Configuration, data, running));
             findings.AddRange(InstallationChecks.Run(builder.Configuration));
-            findings.AddRange(await ClusterChecks.RunAsync(builder.Configuration, data, cancellationToken));
-            findings.AddRange(await ProtectionChecks.RunAsync(builder.Configuration, data, cancellationToken));
+            var transport = args.Console.Transport;
+            findings.AddRange(await ClusterChecks.RunAsync(builder.Configuration, data, transport, cancellationToken));
+            findings.AddRange(
+                await ProtectionChecks.RunAsync(builder.Configuration, data, transport, cancellationToken)
+            );
         }
 
         foreach (var checkResult in findings)

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Proxmox;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
@@ -15,6 +16,7 @@ internal static class ProtectionChecks
     public static async Task<IReadOnlyList<CheckResult>> RunAsync(
         IConfiguration configuration,
         DataFolder data,
+        ProxmoxTransport transport,
         CancellationToken cancellationToken
     )
     {
@@ -32,7 +34,9 @@ internal static class ProtectionChecks
             return [];
         }
 
-        var results = await Task.WhenAll(clusters.Select(c => ClusterInventory.ReadAsync(c, cancellationToken)));
+        var results = await Task.WhenAll(
+            clusters.Select(c => ClusterInventory.ReadAsync(c, transport, cancellationToken))
+        );
         var inventories = results.OfType<ClusterInventory>().ToList();
         if (inventories.Count == 0)
         {

@@ -31,7 +31,7 @@ internal static class ReportCollector
         CancellationToken cancellationToken
     )
     {
-        using var client = ClusterDiagnostics.CreateClient(options, clock);
+        using var client = ClusterDiagnostics.CreateClient(options, ProxmoxTransport.Default, clock);
         List<JsonElement>? lastRows = null;
         var plan = new ReportPlan(() => lastRows);
         var redactor = new ResponseRedactor();
@@ -77,7 +77,7 @@ internal static class ReportCollector
             }
             catch (ProxmoxException failure)
             {
-                firstError ??= failure.Message;
+                firstError ??= failure.Diagnostic;
                 response["status"] = failure.Status;
                 response["failure"] = failure.Kind.ToString();
                 response["error"] = redactor.RedactMessage(failure.Reason ?? "");

@@ -34,7 +34,10 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
     public static UnreadSource? GetReadProblem(LiveCluster cluster) =>
         cluster.Current.View.Header switch
         {
-            { ObservedAt: null, Error: var error } => new(cluster.Key, error ?? "The cluster has not been polled yet."),
+            { ObservedAt: null, ErrorDescription: var error } => new(
+                cluster.Key,
+                error ?? "The cluster has not been polled yet."
+            ),
             { UnreachableSince: { } since, ObservedAt: { } observedAt } => new(
                 cluster.Key,
                 $"The cluster has been unreachable since {Timestamps.FormatExact(since)}. The data shown is from {Timestamps.FormatExact(observedAt)}."

@@ -54,7 +54,7 @@ internal static class ChangeEventFactory
             yield return CreateEvent(
                 "cluster.blind",
                 Severity.Critical,
-                $"{after.Name} is unreachable: {after.Error ?? "no response"}"
+                $"{after.Name} is unreachable: {after.ErrorDescription ?? "no response"}"
             );
         }
         else if (before.UnreachableSince is { } since && after.UnreachableSince is null)

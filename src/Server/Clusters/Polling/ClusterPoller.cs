@@ -394,7 +394,7 @@ internal sealed partial class ClusterPoller(
         }
         catch (ProxmoxException failure)
         {
-            LogReadFailed(cluster.Key, subject, failure.Kind, failure.Message);
+            LogReadFailed(cluster.Key, subject, failure.Kind, failure.Diagnostic);
             if (cluster.PlannedDowntime.OpenShutdown?.ExplainsFailedRead(node) is not true)
             {
                 recorder.RecordReadFailure(cluster.Key, subject, failure.Message);
@@ -525,8 +525,8 @@ internal sealed partial class ClusterPoller(
             UnreachableSince = unreachable ? header.UnreachableSince ?? header.ObservedAt ?? _startedAt : null,
             Quorate = unreachable || !_statusAge.IsWithin(_interval * StaleAfterIntervals) ? null : header.Quorate,
             ObservedAt = hasResources ? poll!.Reading.At : header.ObservedAt,
-            Error = hasResources ? null : poll?.Error?.Message ?? header.Error,
-            ErrorDescription = hasResources ? null : poll?.Error?.Description ?? header.ErrorDescription,
+            Error = hasResources ? null : poll?.Error?.Diagnostic ?? header.Error,
+            ErrorDescription = hasResources ? null : poll?.Error?.Message ?? header.ErrorDescription,
         };
         if (!_apiUsageAge.IsWithin(ApiUsageInterval) || header.Observer is null && _budget.CallsInLastMinute > 0)
         {

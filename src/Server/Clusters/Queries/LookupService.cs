@@ -144,10 +144,7 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
         }
         catch (ProxmoxException failure)
         {
-            return new ApiError(StatusCodes.Status502BadGateway, "PROXMOX_FAILED", failure.Message)
-            {
-                Description = failure.Description,
-            };
+            return new ApiError(StatusCodes.Status502BadGateway, "PROXMOX_FAILED", failure.Message);
         }
         catch (Exception exception)
             when (exception is ObjectDisposedException

@@ -323,9 +323,7 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
 
     /// <summary>Returns the error message without the address, which the caller already includes.</summary>
     private static string DescribeFailure(ProxmoxException failure) =>
-        (failure is { Status: { } status, Reason: { } reason } ? $"{status} {reason}" : failure.Description).TrimEnd(
-            '.'
-        );
+        (failure is { Status: { } status, Reason: { } reason } ? $"{status} {reason}" : failure.Message).TrimEnd('.');
 
     private static string FormatAddress(Uri address) => ProxmoxAddress.Format(address);
 

@@ -11,13 +11,14 @@ internal static class ClusterDiagnostics
     /// <returns>One result per check. Successful results have no fix.</returns>
     public static async Task<IReadOnlyList<ClusterDiagnostic>> RunAsync(
         ClusterOptions options,
+        ProxmoxTransport transport,
         CancellationToken cancellationToken
     )
     {
         var findings = new List<ClusterDiagnostic>();
         foreach (var endpoint in options.Endpoints.Concat(options.LearnedEndpoints).DistinctBy(e => e.Authority))
         {
-            findings.Add(await CheckEndpointAsync(options, endpoint, cancellationToken));
+            findings.Add(await CheckEndpointAsync(options, transport, endpoint, cancellationToken));
         }
 
         if (findings.All(f => !f.Ok))
@@ -25,40 +26,45 @@ internal static class ClusterDiagnostics
             return findings;
         }
 
-        findings.Add(await CheckPermissionsAsync(options, cancellationToken));
+        findings.Add(await CheckPermissionsAsync(options, transport, cancellationToken));
         return findings;
     }
 
     /// <summary>Creates a client for a command, which runs without the server's connections.</summary>
-    internal static ProxmoxClient CreateClient(ClusterOptions options, TimeProvider? clock = null) =>
-        Open(options, options.Endpoints, clock);
+    internal static ProxmoxClient CreateClient(
+        ClusterOptions options,
+        ProxmoxTransport transport,
+        TimeProvider? clock = null
+    ) => Open(options, transport, options.Endpoints, clock);
 
     private static async Task<ClusterDiagnostic> CheckEndpointAsync(
         ClusterOptions options,
+        ProxmoxTransport transport,
         Uri endpoint,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            using var client = Open(options, [endpoint]);
+            using var client = Open(options, transport, [endpoint]);
             var version = await client.GetVersionAsync(cancellationToken);
             return new(true, $"{endpoint.Authority} is reachable, Proxmox VE {version.Version}", null);
         }
         catch (ProxmoxException e)
         {
-            return new(false, $"{endpoint.Authority}: {e.Message}", SuggestFix(e, options));
+            return new(false, $"{endpoint.Authority}: {e.Diagnostic}", SuggestFix(e, options));
         }
     }
 
     private static async Task<ClusterDiagnostic> CheckPermissionsAsync(
         ClusterOptions options,
+        ProxmoxTransport transport,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            using var client = Open(options, options.Endpoints);
+            using var client = Open(options, transport, options.Endpoints);
             var permissions = await client.GetPermissionsAsync(cancellationToken);
             var access = PermissionEvaluator.Evaluate(permissions, options.TokenId);
             if (access.Missing.Count > 0)
@@ -76,12 +82,13 @@ internal static class ClusterDiagnostics
         }
         catch (ProxmoxException e)
         {
-            return new(false, e.Message, SuggestFix(e, options));
+            return new(false, e.Diagnostic, SuggestFix(e, options));
         }
     }
 
     private static ProxmoxClient Open(
         ClusterOptions options,
+        ProxmoxTransport transport,
         IReadOnlyList<Uri> endpoints,
         TimeProvider? clock = null
     ) =>
@@ -93,6 +100,7 @@ internal static class ClusterDiagnostics
                 LearnedEndpoints = options.LearnedEndpoints,
                 Fingerprints = options.Fingerprints,
                 LearnedFingerprints = options.LearnedFingerprints,
+                Transport = transport,
                 CaPem = options.ReadCaPem(),
                 Timeout = TimeSpan.FromSeconds(options.TimeoutSeconds),
                 ConnectTimeout = TimeSpan.FromSeconds(Math.Max(MinConnectSeconds, options.TimeoutSeconds / 3)),

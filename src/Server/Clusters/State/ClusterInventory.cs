@@ -27,11 +27,15 @@ internal sealed record ClusterInventory(
         );
 
     /// <summary>Queries Proxmox directly, for commands that run without a poller. Returns null if the query fails.</summary>
-    public static async Task<ClusterInventory?> ReadAsync(ClusterOptions options, CancellationToken cancellationToken)
+    public static async Task<ClusterInventory?> ReadAsync(
+        ClusterOptions options,
+        ProxmoxTransport transport,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
-            using var client = ClusterDiagnostics.CreateClient(options);
+            using var client = ClusterDiagnostics.CreateClient(options, transport);
             var rows = await client.GetResourcesAsync(cancellationToken);
             var nodes = rows.Where(row => row.Type == "node").Select(row => row.Node).OfType<string>();
             var guests =

@@ -38,8 +38,12 @@ public sealed record ClusterHeader
     [JsonPropertyName("trouble")]
     public required string? Error { get; init; }
 
-    /// <summary>The cause alone, if <see cref="Error"/> also names the request that failed. Not sent to clients.</summary>
-    internal string? ErrorDescription { get; init; }
+    /// <summary><see cref="Error"/> without the request that failed, for messages. Not sent to clients.</summary>
+    internal string? ErrorDescription
+    {
+        get => field ?? Error;
+        init;
+    }
 
     /// <summary>Null while unknown. A single node without a cluster is quorate.</summary>
     public required bool? Quorate { get; init; }

@@ -194,7 +194,7 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
                 .Where(c => c.Current.View.Header.ObservedAt is null)
                 .Select(c => new UnreadSource(
                     c.Key,
-                    c.Current.View.Header.Error ?? "The cluster has not been polled yet."
+                    c.Current.View.Header.ErrorDescription ?? "The cluster has not been polled yet."
                 )),
         ];
         var matches = clusters.SelectMany(c => FindByName(c, searchText)).ToList();

@@ -102,7 +102,10 @@ internal sealed class GuestConsoleConnector(LiveClusters clusters, LiveStateRead
         catch (InvalidOperationException e)
         {
             throw new ConsoleRefusedException(
-                new("CONSOLE_FAILED", $"The console of {guest.Name} is currently unavailable: {e.Message}.")
+                new(
+                    "CONSOLE_FAILED",
+                    $"The console of {guest.Name} is currently unavailable: {e.Message.TrimEnd('.')}."
+                )
             );
         }
     }

@@ -334,7 +334,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
             null,
             view.Header.Name,
             AlertSeverity.Critical,
-            $"{view.Header.Name} is unreachable: {view.Header.Error ?? "no response"}",
+            $"{view.Header.Name} is unreachable: {view.Header.ErrorDescription ?? "no response"}",
             [new("last response", Timestamps.FormatExact(since), "3 failed polls", since)]
         );
 }

@@ -52,7 +52,7 @@ public sealed record ClusterSummary(
             view.Header.Quorate,
             view.Header.Version,
             view.Header.ObservedAt,
-            view.Header.Error,
+            view.Header.ErrorDescription,
             [.. view.Nodes.Select(n => new NodeSummary(n.Name, n.Status, n.Cpu, n.Memory, n.MaxMemory))],
             view.Guests.Where(g => !g.Missing && !g.Template)
                 .CountBy(g => g.Status.ToString().ToLowerInvariant())

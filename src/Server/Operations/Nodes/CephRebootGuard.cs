@@ -249,7 +249,7 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
             }
             catch (Exception e) when (e is ProxmoxException or InvalidOperationException or OperationCanceledException)
             {
-                return e.Message;
+                return e.Message.TrimEnd('.');
             }
         }
     }

@@ -45,7 +45,8 @@ internal sealed class NodeWaker(
         }
         catch (ProxmoxException e)
         {
-            reason = e.Kind is ProxmoxFailure.Forbidden ? e.Message : $"Proxmox reported: {e.Reason ?? e.Message}";
+            reason =
+                e.Kind is ProxmoxFailure.Forbidden || e.Reason is null ? e.Message : $"Proxmox reported: {e.Reason}";
         }
 
         mac ??= knownMac ?? "";

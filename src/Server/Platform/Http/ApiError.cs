@@ -11,9 +11,6 @@ internal sealed record ApiError(int Status, string Code, string Detail, IReadOnl
     /// <summary>A heading for the message. Null uses the standard title of the status.</summary>
     public string? Title { get; init; }
 
-    /// <summary>The cause alone, if the message also names the request to Proxmox that failed.</summary>
-    public string? Description { get; init; }
-
     /// <summary>The message without its target, for a list that shows the same error of many targets once.</summary>
     public string? GeneralDetail { get; init; }
 

@@ -135,7 +135,7 @@ internal static partial class TaskQuery
             logs.Count == 1 ? "Log of the latest failed task" : $"Logs of the latest {logs.Count} failed tasks";
         var text = (logs.Count, causes.Count) switch
         {
-            (0, _) => $"Could not read the task log: {ReadErrorText.Rewrite(answers[0], clusters).Text}",
+            (0, _) => $"Could not read the task log: {answers[0].Text}",
             (_, 0) => $"{source}: no error{(guest is null ? " line" : $" for {guest.Name}")}.",
             _ => $"{source}: {string.Join("; ", causes.Take(MaxCauses))}.",
         };

@@ -163,7 +163,7 @@ internal sealed class PowerSequenceRunner(
                 s with
                 {
                     State = PowerSequenceState.Paused,
-                    Message = $"Paused the {activity}: {e.Message}.",
+                    Message = $"Paused the {activity}: {e.Message.TrimEnd('.')}.",
                 }
             );
             run.Report(Verification.NotConfirmed($"the {activity} was paused"));

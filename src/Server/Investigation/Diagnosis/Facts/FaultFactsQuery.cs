@@ -26,7 +26,7 @@ internal sealed class FaultFactsQuery(
     /// <summary>Returns the polled state, without a request.</summary>
     public FaultFacts ReadState()
     {
-        reader.AddSource(new("state of nodes, guests and storages", _snapshot.View.Header.Error));
+        reader.AddSource(new("state of nodes, guests and storages", _snapshot.View.Header.ErrorDescription));
         return new()
         {
             Quorate = _snapshot.View.Header.Quorate,
