@@ -11,6 +11,8 @@ public sealed partial record RunEnding(CauseCode? Cause, string? CancelledBy)
     private const string CauseField = "cause";
     private const string CancelledByField = "cancelledBy";
     private const string FixCommandsField = "fixCommands";
+    private const string OperationField = "operation";
+    private const string DetailField = "detail";
 
     /// <summary>The wording of releases that stored no cause. It must not follow later changes of the messages.</summary>
     private const string OldInterruption = "The server ended while it ran.";
@@ -20,6 +22,9 @@ public sealed partial record RunEnding(CauseCode? Cause, string? CancelledBy)
 
     /// <summary>The shell commands that the run's error tells the user to run on a node. Null if there are none.</summary>
     public IReadOnlyList<string>? FixCommands { get; init; }
+
+    /// <summary>The parts of the run's error, if it is that of one step.</summary>
+    public RunStep? Step { get; init; }
 
     /// <param name="payload">The payload of a row of <see cref="AuditPart.Outcome"/>.</param>
     public static RunEnding Read(JsonObject payload)
@@ -32,6 +37,7 @@ public sealed partial record RunEnding(CauseCode? Cause, string? CancelledBy)
         return new(Enum.TryParse<CauseCode>($"{cause}", out var code) ? code : null, (string?)payload[CancelledByField])
         {
             FixCommands = (payload[FixCommandsField] as JsonArray)?.Select(command => $"{command}").ToList(),
+            Step = payload[OperationField] is { } operation ? new($"{operation}", (string?)payload[DetailField]) : null,
         };
     }
 
@@ -52,6 +58,12 @@ public sealed partial record RunEnding(CauseCode? Cause, string? CancelledBy)
         if (CancelledBy is not null)
         {
             payload[CancelledByField] = CancelledBy;
+        }
+
+        if (Step is not null)
+        {
+            payload[OperationField] = Step.Operation;
+            payload[DetailField] = Step.Detail;
         }
 
         if (FixCommands is not null)

@@ -161,6 +161,7 @@ internal sealed class ToolExecutor(KernelContext context)
                 ?.Approval,
         };
         ToolOutcome outcome;
+        RunStep? failedStep = null;
         using (var timeoutSource = new CancellationTokenSource(call.Tool.Timeout, context.Time))
         using (
             var linkedSource = CancellationTokenSource.CreateLinkedTokenSource(
@@ -196,6 +197,7 @@ internal sealed class ToolExecutor(KernelContext context)
                     AuditId = activeRun.Id,
                     Verdict = verdict,
                 };
+                failedStep = e.Step;
             }
             catch (OperationCanceledException)
                 when (linkedSource.IsCancellationRequested || activeRun.Token.IsCancellationRequested)
@@ -238,11 +240,13 @@ internal sealed class ToolExecutor(KernelContext context)
                     Verdict = refusal ?? verdict,
                     Ending = new((e as IHasCause)?.Cause, null),
                 };
+                failedStep = (e as IHasStep)?.Step;
                 run.AddFixCommands(e.GetFixCommands());
             }
 
             outcome = AddFixCommands(outcome, run);
             outcome = verifier.Apply(outcome);
+            outcome = AddStep(outcome, failedStep);
         }
 
         if (invoked && call.Tool.Outside && outcome.MayContainUntrustedText())
@@ -475,7 +479,8 @@ internal sealed class ToolExecutor(KernelContext context)
 
     private void ReportProgress(ActiveRun activeRun, Turn turn, RunProgress progress)
     {
-        activeRun.Progress = progress with { Text = PlainText.Shown(context.Rules.Output.Clean(progress.Text), 300) };
+        var text = PlainText.Shown(context.Rules.Output.Clean(progress.Text), 300);
+        activeRun.Progress = progress with { Text = text, Step = progress.Step?.IfEqualTo(text) };
         turn.Progress?.Invoke(activeRun.Progress.Text, progress.Share);
     }
 
@@ -491,6 +496,14 @@ internal sealed class ToolExecutor(KernelContext context)
             Ending = new(outcome.Cause, outcome.CancelledBy) { FixCommands = commands },
         };
     }
+
+    private static ToolOutcome AddStep(ToolOutcome outcome, RunStep? step) =>
+        step?.IfEqualTo(Summarize(outcome).Text) is null
+            ? outcome
+            : outcome with
+            {
+                Ending = (outcome.Ending ?? new(null, null)) with { Step = step },
+            };
 
     private string Sanitize(string message) => PlainText.Shown(context.Rules.Output.Clean(message), MaxTextLength);
 }

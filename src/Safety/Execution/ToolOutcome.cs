@@ -25,6 +25,9 @@ public abstract record ToolOutcome
     /// <summary>The shell commands that the refusal or error tells the user to run on a node. Null if there are none.</summary>
     public IReadOnlyList<string>? FixCommands => this is Refused ? Verdict.FixCommands : Ending?.FixCommands;
 
+    /// <summary>The parts of the error, if it is that of one step.</summary>
+    public RunStep? Step => Ending?.Step;
+
     /// <summary>Whether the outcome was unknown at first, and was determined later without a read-back.</summary>
     public bool IsReconciled { get; init; }
 
@@ -69,4 +72,8 @@ public sealed record RunProgress(string Text, double? Share)
     /// <summary>Whether the text says how much is done, such as "2 of 3", so that a percentage would add nothing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasAmount { get; init; }
+
+    /// <summary>The parts of the text, if it is about one step.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RunStep? Step { get; init; }
 }

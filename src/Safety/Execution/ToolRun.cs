@@ -158,4 +158,15 @@ public sealed class WrongStateException(string message) : Exception(message), IH
 }
 
 /// <summary>Thrown by a tool that cannot determine whether its request took effect.</summary>
-public sealed class OutcomeUnknownException(string message, Exception? inner = null) : Exception(message, inner);
+public sealed class OutcomeUnknownException(string message, Exception? inner = null)
+    : Exception(message, inner),
+        IHasStep
+{
+    public RunStep? Step { get; private init; }
+
+    public static OutcomeUnknownException FromStep(string operation, string detail, Exception? inner = null)
+    {
+        var step = new RunStep(operation, detail);
+        return new(step.ToString(), inner) { Step = step };
+    }
+}

@@ -167,8 +167,15 @@ internal sealed class RunTable(StatementCache sql)
         };
 
     // A run whose outcome is unknown can outlive its payload.
-    private static RunEnding ReadEnding(string? payload, string text) =>
-        payload is not null && JsonNode.Parse(payload) is JsonObject fields
-            ? RunEnding.Read(fields)
-            : RunEnding.ReadOldText(text);
+    private static RunEnding ReadEnding(string? payload, string text)
+    {
+        if (payload is null || JsonNode.Parse(payload) is not JsonObject fields)
+        {
+            return RunEnding.ReadOldText(text);
+        }
+
+        // Reconciliation replaces the text, but not the payload.
+        var ending = RunEnding.Read(fields);
+        return ending with { Step = ending.Step?.IfEqualTo(text) };
+    }
 }

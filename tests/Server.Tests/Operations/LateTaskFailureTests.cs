@@ -23,6 +23,9 @@ public sealed class LateTaskFailureTests
             $"{answer.GetProperty("why")}",
             StringComparison.Ordinal
         );
+        var step = answer.GetProperty("step");
+        Assert.StartsWith("the task failed", $"{step.GetProperty("detail")}", StringComparison.Ordinal);
+        Assert.Equal($"{answer.GetProperty("why")}", $"{step.GetProperty("operation")}: {step.GetProperty("detail")}");
     }
 
     /// <summary>Holds the configuration lock of VM 102 until a task of this type waits for it.</summary>

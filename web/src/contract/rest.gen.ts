@@ -15287,6 +15287,14 @@ export interface components {
             readonly share: null | number;
             /** @description Whether the text says how much is done, such as "2 of 3", so that a percentage would add nothing. */
             readonly hasAmount?: boolean;
+            readonly step?: null | components["schemas"]["RunStep"];
+        };
+        /** @description The two parts of a run's progress or error, for a display that already names the operation. */
+        readonly RunStep: {
+            /** @description What the run is doing, such as "Starting web (100)". */
+            readonly operation: string;
+            /** @description The progress or error of the operation. Null if there is nothing to add. */
+            readonly detail: null | string;
         };
         /** @description A running call. `mine` is true if the current caller started it. */
         readonly RunView: {
@@ -16408,6 +16416,7 @@ export interface components {
             readonly cause: null | components["schemas"]["CauseCode"];
             /** @description The shell commands that `why` tells the user to run on a node. */
             readonly commands?: null | readonly string[];
+            readonly step?: null | components["schemas"]["RunStep"];
             /** @description The argument that caused the refusal of a dry run, in snake_case. */
             readonly argument: null | string;
             readonly approval: null | components["schemas"]["ApprovalView"];
@@ -17650,6 +17659,7 @@ export type RollingUpdateState = components['schemas']['RollingUpdateState'];
 export type RollingUpdateStep = components['schemas']['RollingUpdateStep'];
 export type RunEvent = components['schemas']['RunEvent'];
 export type RunProgress = components['schemas']['RunProgress'];
+export type RunStep = components['schemas']['RunStep'];
 export type RunView = components['schemas']['RunView'];
 export type RunbookDraft = components['schemas']['RunbookDraft'];
 export type RunbookError = components['schemas']['RunbookError'];

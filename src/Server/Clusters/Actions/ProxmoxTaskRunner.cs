@@ -31,7 +31,16 @@ public sealed partial record TaskReport(
 }
 
 /// <summary>A task failed. The message includes the error from Proxmox.</summary>
-public sealed class TaskFailedException(string message) : Exception(message);
+public sealed class TaskFailedException(string message) : Exception(message), IHasStep
+{
+    public RunStep? Step { get; private init; }
+
+    public static TaskFailedException FromStep(string operation, string detail)
+    {
+        var step = new RunStep(operation, detail);
+        return new(step.ToString()) { Step = step };
+    }
+}
 
 /// <summary>Starts Proxmox tasks, waits for them to finish, and then refreshes the cluster state.</summary>
 internal sealed class ProxmoxTaskRunner(
@@ -257,16 +266,18 @@ internal sealed class ProxmoxTaskRunner(
             if (start is { Outcome: TaskOutcome.Error })
             {
                 var explanation = explainer.Explain(start.Upid, start.ExitStatus, start.LastLogLines);
-                throw new TaskFailedException(
-                    $"{operation}: the guest stopped but failed to start again: {start.ExitStatus}"
+                throw TaskFailedException.FromStep(
+                    operation,
+                    $"the guest stopped but failed to start again: {start.ExitStatus}"
                         + (explanation?.Cause is null ? "" : $". {explanation.Summary}")
                 );
             }
 
             if (time.GetElapsedTime(startedAt) > RestartTimeout)
             {
-                throw new TaskFailedException(
-                    $"{operation}: the guest stopped and is still {current.Status} after {Durations.FormatMinutes(RestartTimeout)}. "
+                throw TaskFailedException.FromStep(
+                    operation,
+                    $"the guest stopped and is still {current.Status} after {Durations.FormatMinutes(RestartTimeout)}. "
                         + "Check its task history, then start it."
                 );
             }
@@ -325,14 +336,15 @@ internal sealed class ProxmoxTaskRunner(
     )
     {
         var requestedAt = time.GetTimestamp();
-        run.ReportStep($"{operation}: waiting for HA.");
+        run.ReportStep(operation, "waiting for HA.");
         while (true)
         {
             var row = await GetHaStatusAsync(handle, operation, cancellationToken);
             if (row is null or { State: "error" })
             {
-                throw new TaskFailedException(
-                    $"{operation}: HA did not carry out the request. HA state: {row?.State ?? "no longer managed"}."
+                throw TaskFailedException.FromStep(
+                    operation,
+                    $"HA did not carry out the request. HA state: {row?.State ?? "no longer managed"}."
                 );
             }
 
@@ -360,8 +372,9 @@ internal sealed class ProxmoxTaskRunner(
                     is null
             )
             {
-                throw new OutcomeUnknownException(
-                    $"{operation}: HA accepted the request, but the guest is still {current.Status} after "
+                throw OutcomeUnknownException.FromStep(
+                    operation,
+                    $"HA accepted the request, but the guest is still {current.Status} after "
                         + $"{Durations.FormatMinutes(HaTimeout)}."
                 );
             }
@@ -407,8 +420,9 @@ internal sealed class ProxmoxTaskRunner(
             }
             catch (ProxmoxException e)
             {
-                throw new OutcomeUnknownException(
-                    $"{operation}: the request was sent, but its outcome cannot be read: {e.Message}",
+                throw OutcomeUnknownException.FromStep(
+                    operation,
+                    $"the request was sent, but its outcome cannot be read: {e.Message}",
                     e
                 );
             }
@@ -475,7 +489,7 @@ internal sealed class ProxmoxTaskRunner(
         }
         catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.OutcomeUnknown)
         {
-            throw new OutcomeUnknownException($"{operation}: {e.Message}", e);
+            throw OutcomeUnknownException.FromStep(operation, e.Message, e);
         }
         catch (ProxmoxException e)
         {
@@ -511,12 +525,14 @@ internal sealed class ProxmoxTaskRunner(
             await RefreshAfterAsync(cluster, client, upid);
             return result.Outcome switch
             {
-                TaskOutcome.Unknown => throw new OutcomeUnknownException(
-                    $"{operation}: the outcome of its task is unknown: {result.ExitStatus}"
+                TaskOutcome.Unknown => throw OutcomeUnknownException.FromStep(
+                    operation,
+                    $"the outcome of its task is unknown: {result.ExitStatus}"
                 ),
                 TaskOutcome.Error => throw CreateFailure(
                     cluster,
-                    $"{operation}: {DescribeFailure(result, explainer.Explain(upid, result.ExitStatus, log))}",
+                    operation,
+                    DescribeFailure(result, explainer.Explain(upid, result.ExitStatus, log)),
                     result,
                     run
                 ),
@@ -540,22 +556,29 @@ internal sealed class ProxmoxTaskRunner(
                 && !cancellationToken.IsCancellationRequested
             )
         {
-            throw new OutcomeUnknownException(
-                $"{operation}: its task was started, but its outcome cannot be read: {e.Message}",
+            throw OutcomeUnknownException.FromStep(
+                operation,
+                $"its task was started, but its outcome cannot be read: {e.Message}",
                 e
             );
         }
     }
 
-    private TaskFailedException CreateFailure(LiveCluster cluster, string message, TaskResult result, ToolRun run)
+    private TaskFailedException CreateFailure(
+        LiveCluster cluster,
+        string operation,
+        string detail,
+        TaskResult result,
+        ToolRun run
+    )
     {
         if (PermissionDenial.FromTask(result, lookupService.GetTokenId(cluster)) is not { } denial)
         {
-            return new(message);
+            return TaskFailedException.FromStep(operation, detail);
         }
 
         run.AddFixCommands(denial.Commands);
-        return new($"{message} {denial.Message}");
+        return TaskFailedException.FromStep(operation, $"{detail} {denial.Message}");
     }
 
     /// <summary>

@@ -33,17 +33,15 @@ internal static partial class TaskProgressText
     }
 
     /// <summary>Reports a step, unless it is part of an item.</summary>
-    public static void ReportStep(this ToolRun run, string text) => Report(run, new(text, null));
+    public static void ReportStep(this ToolRun run, string operation, string? detail = null) =>
+        Report(run, CreateProgress(new(operation, detail), null));
 
     /// <summary>Reports the figures in a line of a task's log, if it has any.</summary>
     public static void ReportLogLine(this ToolRun run, string operation, string line)
     {
         if (Parse(line) is var (amount, share))
         {
-            Report(
-                run,
-                amount is null ? new(operation, share) : new($"{operation}: {amount}", share) { HasAmount = true }
-            );
+            Report(run, CreateProgress(new(operation, amount), share) with { HasAmount = amount is not null });
         }
     }
 
@@ -60,6 +58,9 @@ internal static partial class TaskProgressText
             ? (null, Math.Min(1, int.Parse(match.Groups["percent"].ValueSpan, CultureInfo.InvariantCulture) / 100.0))
             : null;
     }
+
+    private static RunProgress CreateProgress(RunStep step, double? share) =>
+        new(step.ToString(), share) { Step = step };
 
     private static void Report(ToolRun run, RunProgress progress) =>
         run.Progress(CurrentItem.Value?.GetProgress(progress.Share ?? 0) ?? progress);

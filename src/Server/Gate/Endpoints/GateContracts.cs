@@ -99,6 +99,10 @@ public sealed record ToolCallResponse
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Commands { get; init; }
 
+    /// <summary>The parts of <c>why</c>, if it is the error of one step.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RunStep? Step { get; init; }
+
     /// <summary>The argument that caused the refusal of a dry run, in snake_case.</summary>
     public string? Argument { get; init; }
     public ApprovalView? Approval { get; init; }
@@ -161,6 +165,7 @@ public sealed record ToolCallResponse
             Verification = outcome.Verification,
             Cause = outcome.Cause,
             Commands = outcome.FixCommands,
+            Step = outcome.Step,
         };
 }
 

@@ -244,6 +244,7 @@ internal static class ToolsApi
             {
                 Text = "Running",
                 HasAmount = false,
+                Step = null,
             }
             : progress;
 

@@ -2,6 +2,7 @@ import type {
   ApprovalView,
   CallOutcome,
   DeniedAction,
+  RunStep,
   ShownPlan,
   Verification,
 } from '../../contract/rest.gen.ts'
@@ -30,6 +31,8 @@ export interface ToolRun {
   readonly auditId: string | null
   /** The progress, the summary of the result, or the reason for a refusal or failure. */
   readonly message: string | null
+  /** The parts of the message, if it is about one step. */
+  readonly step?: RunStep | null | undefined
   /** Commands that fix the refusal or failure when run on a node. */
   readonly commands?: readonly string[]
   /** The message says that the change waits for the guest's next start. */

@@ -109,6 +109,7 @@ function showStatus(
     upid,
     cause,
     commands,
+    step,
   }: RunStatus,
 ): void {
   if (outcome === 'waiting' && approval?.twoPersons) {
@@ -129,6 +130,7 @@ function showStatus(
     outcome,
     auditId,
     message: message && withoutCommands(message, commands ?? []),
+    step: progress?.step ?? step,
     commands: commands ?? [],
     hasWarning,
     isPending: isPending ?? false,
@@ -369,7 +371,7 @@ export async function cancelToolRun({ id, auditId }: ToolRun): Promise<void> {
   } catch (error) {
     const run = useToolRunStore.getState().runs.get(id)
     if (run?.outcome === 'running') {
-      setToolRun({ ...run, message: describeDenial(error).message })
+      setToolRun({ ...run, message: describeDenial(error).message, step: null })
     }
   }
 }

@@ -141,9 +141,16 @@ it('shows progress, and announces only the result', async () => {
   expect(screen.getByTestId('tray-announcement').textContent).toBe('Rebooted 3 guests. Done.')
 })
 
+const failedStart = {
+  outcome: 'failed',
+  message: 'Starting web on pve1: no quorum.',
+  step: { operation: 'Starting web on pve1', detail: 'no quorum.' },
+} as const
+
 it.each([
   [{ tool: 'backup_guest', outcome: 'unknown', isCancelled: true, message: 'x' }, 'Backup cancelled.'],
-  [{ title: 'Start web', outcome: 'failed', message: 'Starting web on pve1: no quorum.' }, 'No quorum.'],
+  [{ ...failedStart, title: 'Start web' }, 'No quorum.'],
+  [{ ...failedStart, title: 'Restore web' }, 'Starting web on pve1: no quorum.'],
   [{ title: 'Power on pico.', tool: 'wake_node', args: { node: 'pico' } }, 'Wake-on-LAN sent to pico'],
 ] as const)('words the result of %o', async (change, text) => {
   showRun(change)

@@ -1,3 +1,4 @@
+import { withoutCommands } from '../../../lib/commands.ts'
 import { capitalize } from '../../../lib/format.ts'
 import { formatCancellation, formatRunTitle } from '../../actions/runs/actionTitles.ts'
 import type { ToolRun } from '../../actions/store.ts'
@@ -20,17 +21,14 @@ export function formatHeadline({ title, tool, args, outcome, verification, isCan
   return formatRunTitle(title, outcome)
 }
 
-/** The server's progress and errors start with the operation, which the headline already names, and can quote a task ID. */
-function formatMessage({ title, outcome, message }: ToolRun): string {
-  const text = (message ?? '').replaceAll(/(task )?UPID:\S+:/g, 'the Proxmox task')
-  if (!text.startsWith(formatRunTitle(title, 'running').replace(/…$/, ''))) {
-    return text
-  }
-  const detailIndex = text.indexOf(': ')
-  if (detailIndex >= 0) {
-    return capitalize(text.slice(detailIndex + 2))
-  }
-  return outcome === 'running' ? '' : text
+/** Leaves out an operation that the headline already names, and task IDs. */
+function formatMessage({ title, outcome, message, step, commands = [] }: ToolRun): string {
+  const activity = formatRunTitle(title, 'running').replace(/…$/, '')
+  const operation = step?.operation ?? (outcome === 'running' ? message : null)
+  const text = operation?.startsWith(activity)
+    ? capitalize(withoutCommands(step?.detail ?? '', commands))
+    : (message ?? '')
+  return text.replaceAll(/(task )?UPID:\S+:/g, 'the Proxmox task')
 }
 
 /** The progress or the result. */
