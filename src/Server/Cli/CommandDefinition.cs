@@ -1,4 +1,4 @@
-using Jarvis.Proxmox;
+using Jarvis.Server.Cli.Reports;
 
 namespace Jarvis.Server.Cli;
 
@@ -50,5 +50,5 @@ internal sealed record ParsedArguments(
 internal sealed record CommandConsole(Func<TextReader?> Input, TextWriter Output, TextWriter Error)
 {
     /// <summary>How <c>doctor</c> connects to clusters.</summary>
-    public ProxmoxTransport Transport { get; init; } = ProxmoxTransport.Default;
+    public DoctorClusterReader ClusterReader { get; init; } = DoctorClusterReader.Default;
 }

@@ -23,7 +23,7 @@ internal sealed record CliRun(int Code, string Output, string Error)
         using var reader = new StringReader(input ?? "");
         var code = await CliCommands.RunAsync(
             args,
-            new(() => reader, output, error) { Transport = WithoutTimeouts },
+            new(() => reader, output, error) { ClusterReader = new(WithoutTimeouts) },
             TestContext.Current.CancellationToken
         );
         return new(code, output.ToString(), error.ToString());

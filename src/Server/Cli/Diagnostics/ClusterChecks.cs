@@ -1,5 +1,5 @@
 using System.Data.Common;
-using Jarvis.Proxmox;
+using Jarvis.Server.Cli.Reports;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Platform.Persistence;
@@ -15,7 +15,7 @@ internal static class ClusterChecks
     public static async Task<IReadOnlyList<CheckResult>> RunAsync(
         IConfiguration configuration,
         DataFolder data,
-        ProxmoxTransport transport,
+        DoctorClusterReader reader,
         CancellationToken cancellationToken
     )
     {
@@ -63,9 +63,7 @@ internal static class ClusterChecks
         }
 
         var results = await Task.WhenAll(
-            clusters.Select(async c =>
-                (c.Key, Findings: await ClusterDiagnostics.RunAsync(c, transport, cancellationToken))
-            )
+            clusters.Select(async c => (c.Key, Findings: await reader.DiagnoseAsync(c, cancellationToken)))
         );
         findings.AddRange(
             from cluster in results

@@ -36,11 +36,9 @@ internal static class DoctorCommand
             findings.AddRange(KnownErrorsCheck.Run(builder.Configuration, data));
             findings.AddRange(NetworkChecks.Run(builder.Configuration, data, running));
             findings.AddRange(InstallationChecks.Run(builder.Configuration));
-            var transport = args.Console.Transport;
-            findings.AddRange(await ClusterChecks.RunAsync(builder.Configuration, data, transport, cancellationToken));
-            findings.AddRange(
-                await ProtectionChecks.RunAsync(builder.Configuration, data, transport, cancellationToken)
-            );
+            var reader = args.Console.ClusterReader;
+            findings.AddRange(await ClusterChecks.RunAsync(builder.Configuration, data, reader, cancellationToken));
+            findings.AddRange(await ProtectionChecks.RunAsync(builder.Configuration, data, reader, cancellationToken));
         }
 
         foreach (var checkResult in findings)

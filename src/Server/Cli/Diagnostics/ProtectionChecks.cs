@@ -1,5 +1,5 @@
 using System.Data.Common;
-using Jarvis.Proxmox;
+using Jarvis.Server.Cli.Reports;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
@@ -16,7 +16,7 @@ internal static class ProtectionChecks
     public static async Task<IReadOnlyList<CheckResult>> RunAsync(
         IConfiguration configuration,
         DataFolder data,
-        ProxmoxTransport transport,
+        DoctorClusterReader reader,
         CancellationToken cancellationToken
     )
     {
@@ -34,9 +34,7 @@ internal static class ProtectionChecks
             return [];
         }
 
-        var results = await Task.WhenAll(
-            clusters.Select(c => ClusterInventory.ReadAsync(c, transport, cancellationToken))
-        );
+        var results = await Task.WhenAll(clusters.Select(c => reader.ReadInventoryAsync(c, cancellationToken)));
         var inventories = results.OfType<ClusterInventory>().ToList();
         if (inventories.Count == 0)
         {
