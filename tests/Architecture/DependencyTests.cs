@@ -119,6 +119,15 @@ public sealed partial class DependencyTests
             select file
         );
 
+    // RegularExpressionAttribute throws if the process pauses for two seconds during a match.
+    [Fact]
+    public void Values_are_matched_with_PatternAttribute() =>
+        Expect.None(
+            from file in Repository.CSharp("src/Server")
+            where Repository.Text(file).Contains("RegularExpression(", StringComparison.Ordinal)
+            select file
+        );
+
     [Fact]
     public void Only_the_alert_loops_use_the_reconciler() =>
         Assert.Equal(

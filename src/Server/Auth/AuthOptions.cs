@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Configuration;
 
 namespace Jarvis.Server.Auth;
 
@@ -13,7 +14,7 @@ public sealed class AuthOptions
     public string? AdminPasswordFile { get; set; }
 
     /// <summary>Name of the account that is created from the password file.</summary>
-    [RegularExpression(Account.NamePattern, ErrorMessage = Account.NameFormatMessage)]
+    [Pattern(Account.NamePattern, ErrorMessage = Account.NameFormatMessage)]
     public string AdminUser { get; set; } = "admin";
 
     /// <summary>Lifetime of an access token, in minutes.</summary>

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Clusters;
@@ -15,10 +16,7 @@ public sealed class ClusterOptions : IValidatableObject
     internal const string KeyPattern = "^[a-z0-9](?:[a-z0-9-]{0,30}[a-z0-9])?$";
 
     /// <summary>Unique short name for URLs and events: up to 32 lower-case letters, digits and dashes.</summary>
-    [
-        Required,
-        RegularExpression(KeyPattern, ErrorMessage = "lower-case letters, digits and dashes, at most 32 characters")
-    ]
+    [Required, Pattern(KeyPattern, ErrorMessage = "lower-case letters, digits and dashes, at most 32 characters")]
     public string Key { get; set; } = "";
 
     /// <summary>Display name. Defaults to the key.</summary>

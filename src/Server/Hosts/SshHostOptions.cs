@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Server.Platform.Configuration;
 
 namespace Jarvis.Server.Hosts;
 
@@ -17,16 +18,13 @@ public sealed class SshHostOptions : IValidatableObject
     public string Cluster { get; set; } = "";
 
     /// <summary>A node name or a pattern in which * matches any characters.</summary>
-    [
-        Required,
-        RegularExpression(@"^[A-Za-z0-9*\-]{1,63}$", ErrorMessage = "a node name, in which * matches any characters")
-    ]
+    [Required, Pattern(@"^[A-Za-z0-9*\-]{1,63}$", ErrorMessage = "a node name, in which * matches any characters")]
     public string Node { get; set; } = "*";
 
     /// <summary>The host name or IP address. <c>{node}</c> is replaced by the node name.</summary>
     [
         Required,
-        RegularExpression(
+        Pattern(
             @"^[A-Za-z0-9.:{}\-]{1,253}$",
             ErrorMessage = "a host name or IP address, in which {{node}} is replaced by the node name"
         )
@@ -38,7 +36,7 @@ public sealed class SshHostOptions : IValidatableObject
     public int Port { get; set; } = 22;
 
     /// <summary>The account that runs the commands. Accounts other than root use <c>sudo</c> where needed.</summary>
-    [Required, RegularExpression(@"^[a-z_][a-z0-9_\-]{0,31}$", ErrorMessage = "a valid account name")]
+    [Required, Pattern(@"^[a-z_][a-z0-9_\-]{0,31}$", ErrorMessage = "a valid account name")]
     public string User { get; set; } = "jarvis";
 
     /// <summary>
@@ -52,7 +50,7 @@ public sealed class SshHostOptions : IValidatableObject
     public string PassphraseFile { get; set; } = "";
 
     /// <summary>The PATH for commands on the node.</summary>
-    [Required, RegularExpression(@"^/[^\0\n]{0,999}$", ErrorMessage = "a colon-separated list of absolute paths")]
+    [Required, Pattern(@"^/[^\0\n]{0,999}$", ErrorMessage = "a colon-separated list of absolute paths")]
     public string Path { get; set; } = DefaultPath;
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)

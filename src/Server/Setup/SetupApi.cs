@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.Sessions;
+using Jarvis.Server.Platform.Configuration;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -107,7 +108,7 @@ public sealed record CreateFirstAdminRequest
     [Required, StringLength(128, MinimumLength = 1)]
     public required string Token { get; init; }
 
-    [Required, RegularExpression(Account.NamePattern, ErrorMessage = Account.NameFormatMessage)]
+    [Required, Pattern(Account.NamePattern, ErrorMessage = Account.NameFormatMessage)]
     public required string User { get; init; }
 
     [

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Voice;
@@ -32,7 +33,7 @@ public sealed class VoiceOptions : IValidatableObject
     public string ModelFolder { get; set; } = "";
 
     /// <summary>The flite voice: <c>slt</c>, <c>rms</c>, <c>awb</c> or <c>kal16</c>.</summary>
-    [RegularExpression("^[a-z0-9_]{1,32}$", ErrorMessage = "a voice that flite -lv lists")]
+    [Pattern("^[a-z0-9_]{1,32}$", ErrorMessage = "a voice that flite -lv lists")]
     public string FliteVoice { get; set; } = "slt";
 
     /// <summary>

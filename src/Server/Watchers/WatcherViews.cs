@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Configuration;
 
 namespace Jarvis.Server.Watchers;
 
@@ -63,7 +64,7 @@ public sealed record WatcherPairingRequest
     /// <summary>The watcher's display name. Pairing under an existing name replaces that watcher.</summary>
     [
         Required,
-        RegularExpression(
+        Pattern(
             @"(?=.*\S)\P{C}{1,40}",
             ErrorMessage = "The name must be 1 to 40 characters long and must not be blank."
         )

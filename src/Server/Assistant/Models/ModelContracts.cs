@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Registry;
+using Jarvis.Server.Platform.Configuration;
 
 namespace Jarvis.Server.Assistant.Models;
 
@@ -73,7 +74,7 @@ public sealed record ModelRequest
     public required ModelKind? Kind { get; init; }
 
     /// <summary>The display name. Claude is always named Claude.</summary>
-    [RegularExpression(
+    [Pattern(
         OpenAiCompatibleOptions.NamePattern,
         ErrorMessage = "The name must be at most 32 letters, digits, spaces, dots or dashes."
     )]
@@ -85,7 +86,7 @@ public sealed record ModelRequest
 
     [
         Required,
-        RegularExpression(
+        Pattern(
             @"^[^\s\p{C}]{1,200}$",
             ErrorMessage = "The model must be an id that the server lists, without spaces and at most 200 characters."
         )

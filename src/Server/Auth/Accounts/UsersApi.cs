@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -148,10 +149,10 @@ public sealed record CreateUserRequest
     internal const string RolePattern = "device|viewer|operator|admin";
     internal const string RoleMessage = "The role must be device, viewer, operator or admin.";
 
-    [Required, RegularExpression(Account.NamePattern, ErrorMessage = Account.NameFormatMessage)]
+    [Required, Pattern(Account.NamePattern, ErrorMessage = Account.NameFormatMessage)]
     public required string Name { get; init; }
 
-    [Required, RegularExpression(RolePattern, ErrorMessage = RoleMessage)]
+    [Required, Pattern(RolePattern, ErrorMessage = RoleMessage)]
     public required string Role { get; init; }
 
     [
@@ -171,7 +172,7 @@ public sealed record CreateUserRequest
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record UpdateUserRequest
 {
-    [RegularExpression(CreateUserRequest.RolePattern, ErrorMessage = CreateUserRequest.RoleMessage)]
+    [Pattern(CreateUserRequest.RolePattern, ErrorMessage = CreateUserRequest.RoleMessage)]
     public string? Role { get; init; }
 
     [StringLength(

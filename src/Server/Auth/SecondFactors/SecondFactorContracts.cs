@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Configuration;
 
 namespace Jarvis.Server.Auth.SecondFactors;
 
@@ -53,7 +54,7 @@ public sealed record AddPasskeyRequest
 {
     [
         Required,
-        RegularExpression(
+        Pattern(
             @"[^\p{Cc}\p{Cf}]{1,64}",
             ErrorMessage = "The name must be 1 to 64 characters, without control characters."
         )

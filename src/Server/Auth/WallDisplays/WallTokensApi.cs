@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Configuration;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -59,7 +60,7 @@ public sealed record CreateWallTokenRequest
 {
     [
         Required,
-        RegularExpression(
+        Pattern(
             @"(?=.*\S)\P{C}{1,64}",
             ErrorMessage = "The name must be 1 to 64 characters long and must not be blank."
         )

@@ -34,6 +34,7 @@ internal sealed class PatternMatcher
         }
 
         var startedAt = Stopwatch.GetTimestamp();
+        var pausedBefore = GC.GetTotalPauseDuration();
 
         // A pause of the process can cause one timeout. A slow pattern causes two.
         var match = TryMatch(regex, line) ?? TryMatch(regex, line);
@@ -44,7 +45,8 @@ internal sealed class PatternMatcher
 
         if (entry.IsCustom)
         {
-            Charge(entry, Stopwatch.GetElapsedTime(startedAt), timedOut: match is null);
+            var paused = GC.GetTotalPauseDuration() - pausedBefore;
+            Charge(entry, Stopwatch.GetElapsedTime(startedAt) - paused, timedOut: match is null);
         }
 
         return match?.Success is true ? match : null;

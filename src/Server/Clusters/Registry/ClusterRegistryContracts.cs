@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Clusters.Registry;
@@ -88,7 +89,7 @@ public sealed record AddClusterRequest
 {
     [
         Required,
-        RegularExpression(
+        Pattern(
             ClusterOptions.KeyPattern,
             ErrorMessage = "The key must be lower-case letters, digits and dashes, at most 32 characters."
         )
@@ -147,10 +148,7 @@ public sealed record DemoRequest
 {
     [
         Required,
-        RegularExpression(
-            "^(?:homelab|three-nodes|fleet)$",
-            ErrorMessage = "The scenario must be homelab, three-nodes or fleet."
-        )
+        Pattern("^(?:homelab|three-nodes|fleet)$", ErrorMessage = "The scenario must be homelab, three-nodes or fleet.")
     ]
     public required string Scenario { get; init; }
 }

@@ -6,6 +6,7 @@ using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.ApiKeys;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Configuration;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using ApiKey = Jarvis.Server.Auth.ApiKeys.ApiKey;
@@ -244,20 +245,20 @@ public sealed record ApiKeyRequest
 {
     [
         Required,
-        RegularExpression(
+        Pattern(
             "[a-z0-9][a-z0-9._-]{0,39}",
             ErrorMessage = "The name must be 1 to 40 characters from a-z 0-9 . _ -, starting with a letter or digit."
         )
     ]
     public required string Name { get; init; }
 
-    [Required, RegularExpression("viewer|operator", ErrorMessage = "The role of a key must be viewer or operator.")]
+    [Required, Pattern("viewer|operator", ErrorMessage = "The role of a key must be viewer or operator.")]
     public required string Role { get; init; }
 
     /// <summary>The highest tier that the key can run without approval.</summary>
     [
         Required,
-        RegularExpression(
+        Pattern(
             "green|yellow",
             ErrorMessage = "The ceiling of a key must be green or yellow. Use grants for tools above it."
         )

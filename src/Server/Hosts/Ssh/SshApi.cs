@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -122,7 +123,7 @@ public sealed record AcceptKeyRequest
     /// <summary>The fingerprint as <c>ssh-keygen -l</c> prints it: <c>SHA256:…</c>.</summary>
     [
         Required,
-        RegularExpression(
+        Pattern(
             "SHA256:[A-Za-z0-9+/]{43}",
             ErrorMessage = "The fingerprint must be SHA256: followed by 43 characters, as ssh-keygen -l prints it."
         )

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.LanguageModels.Providers;
@@ -15,10 +16,7 @@ public sealed class OpenAiCompatibleOptions : IValidatableObject
     private int? _maxOutputTokens;
 
     /// <summary>A unique display name.</summary>
-    [
-        Required,
-        RegularExpression(NamePattern, ErrorMessage = "letters, digits, spaces, dots and dashes, at most 32 characters")
-    ]
+    [Required, Pattern(NamePattern, ErrorMessage = "letters, digits, spaces, dots and dashes, at most 32 characters")]
     public string Name { get; set; } = "";
 
     /// <summary>

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.IO.Enumeration;
+using Jarvis.Server.Platform.Configuration;
 
 namespace Jarvis.Server.Operations.Nodes;
 
@@ -16,16 +17,13 @@ public sealed class WakeOptions
     public string Cluster { get; set; } = "";
 
     /// <summary>A node name, or a pattern in which * matches any characters.</summary>
-    [
-        Required,
-        RegularExpression(@"^[A-Za-z0-9*\-]{1,63}$", ErrorMessage = "a node name, in which * matches any characters")
-    ]
+    [Required, Pattern(@"^[A-Za-z0-9*\-]{1,63}$", ErrorMessage = "a node name, in which * matches any characters")]
     public string Node { get; set; } = "*";
 
     /// <summary>
     /// The node's MAC address, such as AA:BB:CC:DD:EE:FF. If empty, the address configured in Proxmox is used.
     /// </summary>
-    [RegularExpression(
+    [Pattern(
         "^([0-9A-Fa-f]{2}([:-][0-9A-Fa-f]{2}){5})?$",
         ErrorMessage = "six pairs of hex digits, such as AA:BB:CC:DD:EE:FF"
     )]
@@ -37,7 +35,7 @@ public sealed class WakeOptions
     /// </summary>
     [
         Required,
-        RegularExpression(
+        Pattern(
             @"^(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])(\.(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])){3}$",
             ErrorMessage = "an IPv4 address"
         )
