@@ -9,6 +9,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace Jarvis.Server.Tests;
@@ -106,6 +107,8 @@ internal sealed class TestServer : IAsyncDisposable
             builder.Services.Replace(ServiceDescriptor.Singleton<TimeProvider>(time));
             builder.Services.Replace(ServiceDescriptor.Singleton(time.Transport));
             builder.Services.Replace(ServiceDescriptor.Singleton(new OperatorConsole(consoleOutput)));
+            // The host's timeout runs in real time.
+            builder.Services.Configure<HostOptions>(options => options.ShutdownTimeout = TestTimeout.Hang);
             TestServices.UseCheapHashes(builder);
             TestServices.RemovePolicyCache(builder);
             TestServices.WaitForChatActions(builder);

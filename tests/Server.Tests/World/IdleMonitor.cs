@@ -30,6 +30,14 @@ internal static class IdleMonitor
         return waiter.Task;
     }
 
+    public static int CountWaits(TestWork work)
+    {
+        lock (Waiters)
+        {
+            return Waiters.Count(waiter => waiter.WaitsFor(work));
+        }
+    }
+
     /// <summary>Records that a test or a wait has ended, so the process as a whole is not stuck.</summary>
     public static void ReportProgress() => Volatile.Write(ref _lastProgressTicks, RealTime.Elapsed.Ticks);
 
@@ -53,6 +61,8 @@ internal static class IdleMonitor
 
         public Task Task => _ended.Task;
 
+        public bool WaitsFor(TestWork other) => other == work && !cancellationToken.IsCancellationRequested;
+
         public bool TryEnd()
         {
             if (cancellationToken.IsCancellationRequested)
@@ -67,10 +77,18 @@ internal static class IdleMonitor
             }
 
             var lastProgress = TimeSpan.FromTicks(Volatile.Read(ref _lastProgressTicks));
-            return _hangDetector.IsHanging(RealTime.Elapsed, work.HasOwnWork(includesExternalWork()), lastProgress)
-                && _ended.TrySetException(
-                    new TimeoutException($"The test's work never ended: {work}.\n{PoolStacks.Describe()}")
-                );
+            if (!_hangDetector.IsHanging(RealTime.Elapsed, work.HasOwnWork(includesExternalWork()), lastProgress))
+            {
+                return false;
+            }
+
+            // Reading the stacks can take a minute, which must not hold up the waits of other tests.
+            var message = $"The test's work never ended: {work}.";
+            new Thread(() => _ended.SetException(new TimeoutException($"{message}\n{PoolStacks.Describe()}")))
+            {
+                IsBackground = true,
+            }.UnsafeStart();
+            return true;
         }
     }
 }

@@ -110,10 +110,19 @@ internal sealed class TestClock(DateTimeOffset start) : CoalescingClock(start)
     /// <summary>Lets timeouts expire until the task has ended, without advancing the server's clock.</summary>
     public async Task RunTimeoutsUntilAsync(Task task)
     {
-        while (!task.IsCompleted)
+        using var ended = new CancellationTokenSource();
+        try
         {
-            await await Task.WhenAny(task, IdleMonitor.WaitAsync(_work, () => !task.IsCompleted, default));
-            Timeouts.Advance(TimeSpan.FromSeconds(task.IsCompleted ? 0 : 1));
+            while (!task.IsCompleted)
+            {
+                await await Task.WhenAny(task, IdleMonitor.WaitAsync(_work, () => !task.IsCompleted, ended.Token));
+                Timeouts.Advance(TimeSpan.FromSeconds(task.IsCompleted ? 0 : 1));
+            }
+        }
+        finally
+        {
+            // A wait that is left behind would take the work of later tests for a hang.
+            await ended.CancelAsync();
         }
 
         await task;
