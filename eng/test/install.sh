@@ -110,21 +110,24 @@ unpack_update_programs() {
   mv "$folder.partial" "$folder"
 }
 
-# NUT's server and its dummy driver, with their libraries. Installing nut-server would enable its services.
+# unpack_nut FOLDER PACKAGE PROGRAM...: programs of NUT with their libraries. Installing the package would enable its services.
 unpack_nut() {
-  local folder="$test_tools/nut" package libraries
+  local folder="$test_tools/$1" name=$2 package program libraries
+  shift 2
   if [[ -d $folder ]]; then return 0; fi
-  mapfile -t libraries < <(apt-get --simulate --no-install-recommends install nut-server | awk '$1 == "Inst" && $2 ~ /^lib/ { print $2 }')
+  mapfile -t libraries < <(apt-get --simulate --no-install-recommends install "$name" | awk '$1 == "Inst" && $2 ~ /^lib/ { print $2 }')
   rm -rf "$folder.partial"
   mkdir -p "$folder.partial"/{bin,lib,unpacked}
-  (cd "$folder.partial/unpacked" && timeout 600 apt-get download nut-server "${libraries[@]}") || return 1
+  (cd "$folder.partial/unpacked" && timeout 600 apt-get download "$name" "${libraries[@]}") || return 1
   for package in "$folder.partial"/unpacked/*.deb; do
     dpkg-deb --fsys-tarfile "$package" | tar -x -C "$folder.partial/unpacked" || return 1
   done
-  # The upsd in sbin is only a wrapper script.
-  find "$folder.partial/unpacked" -type f \( -path '*/nut/upsd' -o -path '*/nut/dummy-ups' \) -exec cp {} "$folder.partial/bin" \;
+  for program in "$@"; do
+    # The programs in sbin are only wrapper scripts.
+    find "$folder.partial/unpacked" -type f -path "*/lib*/nut/$program" -exec cp {} "$folder.partial/bin" \;
+    [[ -x $folder.partial/bin/$program ]] || return 1
+  done
   find "$folder.partial/unpacked" -name 'lib*.so*' -exec cp -P {} "$folder.partial/lib" \;
-  [[ -x $folder.partial/bin/upsd && -x $folder.partial/bin/dummy-ups ]] || return 1
   rm -rf "$folder.partial/unpacked"
   mv "$folder.partial" "$folder"
 }
@@ -149,7 +152,8 @@ install_debian_programs() {
   unpack_container_programs || echo "Cannot install Podman; the tests of apps in real containers will be skipped."
   unpack_debian_program docker-registry docker-registry /usr/bin/docker-registry || echo "Cannot install docker-registry; the tests of image updates will be skipped."
   unpack_update_programs || echo "Cannot install dnf and podman-compose; their tests will be skipped."
-  unpack_nut || echo "Cannot install NUT; the tests against a real UPS server will be skipped."
+  unpack_nut nut nut-server upsd dummy-ups || echo "Cannot install NUT; the tests against a real UPS server will be skipped."
+  unpack_nut nut-client nut-client upsmon || echo "Cannot install upsmon; the comparison with it will be skipped."
   install_debian_root || echo "Cannot create a Debian root; the package update tests will be skipped."
 }
 

@@ -9,6 +9,10 @@ internal static class UpsAlertKinds
     public const string OnBattery = "ups-on-battery";
     public const string LowBattery = "ups-low-battery";
     public const string ReplaceBattery = "ups-replace-battery";
+    public const string Overloaded = "ups-overloaded";
+    public const string Bypass = "ups-bypass";
+    public const string Alarm = "ups-alarm";
+    public const string ForcedShutdown = "ups-forced-shutdown";
     public const string NoContact = "ups-no-contact";
 }
 
@@ -16,11 +20,22 @@ internal static class UpsAlertKinds
 [AlertKind(UpsAlertKinds.OnBattery, "is on battery", Cleared = "{name} is no longer reported as on battery.")]
 [AlertKind(UpsAlertKinds.LowBattery, "has a low battery", Cleared = "{name} no longer reports a low battery.")]
 [AlertKind(UpsAlertKinds.ReplaceBattery, "needs a new battery", Cleared = "{name} no longer asks for a new battery.")]
+[AlertKind(UpsAlertKinds.Overloaded, "is overloaded", Cleared = "{name} no longer reports an overload.")]
+[AlertKind(UpsAlertKinds.Bypass, "bypasses its battery", Cleared = "{name} no longer reports a bypass.")]
+[AlertKind(UpsAlertKinds.Alarm, "reports an alarm", Cleared = "{name} no longer reports an alarm.")]
+[AlertKind(
+    UpsAlertKinds.ForcedShutdown,
+    "reports a forced shutdown",
+    Cleared = "NUT no longer reports a forced shutdown for {name}."
+)]
 [AlertKind(UpsAlertKinds.NoContact, "is unreachable", Cleared = "{name} is no longer reported as unreachable.")]
 internal static class UpsConditions
 {
     /// <summary>About 15 seconds, after which NUT's own monitor also gives up.</summary>
     public const int MinFailedPolls = 3;
+
+    /// <summary>Some models raise flags for a few seconds, several times a day.</summary>
+    private static readonly TimeSpan MinFlagDuration = TimeSpan.FromSeconds(15);
 
     public static IReadOnlySet<string> Kinds { get; } = AlertCatalog.GetDeclaredKinds(typeof(UpsConditions));
 
@@ -30,36 +45,89 @@ internal static class UpsConditions
         return ups.Status.HasContact ? CreateWithContact(ups.Status, active) : CreateWithoutContact(ups, active);
     }
 
-    private static IEnumerable<AlertCondition> CreateWithContact(UpsStatus ups, List<Alert> active)
+    private static IEnumerable<AlertCondition> CreateWithContact(UpsStatus ups, List<Alert> active) =>
+        CreateForPower(ups, active).Concat(CreateForFaults(ups, active));
+
+    private static IEnumerable<AlertCondition> CreateForPower(UpsStatus ups, List<Alert> active)
     {
         var isOnBattery = ups.State is UpsState.OnBattery;
+        var isOrdered = ups.ForcedShutdown && !ups.ForcedShutdownStale;
+        AlertCondition? cut = null;
         if (isOnBattery)
         {
-            var severity = ups.ForcedShutdown ? AlertSeverity.Critical : AlertSeverity.Warning;
-            var shutdown = ups.ForcedShutdown ? " NUT has ordered a shutdown." : "";
+            var severity = isOrdered ? AlertSeverity.Critical : AlertSeverity.Warning;
+            var shutdown = isOrdered ? " NUT has ordered a shutdown." : "";
             var summary = $"Mains power has failed, and {ups.Name} is on battery.{shutdown}";
-            yield return CreateCondition(ups, UpsAlertKinds.OnBattery, severity, summary);
+            cut = CreateCondition(ups, UpsAlertKinds.OnBattery, severity, summary);
+            yield return cut;
+        }
+
+        if (isOrdered && (!isOnBattery || active.Exists(alert => alert.Kind is UpsAlertKinds.ForcedShutdown)))
+        {
+            var summary = $"NUT has ordered a shutdown (FSD) of everything on {ups.Name}.";
+            var order = CreateCondition(ups, UpsAlertKinds.ForcedShutdown, AlertSeverity.Critical, summary);
+            yield return order with
+            {
+                Parent = cut?.Key,
+            };
+        }
+
+        if (ups.ForcedShutdownStale)
+        {
+            var summary =
+                $"NUT still reports an earlier forced shutdown (FSD) for {ups.Name}, so a new one would go unnoticed.";
+            yield return CreateCondition(ups, UpsAlertKinds.ForcedShutdown, AlertSeverity.Warning, summary);
         }
 
         // A calibration drains the battery on purpose.
-        var wasLow = active.Exists(alert => alert.Kind is UpsAlertKinds.LowBattery);
+        var isExpected = ups.State is UpsState.Calibrating && !active.Exists(a => a.Kind is UpsAlertKinds.LowBattery);
         if (ups.LowBattery && isOnBattery)
         {
             var summary = $"{ups.Name} is on battery, and the battery is almost empty.";
             yield return CreateCondition(ups, UpsAlertKinds.LowBattery, AlertSeverity.Critical, summary);
         }
-        else if (ups.LowBattery && (wasLow || ups.State is not UpsState.Calibrating))
+        else if (!isExpected && IsLasting(ups, UpsFlags.LowBattery, UpsAlertKinds.LowBattery, active))
         {
             var summary = $"The battery of {ups.Name} is too low to bridge a power cut.";
             yield return CreateCondition(ups, UpsAlertKinds.LowBattery, AlertSeverity.Warning, summary);
         }
+    }
 
-        if (ups.ReplaceBattery)
+    /// <summary>The faults after which the next power cut may not be bridged.</summary>
+    private static List<AlertCondition> CreateForFaults(UpsStatus ups, List<Alert> active)
+    {
+        List<AlertCondition> faults = [];
+        AddIfLasting(
+            UpsFlags.ReplaceBattery,
+            UpsAlertKinds.ReplaceBattery,
+            "reports that its battery needs to be replaced"
+        );
+        AddIfLasting(UpsFlags.Overloaded, UpsAlertKinds.Overloaded, "is overloaded, and may switch off in a power cut");
+
+        // In its energy-saving mode, a UPS stays on bypass and switches to the battery when it must.
+        if (!ups.Trend.Flags.ContainsKey(UpsFlags.EcoMode))
         {
-            var summary = $"{ups.Name} reports that its battery needs to be replaced.";
-            yield return CreateCondition(ups, UpsAlertKinds.ReplaceBattery, AlertSeverity.Warning, summary);
+            AddIfLasting(UpsFlags.Bypass, UpsAlertKinds.Bypass, "bypasses its battery, and may not bridge a power cut");
+        }
+
+        // Drivers raise the alarm for the faults above too.
+        AddIfLasting(UpsFlags.Alarm, UpsAlertKinds.Alarm, "reports an alarm", faults.FirstOrDefault());
+        return faults;
+
+        void AddIfLasting(string flag, string kind, string predicate, AlertCondition? cause = null)
+        {
+            if (IsLasting(ups, flag, kind, active))
+            {
+                var fault = CreateCondition(ups, kind, AlertSeverity.Warning, $"{ups.Name} {predicate}.");
+                faults.Add(fault with { Parent = cause?.Key });
+            }
         }
     }
+
+    /// <summary>An open alert needs no delay, so that it outlasts a restart of Jarvis.</summary>
+    private static bool IsLasting(UpsStatus ups, string flag, string kind, List<Alert> active) =>
+        ups.Trend.Flags.TryGetValue(flag, out var since)
+        && (ups.LastContactAt - since >= MinFlagDuration || active.Exists(alert => alert.Kind == kind));
 
     /// <summary>Silence is not a recovery, so the other alerts stay open, as dependents of the lost contact.</summary>
     private static IEnumerable<AlertCondition> CreateWithoutContact(MonitoredUps ups, List<Alert> active)

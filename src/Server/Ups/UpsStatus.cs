@@ -56,10 +56,17 @@ public sealed record UpsStatus
 
     /// <summary>NUT's primary monitor has ordered its clients to shut down.</summary>
     public bool ForcedShutdown { get; init; }
+
+    /// <summary>Whether that order is left over from an earlier shutdown. Power plans then ignore it.</summary>
+    public bool ForcedShutdownStale { get; init; }
     public bool Overloaded { get; init; }
 
     /// <summary>The load is connected directly to mains power, without battery protection.</summary>
     public bool Bypass { get; init; }
+    public bool Alarm { get; init; }
+
+    /// <summary>The cause of the alarm. This is untrusted text from the UPS.</summary>
+    public string? AlarmText { get; init; }
     public bool Charging { get; init; }
 
     [Unit(UnitKind.Percent)]
@@ -92,6 +99,8 @@ public sealed record UpsStatus
 
     /// <summary>Manufacturer and model. This is untrusted text from the UPS.</summary>
     public string? Model { get; init; }
+
+    internal UpsTrend Trend { get; init; } = UpsTrend.Empty;
 
     internal bool HasContact => State is not (UpsState.Unknown or UpsState.NoContact);
 

@@ -1,18 +1,40 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Ups.Nut;
 
 namespace Jarvis.Server.Ups;
 
-/// <summary>Converts NUT's variables to a status. Only known status words and numbers in range are used.</summary>
+/// <summary>
+/// Converts NUT's variables to a status. Only known status words and numbers in range are used, and a placeholder or a
+/// value that the other readings contradict is unknown.
+/// </summary>
 internal static class UpsStatusFactory
 {
     private const int MaxModelLength = 60;
+    private const int MaxAlarmLength = 200;
     private const double MaxRuntimeSeconds = 7 * 86_400;
     private const double MaxWatts = 1_000_000;
 
     /// <summary>An overloaded UPS reports more than 100%.</summary>
     private const double MaxLoadPercent = 300;
+
+    /// <summary>The largest value of a 16-bit register, which devices report for "not available".</summary>
+    private const double UnavailableRuntime = ushort.MaxValue;
+
+    /// <summary>From this charge, a runtime of 0 is not a measurement.</summary>
+    private const double AmpleChargePercent = 50;
+
+    /// <summary>From this runtime, a charge of 0 is not a measurement.</summary>
+    private const double AmpleRuntimeSeconds = 600;
+
+    private const double MinMainsVolts = 50;
+
+    /// <summary>NUT cuts the output within minutes of its order, but keeps the flag until its server restarts.</summary>
+    private static readonly TimeSpan MaxOrderAge = TimeSpan.FromMinutes(10);
+
+    /// <summary>After a longer gap, the flag can come from a power cut that is over.</summary>
+    private static readonly TimeSpan MaxGapBeforeOrder = TimeSpan.FromMinutes(1);
 
     public static UpsStatus CreateUnknown(UpsConnection connection, DateTimeOffset now) =>
         Describe(
@@ -47,7 +69,23 @@ internal static class UpsStatusFactory
             .GetValueOrDefault("ups.status", "")
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var state = GetState(flags);
+        var volts = ReadNumber("input.voltage", 1_000);
+        var state = GetState(flags, hasLostInput: previous.Trend.MeasuresInput && volts < MinMainsVolts);
+        var charge = ReadNumber("battery.charge", 100);
+        var runtime = ReadNumber("battery.runtime", MaxRuntimeSeconds);
+        runtime = runtime is UnavailableRuntime ? null : runtime;
+        var trend = new UpsTrend
+        {
+            Flags = flags.ToImmutableDictionary(
+                flag => flag,
+                flag => previous.Trend.Flags.GetValueOrDefault(flag, now),
+                StringComparer.OrdinalIgnoreCase
+            ),
+            Charge = ValueTrend.Update(previous.Trend.Charge, charge, state is UpsState.Online, now),
+            Runtime = ValueTrend.Update(previous.Trend.Runtime, runtime, state is UpsState.Online, now),
+            MeasuresInput = previous.Trend.MeasuresInput || volts >= MinMainsVolts,
+            ShutdownOrderedAt = flags.Contains(UpsFlags.ForcedShutdown) ? GetOrderTime(previous, state, now) : null,
+        };
         var load = ReadNumber("ups.load", MaxLoadPercent);
         var measuredWatts = ReadNumber("ups.realpower", MaxWatts) ?? ReadNumber("output.realpower", MaxWatts);
         var estimatedWatts = load * ReadNumber("ups.realpower.nominal", MaxWatts) / 100;
@@ -55,18 +93,24 @@ internal static class UpsStatusFactory
         {
             LastContactAt = now,
             OnBatterySince = state is UpsState.OnBattery ? previous.OnBatterySince ?? now : null,
-            LowBattery = flags.Contains("LB"),
-            ReplaceBattery = flags.Contains("RB"),
-            ForcedShutdown = flags.Contains("FSD"),
-            Overloaded = flags.Contains("OVER"),
-            Bypass = flags.Contains("BYPASS"),
-            Charging = flags.Contains("CHRG"),
-            ChargePercent = ReadNumber("battery.charge", 100),
-            RuntimeSeconds = ReadNumber("battery.runtime", MaxRuntimeSeconds),
+            Trend = trend,
+            LowBattery = flags.Contains(UpsFlags.LowBattery),
+            ReplaceBattery = flags.Contains(UpsFlags.ReplaceBattery),
+            ForcedShutdown = flags.Contains(UpsFlags.ForcedShutdown),
+            ForcedShutdownStale = flags.Contains(UpsFlags.ForcedShutdown) && trend.ShutdownOrderedAt is null,
+            Overloaded = flags.Contains(UpsFlags.Overloaded),
+            Bypass = flags.Contains(UpsFlags.Bypass),
+            Alarm = flags.Contains(UpsFlags.Alarm),
+            AlarmText = flags.Contains(UpsFlags.Alarm)
+                ? Shorten(variables.GetValueOrDefault("ups.alarm"), MaxAlarmLength)
+                : null,
+            Charging = flags.Contains(UpsFlags.Charging),
+            ChargePercent = DropFalseZero(charge, trend.Charge, isContradicted: runtime >= AmpleRuntimeSeconds),
+            RuntimeSeconds = DropFalseZero(runtime, trend.Runtime, isContradicted: charge >= AmpleChargePercent),
             LoadPercent = load,
             Watts = measuredWatts ?? (estimatedWatts is { } watts ? Math.Round(watts) : null),
             WattsEstimated = measuredWatts is null && estimatedWatts is not null,
-            InputVolts = ReadNumber("input.voltage", 1_000),
+            InputVolts = volts,
             LowChargePercent = ReadNumber("battery.charge.low", 100),
             LowRuntimeSeconds = ReadNumber("battery.runtime.low", MaxRuntimeSeconds),
             Model = GetModel(variables),
@@ -96,17 +140,36 @@ internal static class UpsStatusFactory
             State = state,
             Since = previous.State == state ? previous.Since : now,
             CheckedAt = now,
+            Trend = previous.Trend,
         };
 
-    private static UpsState GetState(HashSet<string> flags) =>
+    /// <summary>Outside a test, a battery that discharges without input voltage is in a power cut, even if the UPS says OL.</summary>
+    private static UpsState GetState(HashSet<string> flags, bool hasLostInput) =>
         flags switch
         {
-            _ when flags.Contains("CAL") => UpsState.Calibrating,
-            _ when flags.Contains("OB") => UpsState.OnBattery,
-            _ when flags.Contains("OFF") => UpsState.Off,
-            _ when flags.Contains("OL") || flags.Contains("BYPASS") => UpsState.Online,
+            _ when flags.Contains(UpsFlags.Calibrating) => UpsState.Calibrating,
+            _ when hasLostInput && flags.Contains(UpsFlags.Discharging) => UpsState.OnBattery,
+            _ when flags.Contains(UpsFlags.OnBattery) => UpsState.OnBattery,
+            _ when flags.Contains(UpsFlags.Off) => UpsState.Off,
+            _ when flags.Overlaps([UpsFlags.Online, UpsFlags.Bypass]) => UpsState.Online,
             _ => throw new NutException("The UPS does not report whether it has mains power. Check the NUT driver."),
         };
+
+    /// <summary>Returns when the forced shutdown that the UPS reports was ordered, or null if the order is old.</summary>
+    private static DateTimeOffset? GetOrderTime(UpsStatus previous, UpsState state, DateTimeOffset now)
+    {
+        var isOnBattery = state is UpsState.OnBattery;
+        if (!previous.Trend.Flags.ContainsKey(UpsFlags.ForcedShutdown))
+        {
+            return isOnBattery || now - previous.LastContactAt <= MaxGapBeforeOrder ? now : null;
+        }
+
+        var orderedAt = previous.Trend.ShutdownOrderedAt;
+        return isOnBattery || now - orderedAt < MaxOrderAge ? orderedAt : null;
+    }
+
+    private static double? DropFalseZero(double? value, ValueTrend? trend, bool isContradicted) =>
+        value is 0 && (isContradicted || trend is { IsFixed: true }) ? null : value;
 
     private static double? ParseNumber(string? text, double max)
     {
@@ -123,7 +186,9 @@ internal static class UpsStatusFactory
     {
         var manufacturer = variables.GetValueOrDefault("device.mfr") ?? variables.GetValueOrDefault("ups.mfr");
         var model = variables.GetValueOrDefault("device.model") ?? variables.GetValueOrDefault("ups.model");
-        var text = $"{manufacturer?.Trim()} {model?.Trim()}".Trim();
-        return text.Length == 0 ? null : PlainText.Shown(text, MaxModelLength);
+        return Shorten($"{manufacturer?.Trim()} {model?.Trim()}", MaxModelLength);
     }
+
+    private static string? Shorten(string? text, int maxLength) =>
+        string.IsNullOrWhiteSpace(text) ? null : PlainText.Shown(text.Trim(), maxLength);
 }

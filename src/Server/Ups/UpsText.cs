@@ -32,7 +32,9 @@ internal static class UpsText
             (status.ReplaceBattery, " The battery needs to be replaced."),
             (status.Overloaded, " The UPS is overloaded."),
             (status.Bypass, " The battery is bypassed."),
-            (status.ForcedShutdown, " NUT has ordered a shutdown."),
+            (status.Alarm, " The UPS reports an alarm."),
+            (status.ForcedShutdown && !status.ForcedShutdownStale, " NUT has ordered a shutdown."),
+            (status.ForcedShutdownStale, " NUT still reports an earlier forced shutdown (FSD)."),
         ];
         return state + string.Concat(warnings.Where(warning => warning.Applies).Select(warning => warning.Text));
     }

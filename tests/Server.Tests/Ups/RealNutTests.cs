@@ -26,7 +26,7 @@ public sealed class RealNutTests
         Assert.Contains("driver", rig.Status.Error, StringComparison.Ordinal);
         await nut.SetAsync("OL CHRG RB", charge: 40);
         await nut.StartDriverAsync();
-        Assert.Equal("ups-replace-battery", await rig.PollAsync());
+        Assert.Equal("ups-replace-battery", await rig.PollAsync(4));
         await nut.SetAsync("OL");
         Assert.Equal("", await rig.PollAsync());
 

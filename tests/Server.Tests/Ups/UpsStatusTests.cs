@@ -14,7 +14,7 @@ public sealed class UpsStatusTests
     [Theory]
     [InlineData("OL CHRG", UpsState.Online, "")]
     [InlineData("OL DISCHRG ECO", UpsState.Online, "")]
-    [InlineData("BYPASS", UpsState.Online, "")]
+    [InlineData("BYPASS", UpsState.Online, "ups-bypass Warning")]
     [InlineData("OL OFF", UpsState.Off, "")]
     [InlineData("OB CAL LB", UpsState.Calibrating, "")]
     [InlineData("OB DISCHRG", UpsState.OnBattery, "ups-on-battery Warning")]
@@ -22,11 +22,80 @@ public sealed class UpsStatusTests
     [InlineData("OB LB", UpsState.OnBattery, "ups-on-battery Warning, ups-low-battery Critical")]
     [InlineData("OL CHRG LB", UpsState.Online, "ups-low-battery Warning")]
     [InlineData("OL RB", UpsState.Online, "ups-replace-battery Warning")]
+    [InlineData("ALARM OL", UpsState.Online, "ups-alarm Warning")]
+    [InlineData("OL OVER", UpsState.Online, "ups-overloaded Warning")]
+    [InlineData("ALARM OL BYPASS", UpsState.Online, "ups-bypass Warning, ups-alarm Warning")]
+    [InlineData("OL BYPASS ECO", UpsState.Online, "")]
+    [InlineData("FSD OL CHRG", UpsState.Online, "ups-forced-shutdown Warning")]
     public void The_status_words_give_the_state_and_the_alerts(string words, UpsState state, string alerts)
     {
-        var status = Read(Unknown, words);
+        var status = Poll(Unknown, words, times: 4);
 
         Assert.Equal((state, alerts), (status.State, Describe(UpsConditions.Create(new(Connection, status), []))));
+    }
+
+    [Fact]
+    public void Flags_that_flicker_on_mains_power_raise_no_alert()
+    {
+        var status = Unknown;
+        foreach (
+            var (words, times) in Enumerable
+                .Repeat(new[] { ("OL LB RB OVER ALARM", 3), ("OL", 1) }, 3)
+                .SelectMany(x => x)
+        )
+        {
+            status = Poll(status, words, times);
+            Assert.Empty(UpsConditions.Create(new(Connection, status), []));
+        }
+    }
+
+    [Fact]
+    public void A_forced_shutdown_is_critical_at_first_and_stale_after_ten_minutes_on_mains_power()
+    {
+        var ordered = Poll(Read(Unknown, "OL"), "FSD OL", times: 120);
+        var stale = Read(ordered, "FSD OL");
+        var nextCut = Read(stale, "FSD OB");
+
+        Assert.Equal("ups-forced-shutdown Critical", Describe(UpsConditions.Create(new(Connection, ordered), [])));
+        Assert.Equal("ups-forced-shutdown Warning", Describe(UpsConditions.Create(new(Connection, stale), [])));
+        Assert.True(nextCut.ForcedShutdownStale);
+        Assert.False(Read(Read(nextCut, "OL"), "FSD OL").ForcedShutdownStale);
+    }
+
+    [Theory]
+    [InlineData("OL DISCHRG", "230", "0", UpsState.OnBattery)]
+    [InlineData("OB CAL DISCHRG", "230", "0.0", UpsState.Calibrating)]
+    [InlineData("OL DISCHRG", "230", "228", UpsState.Online)]
+    [InlineData("OL", "230", "0", UpsState.Online)]
+    [InlineData("OL DISCHRG", "0", "0", UpsState.Online)]
+    public void A_discharge_without_input_voltage_is_a_power_cut(
+        string words,
+        string before,
+        string volts,
+        UpsState state
+    )
+    {
+        var online = Read(Unknown, "OL", ("input.voltage", before));
+
+        Assert.Equal(state, Read(online, words, ("input.voltage", volts)).State);
+    }
+
+    [Theory]
+    [InlineData("100 0", "98 0", 98, null)]
+    [InlineData("100 0", "20 0", 20, null)]
+    [InlineData("0 2400", "0 300", null, 300)]
+    [InlineData("0 0", "0 0", null, null)]
+    [InlineData("100 65535", "90 65535", 90, null)]
+    [InlineData("100 2400", "0 2300", null, 2300)]
+    [InlineData("100 2400", "0 0", 0, 0)]
+    public void A_placeholder_is_unknown(string onMains, string onBattery, int? charge, int? runtime)
+    {
+        var status = Read(Read(Unknown, "OL", ToVariables(onMains)), "OB", ToVariables(onBattery));
+
+        Assert.Equal((charge, runtime), ((int?)status.ChargePercent, (int?)status.RuntimeSeconds));
+
+        static (string, string)[] ToVariables(string values) =>
+            [("battery.charge", values.Split(' ')[0]), ("battery.runtime", values.Split(' ')[1])];
     }
 
     [Theory]
@@ -47,7 +116,7 @@ public sealed class UpsStatusTests
     [InlineData("1e1", null)]
     [InlineData("6,5", null)]
     public void Only_a_plain_number_in_range_is_a_reading(string text, double? charge) =>
-        Assert.Equal(charge, Read(Unknown, "OL", ("battery.charge", text)).ChargePercent);
+        Assert.Equal(charge, Read(Unknown, "OB", ("battery.charge", text)).ChargePercent);
 
     [Fact]
     public void Watts_are_estimated_from_the_load_if_the_UPS_does_not_measure_them()
@@ -62,13 +131,16 @@ public sealed class UpsStatusTests
     [Fact]
     public void Text_from_the_UPS_is_one_short_line_and_reaches_no_alert()
     {
-        var status = Read(Unknown, "OB LB RB PLANTED", ("ups.model", $"PLANTED\u001b[2J{new string('x', 200)}"));
+        var text = $"PLANTED\u001b[2J{new string('x', 300)}";
+        var status = Poll(Unknown, "OB LB RB ALARM PLANTED", times: 4, ("ups.model", text), ("ups.alarm", text));
         var conditions = UpsConditions.Create(new(Connection, status), []).ToList();
         var texts = conditions.SelectMany(c => c.Evidence.Select(item => item.Value).Append(c.Summary));
 
         Assert.InRange(status.Model!.Length, 1, 61);
         Assert.DoesNotContain('\u001b', status.Model);
-        Assert.Equal(3, conditions.Count);
+        Assert.InRange(status.AlarmText!.Length, 1, 201);
+        Assert.DoesNotContain('\u001b', status.AlarmText);
+        Assert.Equal(4, conditions.Count);
         Assert.DoesNotContain("PLANTED", string.Concat(texts) + UpsText.Summarize(status), StringComparison.Ordinal);
     }
 
@@ -117,8 +189,11 @@ public sealed class UpsStatusTests
         UpsStatusFactory.FromVariables(
             previous,
             others.Append(("ups.status", words)).ToDictionary(),
-            previous.Since.AddSeconds(1)
+            (previous.CheckedAt ?? Noon).AddSeconds(5)
         );
+
+    private static UpsStatus Poll(UpsStatus previous, string words, int times, params (string, string)[] others) =>
+        Enumerable.Range(0, times).Aggregate(previous, (status, _) => Read(status, words, others));
 
     private static string Describe(IEnumerable<AlertCondition> conditions) =>
         string.Join(", ", conditions.Select(condition => $"{condition.Kind} {condition.Severity}"));

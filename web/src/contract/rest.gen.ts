@@ -14774,7 +14774,7 @@ export interface components {
         readonly PowerPlanModeRequest: {
             readonly mode: components["schemas"]["PowerPlanMode"];
         };
-        /** @description When a power plan acts. The first shutdown condition that is met starts the shutdown. */
+        /** @description When a power plan acts. The first shutdown condition that is met starts the shutdown, and a low battery always does. */
         readonly PowerPlanSettings: {
             readonly ups: string;
             readonly earlyGuests: null | readonly number[];
@@ -14805,14 +14805,26 @@ export interface components {
              * @default 60
              */
             readonly startChargePercent: number;
+            readonly otherUpses: null | readonly string[];
+            /** Format: int32 */
+            readonly minSupplies: null | number;
         };
         /** @description A power plan under its standing approval. */
         readonly PowerPlanView: {
             readonly mode: components["schemas"]["PowerPlanMode"];
             readonly settings: components["schemas"]["PowerPlanSettings"];
             readonly includeProtected: readonly string[];
+            /**
+             * Format: int32
+             * @description How many of the plan's UPSes the cluster needs.
+             */
+            readonly requiredUpses: number;
             /** @description The state of the power, and what the plan is waiting for. */
             readonly status: string;
+            /** @description Whether a shutdown condition is met, so that arming the plan starts the shutdown. */
+            readonly isShutdownDue: boolean;
+            /** @description For each UPS, its present readings and when they would lead to a shutdown. */
+            readonly forecast: readonly string[];
             /** @description Why the safety gate would refuse the shutdown now, such as the kill switch. Otherwise null. */
             readonly refusal: null | string;
             readonly createdBy: string;
@@ -15951,6 +15963,11 @@ export interface components {
              * @description The guest that runs Jarvis, for an installation that cannot detect it.
              */
             readonly jarvisGuest: null | number;
+            /**
+             * @description Whether a user has confirmed that Jarvis runs outside the cluster.
+             * @default false
+             */
+            readonly jarvisOutside: boolean;
         };
         /** @description A cluster's settings for every shutdown. */
         readonly ShutdownSettingsInput: {
@@ -15967,6 +15984,11 @@ export interface components {
              * @description The guest that runs Jarvis, for an installation that cannot detect it.
              */
             readonly jarvisGuest?: null | number;
+            /**
+             * @description Whether a user has confirmed that Jarvis runs outside the cluster.
+             * @default false
+             */
+            readonly jarvisOutside?: boolean;
         };
         /** @description The rule for requests that grant or change access that outlives the session. */
         readonly SignInPolicy: {
@@ -16751,9 +16773,14 @@ export interface components {
             readonly replaceBattery: boolean;
             /** @description NUT's primary monitor has ordered its clients to shut down. */
             readonly forcedShutdown: boolean;
+            /** @description Whether that order is left over from an earlier shutdown. Power plans then ignore it. */
+            readonly forcedShutdownStale: boolean;
             readonly overloaded: boolean;
             /** @description The load is connected directly to mains power, without battery protection. */
             readonly bypass: boolean;
+            readonly alarm: boolean;
+            /** @description The cause of the alarm. This is untrusted text from the UPS. */
+            readonly alarmText: null | string;
             readonly charging: boolean;
             /** Format: double */
             readonly chargePercent: null | number;
@@ -16926,6 +16953,8 @@ export interface components {
             readonly location: components["schemas"]["JarvisLocation"];
             readonly summary: string;
             readonly requirements: readonly string[];
+            /** @description Whether the location is only assumed, because Jarvis cannot detect it and no user has set it. */
+            readonly isLocationUnknown: boolean;
         };
         readonly WallSignInRequest: {
             readonly token: string;

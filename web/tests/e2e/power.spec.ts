@@ -19,6 +19,8 @@ test.beforeAll(async () => {
   await sendApiRequest(server, 'PUT', '/api/keyword', { password: admin.password, keyword: passphrase })
   const ups = { name: 'Rack UPS', host: '127.0.0.1', port: nutPort, upsName: 'ups', cluster: 'lab' }
   await sendApiRequest(server, 'POST', '/api/ups', ups)
+  // A server inside a container would ask where it runs.
+  await sendApiRequest(server, 'PUT', '/api/power/order', { jarvisOutside: true })
 })
 
 test.afterAll(async () => {
@@ -52,7 +54,7 @@ test('edits the shutdown order, and says who wakes the first node', async ({ pag
   expect(pageErrors).toEqual([])
 })
 
-test('sets up a power plan that only reports until it is armed', async ({ page }) => {
+test('sets up a power plan that only reports until it is armed', async ({ page }, testInfo) => {
   const dialog = page.getByRole('dialog')
   const plan = page.getByRole('region', { name: 'Power plan' })
   await signIn(page, server.url, '/c/lab/power')
@@ -66,7 +68,12 @@ test('sets up a power plan that only reports until it is armed', async ({ page }
 
   await expect(plan).toContainText('Report only')
   await expect(plan).toContainText('ci (104), after 3 minutes on battery')
-  await plan.getByRole('button', { name: 'Arm plan' }).click()
+  await plan.getByRole('button', { name: 'Arm plan…' }).click()
+  const arming = page.getByRole('dialog', { name: 'Arm the power plan of Lab?' })
+  await expect(arming).toContainText(/Rack UPS is on mains power .* would be met after about \d+ min/)
+  await checkAccessibility(page, 'arm the power plan')
+  await page.screenshot({ path: testInfo.outputPath('arm.png') })
+  await arming.getByRole('button', { name: 'Arm plan' }).click()
   await expect(plan.getByRole('status')).toContainText('Armed')
 
   await plan.getByRole('button', { name: 'Delete plan…' }).click()

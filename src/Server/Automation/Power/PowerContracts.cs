@@ -18,8 +18,17 @@ public sealed record PowerPlanView
     public required PowerPlanSettings Settings { get; init; }
     public required IReadOnlyList<string> IncludeProtected { get; init; }
 
+    /// <summary>How many of the plan's UPSes the cluster needs.</summary>
+    public required int RequiredUpses { get; init; }
+
     /// <summary>The state of the power, and what the plan is waiting for.</summary>
     public required string Status { get; init; }
+
+    /// <summary>Whether a shutdown condition is met, so that arming the plan starts the shutdown.</summary>
+    public required bool IsShutdownDue { get; init; }
+
+    /// <summary>For each UPS, its present readings and when they would lead to a shutdown.</summary>
+    public required IReadOnlyList<string> Forecast { get; init; }
 
     /// <summary>Why the safety gate would refuse the shutdown now, such as the kill switch. Otherwise null.</summary>
     public required string? Refusal { get; init; }

@@ -21,6 +21,7 @@ internal sealed class PowerReporter(
 )
 {
     public const string SummaryEvent = "power.summary";
+    public const string NewRulesEvent = "power.rules-changed";
     private const int MaxSummaryLength = 1400;
     private const int MaxDeliveries = 50;
 
@@ -138,16 +139,33 @@ internal sealed class PowerReporter(
         );
 
     /// <summary>Closes an outage in which the plan only reported. Any other ends with the summary of its start.</summary>
-    public void PublishOutageEnd(LiveCluster cluster, PowerOutage outage, DateTimeOffset now)
+    public void PublishOutageEnd(LiveCluster cluster, PowerOutage outage, DateTimeOffset endedAt)
     {
         if (outage.IsShutdownReported)
         {
-            var duration = Durations.FormatShort(now - outage.StartedAt);
-            var title = $"The power is back after {duration}.";
+            // NUT can order a shutdown although mains power never fails.
+            var title =
+                endedAt > outage.StartedAt
+                    ? $"The power is back after {Durations.FormatShort(endedAt - outage.StartedAt)}."
+                    : "NUT's order to shut down has ended.";
             var text = $"The power plan would start {cluster.Entry.Name} again once the battery has recovered.";
             events.TryPost(CreateMessage(SummaryEvent, Severity.Info, cluster.Key, title, text));
         }
     }
+
+    public void PublishNewRules(LiveCluster cluster) =>
+        events.TryPost(
+            CreateMessage(
+                NewRulesEvent,
+                Severity.Info,
+                cluster.Key,
+                $"The power plan of {cluster.Entry.Name} follows new rules, with the same settings and approval.",
+                "A low battery or a new order from NUT now shuts the cluster down at once. "
+                    + "Lost contact on battery no longer holds back the shutdown. "
+                    + "Placeholder values and an old order are ignored. "
+                    + "HA no longer moves the guests of a node that does not wake."
+            )
+        );
 
     public void PublishChange(string cluster, string? user, string summary) =>
         events.TryPost(

@@ -47,18 +47,16 @@ internal sealed class PowerService(
         var open = list.Find(sequence => sequence.IsOpen() && sequence.Node is null);
         var step = open is { IsAutomatic: true } ? PowerPlanStep.Start : PowerPlanStep.ShutDown;
         var canCheck = step is PowerPlanStep.Start || TargetResolver.GetReadProblem(cluster) is null;
+        var supply = PowerSupply.Read(arguments.Settings, upses);
         var view = new PowerPlanView
         {
             Mode = plan.Mode,
             Settings = arguments.Settings,
             IncludeProtected = arguments.IncludeProtected ?? [],
-            Status = PowerPlanText.DescribeStatus(
-                plan,
-                upses.Find(arguments.Settings.Ups),
-                settings.Outage,
-                open,
-                time.GetUtcNow()
-            ),
+            RequiredUpses = supply.Required,
+            Status = PowerPlanText.DescribeStatus(plan, supply, settings.Outage, open, time.GetUtcNow()),
+            IsShutdownDue = settings.Outage?.ShutdownReason is not null,
+            Forecast = [.. supply.Upses.Select(ups => PowerPlanForecast.Describe(arguments.Settings, ups))],
             Refusal = canCheck
                 ? await invoker.FindRefusalAsync(cluster.Key, plan, step, cancellationToken)
                 : plan.DisabledReason,
@@ -88,9 +86,11 @@ internal sealed class PowerService(
         var survey = await surveyor.ReadAsync(cluster, nodes, OptionalPlanRead.Timeout, cancellationToken);
         var (expected, max) = ShutdownOrder.Estimate(survey.Guests, ShutdownPlanner.HasHaGuests(cluster, nodes));
         var warnings = ShutdownPlanText.GetSetupWarnings(cluster, survey).ToList();
-        if (settings.Plan?.GetArguments().Settings is { } plan && upses.Find(plan.Ups) is { } ups)
+        if (settings.Plan?.GetArguments().Settings is { } plan)
         {
-            warnings.InsertRange(0, PowerPlanText.GetWarnings(plan, ups, survey, expected));
+            var supply = PowerSupply.Read(plan, upses);
+            var connected = upses.All.Where(ups => ups.Cluster == cluster.Key);
+            warnings.InsertRange(0, PowerPlanText.GetWarnings(plan, supply, connected, survey, expected));
         }
 
         if (await planner.FindMissingPrivilegeAsync(cluster, survey, cancellationToken) is { } denial)
@@ -222,6 +222,11 @@ internal sealed class PowerService(
         if (vmids.Distinct().Count() < vmids.Count)
         {
             return "A guest can be in only one stage.";
+        }
+
+        if (settings is { JarvisGuest: not null, JarvisOutside: true })
+        {
+            return "Jarvis cannot run both in a guest and outside the cluster.";
         }
 
         if (settings.JarvisGuest is { } own)

@@ -26,13 +26,18 @@ public sealed record WakeAdvice(JarvisLocation Location, string Summary, IReadOn
 
     private const string EnableWakeOnLan = "enable Wake-on-LAN in the firmware and for the network interface";
 
+    /// <summary>Whether the location is only assumed, because Jarvis cannot detect it and no user has set it.</summary>
+    public bool IsLocationUnknown { get; init; }
+
     internal static WakeAdvice Create(ShutdownSurvey survey)
     {
         if (survey.Nodes.FirstOrDefault(node => node.RunsJarvis)?.Name is not { } own)
         {
             return new(
                 JarvisLocation.Outside,
-                "Jarvis runs outside this cluster, and wakes all nodes with Wake-on-LAN.",
+                survey.IsOwnLocationUnknown
+                    ? "Jarvis cannot tell where it runs. From outside this cluster, it wakes all nodes with Wake-on-LAN."
+                    : "Jarvis runs outside this cluster, and wakes all nodes with Wake-on-LAN.",
                 [
                     $"On every node, {EnableWakeOnLan}. Jarvis must be in the same network, or reach its broadcast address.",
                     "Connect the machine that runs Jarvis, the NUT server and the switch to the UPS. Make them start by themselves after a power loss.",
@@ -40,7 +45,10 @@ public sealed record WakeAdvice(JarvisLocation Location, string Summary, IReadOn
                     $"If the UPS can run empty, also {PowerOnAfterLoss}: many network cards ignore Wake-on-LAN after a complete power loss.",
                     RaiseNutThreshold,
                 ]
-            );
+            )
+            {
+                IsLocationUnknown = survey.IsOwnLocationUnknown,
+            };
         }
 
         var guest = survey.Guests.FirstOrDefault(candidate => candidate.RunsJarvis);

@@ -17,6 +17,9 @@ internal sealed record LocalMachine(
 {
     private const int MacAddressLength = 6;
 
+    /// <summary>Whether Jarvis runs in Docker or Podman, which hide the identifiers of the machine.</summary>
+    public bool IsInAppContainer { get; init; }
+
     public static LocalMachine Read()
     {
         var interfaces = NetworkInterface
@@ -39,7 +42,10 @@ internal sealed record LocalMachine(
             ],
             ReadFirstLine("/sys/class/dmi/id/product_uuid"),
             DetectGuestType()
-        );
+        )
+        {
+            IsInAppContainer = File.Exists("/.dockerenv") || File.Exists("/run/.containerenv"),
+        };
     }
 
     private static GuestType? DetectGuestType()

@@ -12,7 +12,8 @@ public sealed class PowerPlanPolicyTests
     private static readonly PowerFacts Running = new(null) { HasRunningNode = true, HasRunningEarlyGuest = true };
 
     [Theory]
-    [InlineData(10, 5, 60, true, null)]
+    [InlineData(10, 5, 60, false, null)]
+    [InlineData(0, 5, 60, true, PowerPlanStep.ShutDown)]
     [InlineData(60, 90, 1800, false, null)]
     [InlineData(180, 90, 1800, false, PowerPlanStep.StopEarly)]
     [InlineData(20, 40, 1800, false, PowerPlanStep.ShutDown)]
@@ -39,11 +40,10 @@ public sealed class PowerPlanPolicyTests
     }
 
     [Theory]
-    [InlineData(UpsState.NoContact)]
     [InlineData(UpsState.Unknown)]
     [InlineData(UpsState.Calibrating)]
     [InlineData(UpsState.Online)]
-    public void No_other_state_starts_a_shutdown_even_after_a_long_time_on_battery(UpsState state)
+    public void A_UPS_that_is_not_on_battery_starts_no_shutdown_even_after_a_long_cut(UpsState state)
     {
         var outage = new PowerOutage(Now.AddHours(-1)) { OnBatterySince = Now.AddHours(-1) };
 
@@ -53,12 +53,14 @@ public sealed class PowerPlanPolicyTests
     [Fact]
     public void A_shutdown_continues_when_the_runtime_grows_or_contact_is_lost()
     {
-        var outage = new PowerOutage(Now) { OnBatterySince = Now, ShutdownReason = "the battery is at 40%" };
+        var since = Now.AddMinutes(-5);
+        var outage = new PowerOutage(since) { OnBatterySince = since, ShutdownReason = "the battery is at 40%" };
         var facts = Running with { Sequence = CreateSequence(PowerSequenceState.ShuttingDown) };
 
         Assert.Equal(PowerPlanStep.ShutDown, Decide(CreateUps(UpsState.OnBattery, 0), outage, facts));
         Assert.Equal(PowerPlanStep.ShutDown, Decide(CreateUps(UpsState.NoContact, 0), outage, facts));
-        Assert.Null(Decide(CreateUps(UpsState.NoContact, 0), outage, facts with { HasReturnedNode = true }));
+        var returned = facts with { HasReturnedNode = true, BootedAt = Now.AddSeconds(-30) };
+        Assert.Null(Decide(CreateUps(UpsState.NoContact, 0), outage, returned));
     }
 
     [Theory]
@@ -109,8 +111,12 @@ public sealed class PowerPlanPolicyTests
         );
     }
 
-    private static PowerPlanStep? Decide(UpsStatus ups, PowerOutage? outage, PowerFacts facts) =>
-        PowerPlanPolicy.Decide(Settings, ups, PowerPlanPolicy.Update(outage, Settings, ups, Now), facts, Now);
+    private static PowerPlanStep? Decide(UpsStatus ups, PowerOutage? outage, PowerFacts facts)
+    {
+        var supply = new PowerSupply([ups], 1);
+        var updated = PowerPlanPolicy.Update(outage, Settings, supply, facts, Now);
+        return PowerPlanPolicy.Decide(Settings, supply, updated, facts, Now);
+    }
 
     private static UpsStatus CreateUps(UpsState state, int seconds) =>
         new()

@@ -24,23 +24,33 @@ public sealed class RealNutPowerCutTests
         Assert.Equal(rig.Before, SimulatedState.Describe(rig.Simulator));
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Lost_contact_never_starts_a_shutdown(bool wasOnBattery)
+    [Fact]
+    public async Task Lost_contact_on_mains_power_never_starts_a_shutdown()
     {
         await using var rig = await StartAsync();
-        if (wasOnBattery)
-        {
-            await rig.CutPowerAsync(charge: 90);
-            await rig.AdvanceAsync(TimeSpan.FromSeconds(20));
-        }
 
         await rig.LoseContactAsync();
         await rig.AdvanceAsync(TimeSpan.FromMinutes(12));
 
         Assert.Null(await rig.FindSequenceAsync());
         Assert.Equal(rig.Before, SimulatedState.Describe(rig.Simulator));
+    }
+
+    [Fact]
+    public async Task Lost_contact_on_battery_ends_in_a_shutdown_before_the_last_runtime_is_used_up()
+    {
+        await using var rig = await StartAsync();
+        await rig.CutPowerAsync(charge: 50);
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(20));
+
+        // At this rate, the charge of 40% is reached after 10 of the 50 minutes.
+        await rig.LoseContactAsync();
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(9));
+        Assert.Equal(["104"], SimulatedState.List(rig.Simulator, PowerChange.GuestStopped));
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(6));
+
+        Assert.True(SimulatedState.IsAllOff(rig.Simulator));
+        SimulatedState.AssertShutDownInOrder(rig.Simulator);
     }
 
     [Fact]

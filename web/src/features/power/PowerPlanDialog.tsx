@@ -18,17 +18,23 @@ interface Props {
 }
 
 const earlyField = (vmid: number) => `early ${vmid}`
+const upsField = (key: string) => `ups ${key}`
+
+/** A threshold of 0 turns its condition off, which the form shows as an empty field. */
+const formatThreshold = (value: number) => (value === 0 ? '' : String(value))
 
 function getInitialValues(plan: PowerPlanView | null): FormValues {
   const settings = plan?.settings
   return {
     ups: settings?.ups ?? '',
     early_after_minutes: String(settings?.earlyAfterMinutes ?? 3),
-    shutdown_charge_percent: String(settings?.shutdownChargePercent ?? 40),
-    shutdown_runtime_minutes: String(settings?.shutdownRuntimeMinutes ?? 10),
+    shutdown_charge_percent: formatThreshold(settings?.shutdownChargePercent ?? 40),
+    shutdown_runtime_minutes: formatThreshold(settings?.shutdownRuntimeMinutes ?? 10),
     shutdown_after_minutes: String(settings?.shutdownAfterMinutes ?? ''),
     start_after_minutes: String(settings?.startAfterMinutes ?? 5),
     start_charge_percent: String(settings?.startChargePercent ?? 60),
+    min_supplies: String(settings?.minSupplies ?? ''),
+    ...Object.fromEntries((settings?.otherUpses ?? []).map((key) => [upsField(key), true])),
     ...Object.fromEntries((settings?.earlyGuests ?? []).map((vmid) => [earlyField(vmid), true])),
     ...getIncludedValues(plan?.includeProtected ?? []),
   }
@@ -40,15 +46,21 @@ export function PowerPlanDialog({ cluster, name, plan, upses, readiness, onClose
     ({ stopsWithNode, servedStorages }) => !stopsWithNode && servedStorages.length === 0,
   )
   const earlyGuests = candidates.map(({ vmid }) => vmid).filter((vmid) => form.flag(earlyField(vmid)))
+  const ups = form.choice(
+    'ups',
+    upses.map(({ key }) => key),
+  )
+  const others = upses.filter(({ key }) => key !== ups)
+  const otherUpses = others.map(({ key }) => key).filter((key) => form.flag(upsField(key)))
+  const hasSeveral = otherUpses.length > 0
   const settings = {
-    ups: form.choice(
-      'ups',
-      upses.map(({ key }) => key),
-    ),
+    ups,
+    other_upses: hasSeveral ? otherUpses : undefined,
+    min_supplies: hasSeveral ? form.integer('min_supplies', 1, otherUpses.length + 1) : undefined,
     early_guests: earlyGuests,
     early_after_minutes: form.integer('early_after_minutes', 1, MAX_MINUTES),
-    shutdown_charge_percent: form.integer('shutdown_charge_percent', 5, 95),
-    shutdown_runtime_minutes: form.integer('shutdown_runtime_minutes', 1, MAX_MINUTES),
+    shutdown_charge_percent: form.integer('shutdown_charge_percent', 0, 95) ?? 0,
+    shutdown_runtime_minutes: form.integer('shutdown_runtime_minutes', 0, MAX_MINUTES) ?? 0,
     shutdown_after_minutes: form.integer('shutdown_after_minutes', 1, MAX_MINUTES),
     start_after_minutes: form.integer('start_after_minutes', 1, 360),
     start_charge_percent: form.integer('start_charge_percent', 0, 100),
@@ -65,9 +77,28 @@ export function PowerPlanDialog({ cluster, name, plan, upses, readiness, onClose
         <SelectInput
           name="ups"
           label="UPS"
-          options={upses.map((ups) => ({ value: ups.key, label: ups.name }))}
+          options={upses.map(({ key, name }) => ({ value: key, label: name }))}
         />
-        <NumberInput name="shutdown_charge_percent" label="Shut down at this charge (%)" />
+        {others.length > 0 && (
+          <fieldset className="action-checkboxes">
+            <legend>Further UPSes</legend>
+            {others.map(({ key, name }) => (
+              <CheckboxInput key={key} name={upsField(key)} label={name} />
+            ))}
+          </fieldset>
+        )}
+        {hasSeveral && (
+          <NumberInput
+            name="min_supplies"
+            label="UPSes that the cluster needs"
+            hint="Optional. One if all power the same nodes, otherwise all."
+          />
+        )}
+        <NumberInput
+          name="shutdown_charge_percent"
+          label="Shut down at this charge (%)"
+          hint="An empty condition is off. A low battery always shuts the cluster down."
+        />
         <NumberInput name="shutdown_runtime_minutes" label="Or with this runtime left (minutes)" />
         <NumberInput
           name="shutdown_after_minutes"

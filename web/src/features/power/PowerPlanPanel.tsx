@@ -6,17 +6,13 @@ import { RemoveDialog } from '../../components/overlays/RemoveDialog.tsx'
 import { Badge } from '../../components/status/Badge.tsx'
 import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import { Notice } from '../../components/status/Notice.tsx'
-import type {
-  PowerPlanMode,
-  PowerPlanSettings,
-  PowerPlanView,
-  PowerReadiness,
-} from '../../contract/rest.gen.ts'
-import { formatCount, formatTimestamp } from '../../lib/format.ts'
+import type { PowerPlanSettings, PowerPlanView, PowerReadiness, UpsStatus } from '../../contract/rest.gen.ts'
+import { capitalize, formatCount, formatTimestamp } from '../../lib/format.ts'
 import { formatGuest } from '../actions/resourceActions.ts'
 import { useHasRole } from '../auth/store.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
 import { useUpsList } from '../ups/api.ts'
+import { ArmPlanDialog } from './ArmPlanDialog.tsx'
 import { deletePlan, setPlanMode } from './api.ts'
 import { PowerPlanDialog } from './PowerPlanDialog.tsx'
 
@@ -40,11 +36,28 @@ function describeEarlyStop(
     : `${names.join(', ')}, after ${formatMinutes(earlyAfterMinutes)} on battery`
 }
 
-function describeShutdown(settings: PowerPlanSettings): string {
-  const timer = settings.shutdownAfterMinutes
-    ? `after ${formatMinutes(settings.shutdownAfterMinutes)} on battery, `
-    : ''
-  return `At ${settings.shutdownChargePercent}% charge, with ${formatMinutes(settings.shutdownRuntimeMinutes)} of runtime left, ${timer}or on low battery`
+function describeShutdown({
+  shutdownChargePercent,
+  shutdownRuntimeMinutes,
+  shutdownAfterMinutes,
+}: PowerPlanSettings): string {
+  const conditions = [
+    shutdownChargePercent && `at ${shutdownChargePercent}% charge`,
+    shutdownRuntimeMinutes && `with ${formatMinutes(shutdownRuntimeMinutes)} of runtime left`,
+    shutdownAfterMinutes && `after ${formatMinutes(shutdownAfterMinutes)} on battery`,
+  ].filter(Boolean)
+  return capitalize(
+    conditions.length === 0 ? 'on low battery' : `${conditions.join(', ')}, or on low battery`,
+  )
+}
+
+function describeUpses(
+  { settings, requiredUpses }: PowerPlanView,
+  upses: readonly UpsStatus[],
+): string | null {
+  const keys = [settings.ups, ...(settings.otherUpses ?? [])]
+  const names = upses.filter(({ key }) => keys.includes(key)).map(({ name }) => name)
+  return names.length > 1 ? `${names.join(', ')} (the cluster needs ${requiredUpses})` : (names[0] ?? null)
 }
 
 export function PowerPlanPanel({ cluster, plan, readiness }: Props) {
@@ -65,11 +78,7 @@ export function PowerPlanPanel({ cluster, plan, readiness }: Props) {
       }
     >
       {plan ? (
-        <CurrentPlan
-          cluster={cluster}
-          plan={plan}
-          upsName={upses.find(({ key }) => key === plan.settings.ups)?.name}
-        />
+        <CurrentPlan cluster={cluster} plan={plan} upses={upses} readiness={readiness} />
       ) : (
         <p className="dim">
           No power plan. A plan shuts down the cluster in a power cut, and starts it again afterwards.
@@ -93,17 +102,19 @@ export function PowerPlanPanel({ cluster, plan, readiness }: Props) {
 interface CurrentPlanProps {
   readonly cluster: Cluster
   readonly plan: PowerPlanView
-  readonly upsName: string | undefined
+  readonly upses: readonly UpsStatus[]
+  readonly readiness: PowerReadiness | undefined
 }
 
-function CurrentPlan({ cluster, plan, upsName }: CurrentPlanProps) {
+function CurrentPlan({ cluster, plan, upses, readiness }: CurrentPlanProps) {
   const { settings } = plan
   const isAdmin = useHasRole('admin')
   const queryClient = useQueryClient()
   const [isDeleting, setDeleting] = useState(false)
+  const [isArming, setArming] = useState(false)
   const refresh = () => queryClient.invalidateQueries({ queryKey: ['power', cluster.key], exact: true })
-  const changeMode = useMutation({
-    mutationFn: (mode: PowerPlanMode) => setPlanMode(cluster.key, mode),
+  const disarm = useMutation({
+    mutationFn: () => setPlanMode(cluster.key, 'reportOnly'),
     onSuccess: refresh,
   })
   const isArmed = plan.mode === 'armed'
@@ -122,7 +133,7 @@ function CurrentPlan({ cluster, plan, upsName }: CurrentPlanProps) {
       </p>
       <DescriptionList
         rows={[
-          ['UPS', upsName ?? null],
+          ['UPS', describeUpses(plan, upses)],
           ['Early stop', describeEarlyStop(settings, cluster)],
           ['Shutdown', describeShutdown(settings)],
           [
@@ -132,21 +143,24 @@ function CurrentPlan({ cluster, plan, upsName }: CurrentPlanProps) {
           ['Approved', `By ${plan.approvedBy}, ${formatTimestamp(plan.createdAt)}`],
         ]}
       />
-      <ErrorMessage error={changeMode.error} />
+      <ErrorMessage error={disarm.error} />
       {isAdmin && (
         <div className="inline">
           <button
             type="button"
             className={isArmed ? 'btn' : 'btn btn-strong'}
-            disabled={changeMode.isPending}
-            onClick={() => changeMode.mutate(isArmed ? 'reportOnly' : 'armed')}
+            disabled={disarm.isPending}
+            onClick={() => (isArmed ? disarm.mutate() : setArming(true))}
           >
-            {isArmed ? 'Switch to report only' : 'Arm plan'}
+            {isArmed ? 'Switch to report only' : 'Arm plan…'}
           </button>
           <button type="button" className="btn" onClick={() => setDeleting(true)}>
             Delete plan…
           </button>
         </div>
+      )}
+      {isArming && (
+        <ArmPlanDialog cluster={cluster} plan={plan} readiness={readiness} onClose={() => setArming(false)} />
       )}
       {isDeleting && (
         <RemoveDialog

@@ -7,6 +7,7 @@ import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import type { PowerReadiness, ShutdownSettings } from '../../contract/rest.gen.ts'
 import { formatGuest } from '../actions/resourceActions.ts'
 import { saveShutdownSettings } from './api.ts'
+import { getLocation, LocationSelect, toLocationSettings } from './LocationSelect.tsx'
 import { applyMoves } from './stages.ts'
 
 interface Props {
@@ -15,19 +16,18 @@ interface Props {
   readonly onClose: () => void
 }
 
-export function ShutdownOrderDialog({ cluster, readiness: { guests, settings }, onClose }: Props) {
+export function ShutdownOrderDialog({ cluster, readiness, onClose }: Props) {
+  const { guests, settings } = readiness
   const queryClient = useQueryClient()
   const [moves, setMoves] = useState<Readonly<Record<number, number>>>({})
   const [timeoutSeconds, setTimeoutSeconds] = useState(String(settings.timeoutSeconds))
-  const [jarvisGuest, setJarvisGuest] = useState(
-    String(guests.find(({ runsJarvis }) => runsJarvis)?.vmid ?? ''),
-  )
+  const [location, setLocation] = useState(getLocation(readiness))
   const save = useMutation({
     mutationFn: (stages: ShutdownSettings['stages']) =>
       saveShutdownSettings(cluster, {
         stages: stages ?? null,
         timeoutSeconds: Number(timeoutSeconds),
-        jarvisGuest: jarvisGuest === '' ? null : Number(jarvisGuest),
+        ...toLocationSettings(location, readiness),
       }),
     onSuccess: async () => {
       await queryClient.invalidateQueries({ queryKey: ['power', cluster] })
@@ -73,16 +73,7 @@ export function ShutdownOrderDialog({ cluster, readiness: { guests, settings }, 
           value={timeoutSeconds}
           onChange={(event) => setTimeoutSeconds(event.target.value)}
         />
-        <Select
-          label="Jarvis runs in"
-          hint="Jarvis usually detects its guest, but not from inside a Docker container."
-          value={jarvisGuest}
-          options={[
-            { value: '', label: 'No guest of this cluster' },
-            ...guests.map((guest) => ({ value: String(guest.vmid), label: formatGuest(guest) })),
-          ]}
-          onChange={setJarvisGuest}
-        />
+        <LocationSelect readiness={readiness} value={location} onChange={setLocation} />
         {guests.map((guest) => (
           <Select
             key={guest.vmid}

@@ -122,6 +122,7 @@ function Readings({ ups }: { readonly ups: UpsStatus }) {
     <DescriptionList
       rows={[
         ...(ups.onBatterySince ? [['On battery since', formatTimestamp(ups.onBatterySince)] as const] : []),
+        ...(ups.alarmText ? [['Alarm', ups.alarmText] as const] : []),
         ['Charge', ups.charging && ups.chargePercent !== null ? `${charge}, charging` : charge],
         ['Runtime', formatDuration(ups.runtimeSeconds)],
         ['Load', formatWholePercent(ups.loadPercent)],

@@ -25,11 +25,14 @@ const WARNINGS = [
   ['replaceBattery', 'Replace battery'],
   ['overloaded', 'Overloaded'],
   ['bypass', 'Battery bypassed'],
-  ['forcedShutdown', 'NUT has ordered a shutdown'],
+  ['alarm', 'Alarm'],
 ] as const
 
-export const listWarnings = (ups: UpsStatus): string[] =>
-  WARNINGS.filter(([flag]) => ups[flag]).map(([, text]) => text)
+export function listWarnings(ups: UpsStatus): string[] {
+  const warnings = WARNINGS.filter(([flag]) => ups[flag]).map(([, text]) => text)
+  const order = ups.forcedShutdownStale ? 'Old shutdown order (FSD)' : 'NUT has ordered a shutdown'
+  return ups.forcedShutdown ? [...warnings, order] : warnings
+}
 
 export const formatWholePercent = (percent: number | null): string =>
   percent === null ? UNKNOWN : `${Math.round(percent)}%`

@@ -33,6 +33,7 @@ internal static class PowerFactsReader
                 hasReturned
                 || online.Exists(node => node.Saved?.PowerOffRequestedAt is not { } at || now - at > RepeatAfter),
             HasReturnedNode = hasReturned,
+            BootedAt = hasReturned ? online.Max(node => node.StartedAt) : online.Min(node => node.StartedAt),
             IsUptimeUnknown = online.TrueForAll(node => node.StartedAt is null),
             HasFoundNode = online.Exists(node => node.Saved is { IsMissing: true }),
             HasRunningEarlyGuest = FindRunningEarlyGuests(cluster, settings).Count > 0,

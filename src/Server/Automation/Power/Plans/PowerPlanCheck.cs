@@ -34,7 +34,7 @@ internal sealed class PowerPlanCheck(PowerSettingsStore store, ShutdownSurveyor 
         }
 
         // During an outage, the plan reports a refusal itself.
-        if (settings.Outage is not null)
+        if (settings.Outage is { IsBridged: false })
         {
             return null;
         }

@@ -14,6 +14,9 @@ internal sealed record PowerFacts(PowerSequence? Sequence)
     /// <summary>Whether a node has booted since it was powered off, or since the sequence was interrupted.</summary>
     public bool HasReturnedNode { get; init; }
 
+    /// <summary>When the last node returned, or else the boot of the node that has run longest. Null if unknown.</summary>
+    public DateTimeOffset? BootedAt { get; init; }
+
     /// <summary>Whether no node reports its uptime, as in the first seconds after a boot.</summary>
     public bool IsUptimeUnknown { get; init; }
 
@@ -24,12 +27,12 @@ internal sealed record PowerFacts(PowerSequence? Sequence)
 
 /// <summary>
 /// Decides which step of a power plan is due. It looks only at the present state, never at a change, so the same rules
-/// cover a restart of Jarvis, power that returns halfway, and a second cut. Of the UPS it uses only flags and numbers.
+/// cover a restart of Jarvis, power that returns halfway, and a second cut. <see cref="UpsCutPolicy"/> judges each UPS.
 /// </summary>
 internal static class PowerPlanPolicy
 {
-    /// <summary>A shorter dip does nothing, whatever the battery reports.</summary>
-    public static readonly TimeSpan MinCutDuration = TimeSpan.FromSeconds(15);
+    /// <summary>From this charge, a low battery on mains power is a stuck flag.</summary>
+    private const double FullChargePercent = 90;
 
     /// <summary>A worn battery may never reach the charge that the start waits for.</summary>
     private static readonly TimeSpan MaxRechargeWait = TimeSpan.FromHours(6);
@@ -37,48 +40,66 @@ internal static class PowerPlanPolicy
     /// <summary>The NUT server can run in a guest that waits for the start.</summary>
     private static readonly TimeSpan MaxContactWait = TimeSpan.FromMinutes(10);
 
-    /// <summary>A forced shutdown means that NUT is about to cut the UPS's output.</summary>
-    public static bool IsCut(UpsStatus? ups) => ups is { State: UpsState.OnBattery } or { ForcedShutdown: true };
-
-    public static bool HasMains(UpsStatus? ups) => ups is { State: UpsState.Online, ForcedShutdown: false };
-
-    /// <summary>Applies a reading to the record of the outage. Returns null if there is none.</summary>
+    /// <summary>Applies the readings to the record of the outage. Returns null if there is none.</summary>
     public static PowerOutage? Update(
         PowerOutage? outage,
         PowerPlanSettings settings,
-        UpsStatus? ups,
+        PowerSupply supply,
+        PowerFacts facts,
         DateTimeOffset now
     )
     {
-        if (HasMains(ups))
+        var previous = outage?.Cuts ?? UpsCut.FromEarlierRelease(outage, settings);
+        var bootedAt = facts.BootedAt > outage?.BootedAt ? facts.BootedAt : outage?.BootedAt ?? facts.BootedAt;
+        var cuts = supply
+            .Upses.Select(ups =>
+                UpsCutPolicy.Update(previous.FirstOrDefault(c => c.Ups == ups.Key), settings, ups, bootedAt, now)
+            )
+            .OfType<UpsCut>()
+            .ToList();
+        if (outage is null && cuts.Count == 0)
         {
-            return outage is null ? null : outage with { OnBatterySince = null, ShutdownReason = null };
+            return null;
         }
 
-        if (!IsCut(ups))
+        var open = cuts.Where(cut => cut.Since is not null).OrderBy(cut => cut.Since).ToList();
+        var due = open.FindAll(cut => cut.ShutdownReason is not null);
+        var tolerated = supply.CountToleratedFailures(open, now);
+        var since = open.ElementAtOrDefault(tolerated)?.Since;
+        var current = outage ?? new(now) { IsBridged = true };
+        return current with
         {
-            return outage;
-        }
+            StartedAt = current.IsBridged && since is { } start ? start : current.StartedAt,
+            IsBridged = current.IsBridged && since is null,
 
-        var since = outage?.OnBatterySince ?? ups!.OnBatterySince ?? now;
-        return (outage ?? new(since)) with
-        {
+            // An unchanged record is not written again.
+            Cuts = cuts.SequenceEqual(previous) ? previous : cuts,
+            BootedAt = bootedAt,
             OnBatterySince = since,
-            ShutdownReason = outage?.ShutdownReason ?? FindShutdownReason(settings, ups!, now - since),
+            ShutdownReason = due.Count > tolerated ? supply.DescribeReasons(due) : null,
         };
     }
 
     public static PowerPlanStep? Decide(
         PowerPlanSettings settings,
-        UpsStatus? ups,
+        PowerSupply supply,
         PowerOutage? outage,
         PowerFacts facts,
         DateTimeOffset now
     )
     {
-        if (IsCut(ups))
+        if (supply.Upses.Any(ups => ups.State is UpsState.Unknown))
         {
-            return outage is null ? null : DecideOnBattery(settings, outage, facts, now);
+            return null;
+        }
+
+        if (outage is { OnBatterySince: not null })
+        {
+            // Unless a UPS is on battery now, the nodes can have just booted because the power is back.
+            // Their first answers have no uptime, or that from before they were powered off.
+            var isConfirmed = supply.Upses.Any(ups => ups.State is UpsState.OnBattery);
+            var mayHaveBooted = facts.IsUptimeUnknown || facts.Sequence is { State: PowerSequenceState.Off };
+            return isConfirmed || !mayHaveBooted ? DecideOnBattery(settings, outage, facts, now) : null;
         }
 
         if (facts.Sequence is not { IsAutomatic: true } sequence)
@@ -86,39 +107,49 @@ internal static class PowerPlanPolicy
             return null;
         }
 
-        if (HasMains(ups))
+        if (supply.HasMains)
         {
             var isDue =
                 sequence.State is PowerSequenceState.Incomplete
                     ? facts.HasFoundNode
-                    : FindStartObstacle(settings, ups!, now) is null;
+                    : FindStartObstacle(settings, supply, now) is null;
             return isDue ? PowerPlanStep.Start : null;
-        }
-
-        // Without contact, only a shutdown that has already begun continues.
-        if (sequence is { State: PowerSequenceState.ShuttingDown, IsEarlyStop: false } && !facts.HasReturnedNode)
-        {
-            return outage?.ShutdownReason is null || facts.IsUptimeUnknown ? null : PowerPlanStep.ShutDown;
         }
 
         // A node that has booted by itself shows that power is back.
         var isUp = facts.HasReturnedNode || (sequence.State is PowerSequenceState.Starting && facts.HasRunningNode);
-        var hasWaited = ups is { State: UpsState.NoContact } && now - ups.Since >= MaxContactWait;
+        var silent = supply.Upses.Count(ups => ups.State is UpsState.NoContact && now - ups.Since >= MaxContactWait);
+        var hasWaited = silent > 0 && silent + supply.ListOnMains().Count >= supply.Required;
         return isUp && hasWaited && sequence.State is not PowerSequenceState.Incomplete ? PowerPlanStep.Start : null;
     }
 
     /// <summary>Returns why a running step must pause, or null.</summary>
-    public static string? FindPauseReason(PowerPlanStep running, UpsStatus? ups, PowerOutage? outage) =>
-        running switch
+    public static string? FindPauseReason(PowerPlanStep running, PowerSupply supply, PowerOutage? outage)
+    {
+        var isCut = outage?.OnBatterySince is not null;
+        return running switch
         {
-            PowerPlanStep.Start => IsCut(ups) ? "the power failed again" : null,
-            _ when HasMains(ups) => "the power is back",
+            PowerPlanStep.Start => isCut ? "the power failed again" : null,
+            _ when !isCut && supply.HasMains => "the power is back",
             PowerPlanStep.StopEarly when outage?.ShutdownReason is not null => "the whole cluster must shut down",
             _ => null,
         };
+    }
 
-    /// <summary>Completes "Waiting …" for a UPS on mains power, or returns null if the start is due.</summary>
-    public static string? FindStartObstacle(PowerPlanSettings settings, UpsStatus ups, DateTimeOffset now)
+    /// <summary>Whether the power is out for longer than a dip, or the shutdown is due already.</summary>
+    public static bool IsSerious(PowerOutage? outage, DateTimeOffset now) =>
+        outage?.ShutdownReason is not null || now - outage?.OnBatterySince >= UpsCutPolicy.MinCutDuration;
+
+    /// <summary>Completes "Waiting …" while enough UPSes are on mains power, or returns null if the start is due.</summary>
+    public static string? FindStartObstacle(PowerPlanSettings settings, PowerSupply supply, DateTimeOffset now)
+    {
+        var obstacles = supply.ListOnMains().ConvertAll(ups => FindStartObstacle(settings, ups, now));
+        return obstacles.Count(obstacle => obstacle is null) >= supply.Required
+            ? null
+            : obstacles.Find(obstacle => obstacle is not null);
+    }
+
+    private static string? FindStartObstacle(PowerPlanSettings settings, UpsStatus ups, DateTimeOffset now)
     {
         var stableFor = now - ups.Since;
         if (stableFor < TimeSpan.FromMinutes(settings.StartAfterMinutes))
@@ -126,28 +157,11 @@ internal static class PowerPlanPolicy
             return $"until the power has been stable for {Plural.Format(settings.StartAfterMinutes, "minute")}";
         }
 
-        var isRecharging = ups.LowBattery || ups.ChargePercent < settings.StartChargePercent;
+        var isLow = ups.LowBattery && ups.ChargePercent is not >= FullChargePercent;
+        var isRecharging = isLow || ups.ChargePercent < settings.StartChargePercent;
         return isRecharging && stableFor < MaxRechargeWait
             ? $"for the battery to reach {UpsText.FormatPercent(settings.StartChargePercent)}"
             : null;
-    }
-
-    /// <summary>The runtime that is left when the shutdown begins, after a cut at full charge and the present load.</summary>
-    public static double? EstimateRuntimeAtShutdown(PowerPlanSettings settings, UpsStatus ups)
-    {
-        if (ups.RuntimeSeconds is not { } runtime)
-        {
-            return null;
-        }
-
-        var full = ups.ChargePercent is > 0 and var charge ? runtime * 100 / charge : runtime;
-        double[] triggers =
-        [
-            settings.ShutdownRuntimeMinutes * 60,
-            ups.ChargePercent is null ? 0 : full * settings.ShutdownChargePercent / 100,
-            full - (settings.ShutdownAfterMinutes * 60) ?? 0,
-        ];
-        return Math.Min(full, triggers.Max());
     }
 
     private static PowerPlanStep? DecideOnBattery(
@@ -174,19 +188,4 @@ internal static class PowerPlanPolicy
         var isPossible = facts.Sequence is null or { IsEarlyStop: true, State: not PowerSequenceState.Incomplete };
         return isDue && isPossible && facts.HasRunningEarlyGuest ? PowerPlanStep.StopEarly : null;
     }
-
-    private static string? FindShutdownReason(PowerPlanSettings settings, UpsStatus ups, TimeSpan onBattery) =>
-        ups switch
-        {
-            _ when onBattery < MinCutDuration => null,
-            { ForcedShutdown: true } => "NUT has ordered a shutdown",
-            { LowBattery: true } => "the UPS reports a low battery",
-            { ChargePercent: { } charge } when charge <= settings.ShutdownChargePercent =>
-                $"the battery is at {UpsText.FormatPercent(charge)}",
-            { RuntimeSeconds: { } seconds } when seconds <= settings.ShutdownRuntimeMinutes * 60 =>
-                $"the battery has about {Durations.FormatShort(seconds)} left",
-            _ when onBattery.TotalMinutes >= settings.ShutdownAfterMinutes =>
-                $"the power has been out for {Durations.FormatShort(onBattery)}",
-            _ => null,
-        };
 }

@@ -16,7 +16,7 @@ internal sealed class PowerPlanReadiness(PowerPlanInvoker invoker, ShutdownPlann
     {
         await upses.LoadAsync(cancellationToken);
         var settings = plan.GetArguments().Settings;
-        var ups = upses.Find(settings.Ups);
+        var supply = PowerSupply.Read(settings, upses);
         var (expectedSeconds, _) = ShutdownOrder.Estimate(
             survey.Guests,
             ShutdownPlanner.HasHaGuests(cluster, survey.Nodes.Select(node => node.Name))
@@ -24,9 +24,8 @@ internal sealed class PowerPlanReadiness(PowerPlanInvoker invoker, ShutdownPlann
         string?[] problems =
         [
             await invoker.FindRefusalAsync(cluster.Key, plan, PowerPlanStep.ShutDown, cancellationToken),
-            ups is null
-                ? "Its UPS was removed. Set up the power plan again."
-                : PowerPlanText.DescribeShortBattery(settings, ups, expectedSeconds),
+            supply.HasRemovedUps ? "Its UPS was removed. Set up the power plan again." : null,
+            .. supply.Upses.Select(ups => PowerPlanForecast.DescribeShortBattery(settings, ups, expectedSeconds)),
             (await planner.FindMissingPrivilegeAsync(cluster, survey, cancellationToken))?.Message,
         ];
         return [.. problems.OfType<string>()];

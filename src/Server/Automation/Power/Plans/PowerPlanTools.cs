@@ -56,24 +56,21 @@ internal sealed class PowerPlanTools(
     {
         var liveCluster = planner.GetCluster(cluster);
         var approval = run.ScheduleApproval ?? throw new InvalidOperationException("The power plan is not approved.");
-        var saved = await store.UpdateAsync(liveCluster.Key, current =>
-            current with
-            {
-                Plan = new(
+        var saved = await store.UpdateAsync(liveCluster.Key, current => current with { Plan = new(
                     approval,
                     run.Caller.Person!,
                     run.Caller.AccountId,
                     time.GetUtcNow(),
                     current.Plan?.Mode ?? PowerPlanMode.ReportOnly
-                ),
-
+                )
+                {
+                    RulesVersion = StoredPowerPlan.CurrentRulesVersion,
+                },
                 // After a restart, a shutdown can be due before Jarvis has found its own guest again.
                 Shutdown = current.Shutdown with
                 {
                     JarvisGuest = surveyor.FindJarvis(liveCluster, current.Shutdown).Guest,
-                },
-            }
-        );
+                } });
         var summary = $"Set up the power plan of {liveCluster.Entry.Name}.";
         reporter.PublishChange(liveCluster.Key, run.Caller.Person, summary);
         await run.VerifyAsync(async token =>
@@ -153,22 +150,21 @@ internal sealed class PowerPlanTools(
     {
         var liveCluster = planner.GetCluster(cluster);
         await upses.LoadAsync(cancellationToken);
-        var ups = upses.Find(settings.Ups)
-            ?? throw new WrongStateException("There is no such UPS. Add it under Settings → UPS.", "settings");
-        if (ups.Cluster != liveCluster.Key)
-        {
-            throw new WrongStateException(
-                $"{ups.Name} does not power {liveCluster.Entry.Name}. Change that under Settings → UPS.",
-                "settings"
-            );
-        }
-
-        if (settings.StartChargePercent <= settings.ShutdownChargePercent)
+        var supply = GetSupply(liveCluster, settings);
+        if (settings.ShutdownChargePercent > 0 && settings.StartChargePercent <= settings.ShutdownChargePercent)
         {
             throw new WrongStateException(
                 "The charge for the start must be higher than the charge for the shutdown.",
                 "settings"
             );
+        }
+
+        if (settings.MinSupplies is null && supply.Upses.Count > 1)
+        {
+            // The number becomes part of the approval, so that editing a UPS cannot change it.
+            var nodes = liveCluster.Current.View.Nodes.Select(node => node.Name);
+            supply = supply with { Required = supply.SuggestRequired(nodes) };
+            settings = settings with { MinSupplies = supply.Required };
         }
 
         var (shutdown, survey) = await planner.PlanAsync(liveCluster, null, cancellationToken);
@@ -181,16 +177,17 @@ internal sealed class PowerPlanTools(
             ShutdownPlanner.HasHaGuests(liveCluster, survey.Nodes.Select(node => node.Name))
         );
         var isArmed = (await store.GetAsync(liveCluster.Key, cancellationToken)).Plan?.Mode is PowerPlanMode.Armed;
+        var connected = upses.All.Where(ups => ups.Cluster == liveCluster.Key);
         return new()
         {
-            Summary = $"In a power cut at {ups.Name}:",
-            Changes = [.. PowerPlanText.GetChanges(settings, early), .. shutdown.Changes],
+            Summary = $"In a power cut at {supply.FormatNames()}:",
+            Changes = [.. PowerPlanText.GetChanges(settings, supply, early), .. shutdown.Changes],
             WarningDetails =
             [
                 isArmed
                     ? "This approval covers every power cut until the plan is deleted. The plan stays armed."
                     : "This approval covers every power cut until the plan is deleted. The plan only reports what it would do until an administrator arms it.",
-                .. PowerPlanText.GetWarnings(settings, ups, survey, expectedSeconds),
+                .. PowerPlanText.GetWarnings(settings, supply, connected, survey, expectedSeconds),
                 .. shutdown.WarningDetails,
             ],
             Undo = "delete the power plan on the Power page",
@@ -244,6 +241,30 @@ internal sealed class PowerPlanTools(
                 Effect.Interrupts
             )),
         };
+    }
+
+    private PowerSupply GetSupply(LiveCluster cluster, PowerPlanSettings settings)
+    {
+        var supply = PowerSupply.Read(settings, upses);
+        if (supply.HasRemovedUps)
+        {
+            throw new WrongStateException("There is no such UPS. Add it under Settings → UPS.", "settings");
+        }
+
+        if (supply.Upses.FirstOrDefault(ups => ups.Cluster != cluster.Key) is { } foreign)
+        {
+            throw new WrongStateException(
+                $"{foreign.Name} does not power {cluster.Entry.Name}. Change that under Settings → UPS.",
+                "settings"
+            );
+        }
+
+        return settings.MinSupplies > supply.Upses.Count
+            ? throw new WrongStateException(
+                $"The cluster cannot need {settings.MinSupplies} UPSes, because the plan has only {supply.Upses.Count}.",
+                "settings"
+            )
+            : supply;
     }
 
     private async Task<PowerSequence> GetOwnSequenceAsync(LiveCluster cluster, CancellationToken cancellationToken) =>

@@ -50,6 +50,7 @@ internal sealed class PowerPlanWorker(
             {
                 await upses.LoadAsync(cancellationToken);
                 await EvaluateAsync(cluster, plan, settings.Outage, cancellationToken);
+                await AnnounceRulesAsync(cluster, plan);
             }
         }
     }
@@ -62,27 +63,30 @@ internal sealed class PowerPlanWorker(
     )
     {
         var settings = plan.GetArguments().Settings;
-        var ups = upses.Find(settings.Ups);
+        var supply = PowerSupply.Read(settings, upses);
         var now = time.GetUtcNow();
-        var outage = PowerPlanPolicy.Update(previous, settings, ups, now);
+        var sequence = await sequences.FindOpenAsync(cluster.Key, null, cancellationToken);
+        var facts = PowerFactsReader.Read(cluster, sequence, settings, now);
+        var outage = PowerPlanPolicy.Update(previous, settings, supply, facts, now);
         await SaveAsync(cluster, outage);
         if (outage?.ShutdownReason is null)
         {
             _guestsOnly.Remove(cluster.Key);
         }
 
-        if (plan.Mode is PowerPlanMode.Armed && now - outage?.OnBatterySince >= PowerPlanPolicy.MinCutDuration)
+        if (plan.Mode is PowerPlanMode.Armed && PowerPlanPolicy.IsSerious(outage, now))
         {
             // It would migrate guests and upgrade nodes during the shutdown. Its current step needs time to end.
             longRuns.Find(RollingUpdate.RunKind, cluster.Key)?.RequestPause("the power is out");
         }
 
-        if (IsBusy(cluster, ups, outage, now))
+        if (IsBusy(cluster, supply, outage, now))
         {
             return;
         }
 
-        var sequence = await sequences.FindOpenAsync(cluster.Key, null, cancellationToken);
+        // A run can have ended since the sequence was read.
+        sequence = await sequences.FindOpenAsync(cluster.Key, null, cancellationToken);
         if (
             outage is not null
             && sequence is { IsEarlyStop: true, State: PowerSequenceState.Paused, Step: PowerSequenceStep.StopGuests }
@@ -93,7 +97,7 @@ internal sealed class PowerPlanWorker(
 
         var step = PowerPlanPolicy.Decide(
             settings,
-            ups,
+            supply,
             outage,
             PowerFactsReader.Read(cluster, sequence, settings, now),
             now
@@ -106,28 +110,51 @@ internal sealed class PowerPlanWorker(
         var hasWork =
             plan.Mode is PowerPlanMode.Armed
             && sequence is { IsAutomatic: true, State: not PowerSequenceState.Incomplete };
-        if (outage is not null && PowerPlanPolicy.HasMains(ups) && !hasWork)
+        if (outage is not null && supply.IsStable(outage) && !hasWork)
         {
             if (plan.Mode is PowerPlanMode.ReportOnly)
             {
-                reporter.PublishOutageEnd(cluster, outage, now);
+                reporter.PublishOutageEnd(cluster, outage, supply.ListOnMains().Max(ups => ups.Since));
             }
 
-            outage = null;
+            // One of several UPSes can still be on battery.
+            outage = outage.Cuts is [_, ..] cuts ? new(outage.StartedAt) { Cuts = cuts, IsBridged = true } : null;
         }
 
         await SaveAsync(cluster, outage);
     }
 
+    /// <summary>A plan of an earlier release keeps its settings and approval, but follows the present rules.</summary>
+    private async Task AnnounceRulesAsync(LiveCluster cluster, StoredPowerPlan plan)
+    {
+        if (plan.RulesVersion >= StoredPowerPlan.CurrentRulesVersion)
+        {
+            return;
+        }
+
+        await settingsStore.UpdateAsync(cluster.Key, settings =>
+            settings with
+            {
+                Plan = settings.Plan is { } saved
+                    ? saved with
+                    {
+                        RulesVersion = StoredPowerPlan.CurrentRulesVersion,
+                    }
+                    : null,
+            }
+        );
+        reporter.PublishNewRules(cluster);
+    }
+
     /// <summary>Whether a run is still going. Asks it to pause if the power has changed.</summary>
-    private bool IsBusy(LiveCluster cluster, UpsStatus? ups, PowerOutage? outage, DateTimeOffset now)
+    private bool IsBusy(LiveCluster cluster, PowerSupply supply, PowerOutage? outage, DateTimeOffset now)
     {
         if (_runs.GetValueOrDefault(cluster.Key) is { FailedAt: null } run)
         {
             var outcome = invoker.FindOutcome(run.AuditId);
             if (outcome is ToolOutcome.Running)
             {
-                if (PowerPlanPolicy.FindPauseReason(run.Step, ups, outage) is { } reason)
+                if (PowerPlanPolicy.FindPauseReason(run.Step, supply, outage) is { } reason)
                 {
                     longRuns.Find(PowerSequence.RunKind, cluster.Key)?.RequestPause(reason);
                 }
@@ -179,8 +206,7 @@ internal sealed class PowerPlanWorker(
         {
             // A refusal is reported when the cut begins, while there is still time to act.
             var isAhead =
-                outage is { ReportedRefusal: null, ShutdownReason: null }
-                && now - outage.OnBatterySince >= PowerPlanPolicy.MinCutDuration;
+                outage is { ReportedRefusal: null, ShutdownReason: null } && PowerPlanPolicy.IsSerious(outage, now);
             return isAhead && TargetResolver.GetReadProblem(cluster) is null
                 ? ReportRefusal(
                     cluster,

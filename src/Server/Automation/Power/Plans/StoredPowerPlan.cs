@@ -12,6 +12,12 @@ internal sealed record StoredPowerPlan(
     PowerPlanMode Mode
 )
 {
+    /// <summary>Raised when the same settings begin to decide differently. Owners are notified once.</summary>
+    public const int CurrentRulesVersion = 1;
+
+    /// <summary>The version of the rules that the owner knows.</summary>
+    public int RulesVersion { get; init; }
+
     /// <summary>Why the plan can never run again. Null if it can.</summary>
     public string? DisabledReason { get; init; }
 
@@ -33,10 +39,19 @@ internal sealed record StoredPowerPlan(
 /// <summary>A power cut, from its beginning until the power plan has nothing left to do.</summary>
 internal sealed record PowerOutage(DateTimeOffset StartedAt)
 {
-    /// <summary>Null while mains power is back. It outlasts a restart of Jarvis, unlike the UPS's own status.</summary>
+    /// <summary>The UPSes that are on battery, or just were. Null in a record of an earlier release.</summary>
+    public IReadOnlyList<UpsCut>? Cuts { get; init; }
+
+    /// <summary>Whether the plan's other UPSes have so far made up for those on battery, so that the outage has not begun.</summary>
+    public bool IsBridged { get; init; }
+
+    /// <summary>The latest <see cref="PowerFacts.BootedAt"/>, which a failed poll of the cluster must not undo.</summary>
+    public DateTimeOffset? BootedAt { get; init; }
+
+    /// <summary>Since when too few UPSes have had mains power. Null while enough have.</summary>
     public DateTimeOffset? OnBatterySince { get; init; }
 
-    /// <summary>The shutdown condition that was met. It holds until power returns, although the runtime grows as guests stop.</summary>
+    /// <summary>Why the shutdown is due, or null.</summary>
     public string? ShutdownReason { get; init; }
     public bool IsEarlyStopDone { get; init; }
 

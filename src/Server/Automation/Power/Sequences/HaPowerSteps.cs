@@ -78,16 +78,17 @@ internal static class HaPowerSteps
     {
         var vmids = session.Sequence.Guests.Select(guest => PlanText.FormatNumber(guest.Vmid)).ToList();
         var rows = await session.Client.GetHaStatusNowAsync(cancellationToken);
-        await SaveStatesAsync(
-            session,
-            [.. rows.Where(row => IsManaged(row) && vmids.Contains(row.Sid!.Split(':')[^1]))]
-        );
+        await SaveStatesAsync(session, [.. rows.Where(row => IsManaged(row) && vmids.Contains(GetVmid(row.Sid!)))]);
     }
 
-    /// <summary>Restores the requested states first, so that HA does not stop a guest when it is armed.</summary>
+    /// <summary>
+    /// Restores the requested states first, so that HA does not stop a guest when it is armed. The resources of a missing
+    /// node stay ignored: HA would recover them from an older replica, or on a node that lacks their disks.
+    /// </summary>
     public static async Task RestoreAsync(PowerSession session, CancellationToken cancellationToken)
     {
-        foreach (var saved in session.Sequence.HaStates)
+        var waiting = ListGuestsOfMissingNodes(session);
+        foreach (var saved in session.Sequence.HaStates.Where(saved => !waiting.ContainsKey(GetVmid(saved.Sid))))
         {
             await session.TryAsync($"set the HA resource {saved.Sid} back to {saved.State}", () =>
                 RestoreStateAsync(session, saved, cancellationToken)
@@ -96,9 +97,46 @@ internal static class HaPowerSteps
 
         if (session.Sequence.IsHaDisarmed)
         {
-            await session.TryAsync("arm HA", () => ArmAsync(session, cancellationToken));
+            await session.TryAsync("arm HA", async () =>
+            {
+                var rows = waiting.Count == 0 ? [] : await session.Client.GetHaStatusNowAsync(cancellationToken);
+                var held = rows.Where(row => IsManaged(row) && waiting.ContainsKey(GetVmid(row.Sid!))).ToList();
+                if (held.Count > 0)
+                {
+                    await IgnoreAsync(session, held, cancellationToken);
+                }
+
+                await ArmAsync(session, cancellationToken);
+            });
+        }
+
+        var names = session
+            .Sequence.HaStates.Select(saved => waiting.GetValueOrDefault(GetVmid(saved.Sid))?.GetDisplayName())
+            .OfType<string>()
+            .ToList();
+
+        // If HA is still disarmed, the failure to arm it is the problem.
+        if (names.Count > 0 && !session.Sequence.IsHaDisarmed)
+        {
+            await session.AddProblemAsync(
+                $"HA ignores {NameList.Format(names, 10)} until the node is back. To recover a guest on another node "
+                    + "instead, set its HA state to started in Proxmox."
+            );
         }
     }
+
+    /// <summary>By VMID. A guest that a user has recovered on another node is not among them.</summary>
+    private static Dictionary<string, SequenceGuest> ListGuestsOfMissingNodes(PowerSession session)
+    {
+        var missing = session.Sequence.Nodes.Where(node => node.IsMissing).Select(node => node.Name).ToList();
+        return session
+            .Sequence.Guests.Where(guest =>
+                missing.Contains(session.Cluster.Current.Guest(guest.Vmid)?.Node ?? guest.Node)
+            )
+            .ToDictionary(guest => PlanText.FormatNumber(guest.Vmid), StringComparer.Ordinal);
+    }
+
+    private static string GetVmid(string sid) => sid.Split(':')[^1];
 
     /// <summary>HA does not act on a disabled resource, and accepts no new state for one in error.</summary>
     private static bool IsManaged(HaStatusRow row) =>

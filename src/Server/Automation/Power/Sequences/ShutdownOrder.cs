@@ -8,11 +8,13 @@ namespace Jarvis.Server.Automation.Power.Sequences;
 /// <param name="Stages">The VMIDs of each stage, in the order in which they stop. Null uses the suggested order.</param>
 /// <param name="TimeoutSeconds">When a guest without a shutdown timeout in Proxmox is forced off.</param>
 /// <param name="JarvisGuest">The guest that runs Jarvis, for an installation that cannot detect it.</param>
+/// <param name="JarvisOutside">Whether a user has confirmed that Jarvis runs outside the cluster.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record ShutdownSettings(
     IReadOnlyList<IReadOnlyList<int>>? Stages = null,
     int TimeoutSeconds = 120,
-    int? JarvisGuest = null
+    int? JarvisGuest = null,
+    bool JarvisOutside = false
 );
 
 /// <summary>Orders the guests of a shutdown across all nodes, and estimates its duration.</summary>

@@ -90,6 +90,12 @@ internal static class ShutdownPlanText
                 + "Set the MAC address in Proxmox (Node → System → Options).";
         }
 
+        if (survey.IsOwnLocationUnknown)
+        {
+            yield return "Jarvis cannot tell whether it runs in one of these guests, and would then stop halfway. "
+                + "Set \"Jarvis runs in\" in the shutdown order.";
+        }
+
         var own = survey.Guests.FirstOrDefault(guest => guest.RunsJarvis);
         if (own?.Storages.FirstOrDefault(name => cluster.Current.Storage(name) is { Shared: true }) is { } shared)
         {
@@ -126,10 +132,7 @@ internal static class ShutdownPlanText
             ],
             WarningDetails =
                 hasHa && nodes.Count > 0
-                    ?
-                    [
-                        "If a node is not back after 10 minutes, HA will recover its guests on other nodes, as after any failure.",
-                    ]
+                    ? ["If a node is not back after 10 minutes, its guests stay off, and HA does not move them."]
                     : [],
             Duration = $"about {Durations.FormatMinutes(seconds)}, depending on how long the nodes take to boot",
             Binds = [.. nodes.Select(node => node.Name), .. guests.Select(guest => PlanText.FormatNumber(guest.Vmid))],

@@ -23,7 +23,11 @@ internal sealed record ShutdownSurvey(
     IReadOnlyList<SequenceGuest> Guests,
     CephNodeState? Ceph,
     IReadOnlyList<string> Gaps
-);
+)
+{
+    /// <summary>Whether Jarvis may run in one of the guests without knowing it.</summary>
+    public bool IsOwnLocationUnknown { get; init; }
+}
 
 /// <summary>Reads the state that a shutdown must record. A failed read leaves a gap, because a battery does not wait.</summary>
 internal sealed class ShutdownSurveyor(
@@ -32,6 +36,7 @@ internal sealed class ShutdownSurveyor(
     CephPowerSteps ceph,
     NodeWaker waker,
     PowerSettingsStore settingsStore,
+    LocalMachine machine,
     Func<SafetyKernel> getKernel
 )
 {
@@ -114,7 +119,11 @@ internal sealed class ShutdownSurveyor(
             ShutdownOrder.Assign(guests, startOrders, settings.Stages),
             cephState,
             [.. gaps.OfType<string>()]
-        );
+        )
+        {
+            IsOwnLocationUnknown =
+                machine.IsInAppContainer && ownNode is null && !settings.JarvisOutside && !cluster.Entry.IsDemo,
+        };
     }
 
     /// <summary>Returns the node that Jarvis runs on, and its guest if it runs in one. Both are null outside the cluster.</summary>

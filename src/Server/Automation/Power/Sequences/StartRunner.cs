@@ -40,7 +40,7 @@ internal sealed class StartRunner(
             await ceph.WaitUntilReadyAsync(session, saved, cancellationToken);
         }
 
-        // The guests of a missing node wait for a later start, even if HA recovers them in the meantime.
+        // The guests of a missing node wait for a later start.
         var pending = session.Sequence.Guests.Where(guest => !guest.IsRestored).ToList();
         var reachable = pending.FindAll(guest => SequenceGuests.Find(session, guest) is not null);
         await session.BeginStepAsync(PowerSequenceStep.StartGuests, "Starting the guests.", cancellationToken);
