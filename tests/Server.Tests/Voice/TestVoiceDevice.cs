@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Tests.Clusters;
@@ -160,6 +161,12 @@ internal sealed class TestVoiceDevice : IAsyncDisposable
         );
         return Transcript;
     }
+
+    /// <summary>Confirms the action that was read back.</summary>
+    public async Task ConfirmAsync(ToolRig rig) => Assert.Equal("yes please", await SayAsync(rig, "yes please"));
+
+    public async Task<JsonElement> GetLastLineAsync(ToolRig rig) =>
+        (await rig.Cluster.RequestAsync($"/api/chat/sessions/{Session}")).GetProperty("lines").EnumerateArray().Last();
 
     /// <summary>Advances the clock until the actions that outlasted the last answer have ended.</summary>
     public async Task FinishActionsAsync(ToolRig rig)

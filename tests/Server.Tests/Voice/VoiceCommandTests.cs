@@ -73,6 +73,17 @@ public sealed class VoiceCommandTests(ITestOutputHelper output)
         await using var device = await TestVoiceDevice.ConnectAsync(rig);
         var clip = await SpeechClips.SynthesizeAsync(attempt.Command.Output, attempt.Voice);
         var transcript = await device.SayAsync(rig, attempt.IsNoisy ? SpokenCommands.AddNoise(clip) : clip) ?? "";
+        if (
+            device.Session is not null
+            && (await device.GetLastLineAsync(rig))
+                .GetProperty("text")
+                .ToString()
+                .EndsWith("Say yes to confirm.", StringComparison.Ordinal)
+        )
+        {
+            await device.ConfirmAsync(rig);
+        }
+
         await device.FinishActionsAsync(rig);
 
         var result = attempt with { Transcript = transcript };

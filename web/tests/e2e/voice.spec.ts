@@ -1,6 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-import { expect, test } from '@playwright/test'
+import { expect, type Page, test } from '@playwright/test'
 import { recordAudioOutput } from '../support/audioOutput.ts'
 import {
   microphoneClipPath,
@@ -16,6 +16,7 @@ import { Server, Simulator, withoutEncoder } from '../support/stack.ts'
 test.use(withMicrophone)
 
 const VOICES = ['slt', 'rms', 'en-us', 'en-gb', 'kal16', 'awb']
+const CONFIRMATION = 'yes please'
 const QUICK_COMMANDS = [
   'start spare',
   'please start container one oh six',
@@ -61,14 +62,20 @@ interface Line {
   readonly tools: readonly { readonly name: string; readonly args: Readonly<Record<string, unknown>> }[]
 }
 
-/** Returns each user message with the tool calls of its answer. */
-async function getRequests(conversation: string): Promise<readonly (readonly [string, string])[]> {
-  const { lines } = await server.api<{ lines: readonly Line[] }>(`/api/chat/sessions/${conversation}`)
+async function getLines(page: Page): Promise<readonly Line[]> {
+  await page.waitForURL(/\/chat\/./)
+  const conversation = new URL(page.url()).pathname.split('/')[2]
+  return (await server.api<{ lines: readonly Line[] }>(`/api/chat/sessions/${conversation}`)).lines
+}
+
+/** Returns each request with the tool calls of its answer, or of the answer to its confirmation. */
+function getRequests(lines: readonly Line[]): readonly (readonly [string, string])[] {
   return lines.flatMap(({ role, text }, i) => {
-    if (role !== 'user') {
+    if (role !== 'user' || text === CONFIRMATION) {
       return []
     }
-    const tools = lines[i + 1]?.tools ?? []
+    const next = lines.findIndex((line, index) => index > i && line.role === 'user')
+    const tools = lines[(lines[next]?.text === CONFIRMATION ? next : i) + 1]?.tools ?? []
     const calls = tools.map(({ name, args }) => [name, ...Object.values(args)].join(' '))
     return [[text, calls.join('; ').toLowerCase()] as const]
   })
@@ -95,13 +102,8 @@ for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
     await page.getByRole('heading', { name: 'Assistant' }).waitFor({ state: 'attached' })
     await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur())
 
-    const transcripts: string[] = []
-    for (const [i, [utterance, expected]] of commands.entries()) {
-      const speechEndSeconds = synthesizeMicrophoneInput(
-        utterance,
-        VOICES[(i + (noisy ? 1 : 0)) % VOICES.length],
-        noisy,
-      )
+    async function speak(utterance: string, expected: string, voice: string | undefined, hasNoise: boolean) {
+      const speechEndSeconds = synthesizeMicrophoneInput(utterance, voice, hasNoise)
       const before = (await played()).seconds
       const turn = startTurn()
       await page.keyboard.down(' ')
@@ -115,7 +117,24 @@ for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
       if (turn.transcript) {
         await expect.poll(async () => (await played()).seconds).toBeGreaterThan(before + 0.3)
       }
-      transcripts.push(turn.transcript)
+      return turn.transcript
+    }
+
+    const transcripts: string[] = []
+    for (const [i, [utterance, expected]] of commands.entries()) {
+      const transcript = await speak(
+        utterance,
+        expected,
+        VOICES[(i + (noisy ? 1 : 0)) % VOICES.length],
+        noisy,
+      )
+      transcripts.push(transcript)
+      const lines = transcript ? await getLines(page) : []
+      if (
+        lines[lines.findLastIndex(({ role }) => role === 'user') + 1]?.text.endsWith('Say yes to confirm.')
+      ) {
+        expect(await speak(CONFIRMATION, '', 'slt', false)).toBe(CONFIRMATION)
+      }
     }
     expect((await played()).peak).toBeGreaterThan(0.05)
 
@@ -125,7 +144,7 @@ for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
       `${misrecognized.join('\n')}\n${transcripts.join('\n')}`,
     ).toBeLessThanOrEqual(countWords(commands) / 50)
     expect(misrecognized.filter(([, expected]) => expected === '')).toEqual([])
-    const requests = await getRequests(new URL(page.url()).pathname.split('/')[2] ?? '')
+    const requests = getRequests(await getLines(page))
     expect(requests.map(([text]) => text)).toEqual(transcripts.filter(Boolean))
     for (const [text, tools] of requests) {
       // Timestamps depend on the current date, so they are not compared.

@@ -21,7 +21,11 @@ public sealed record ChatRequest(
     int? From = null,
     ChatContext? Context = null,
     string? TimeZone = null
-);
+)
+{
+    /// <summary>Whether a recognizer chose the message from fixed phrases, so that the user can have said something else.</summary>
+    internal bool IsGuessed { get; init; }
+}
 
 /// <summary>The complete answer to a message.</summary>
 public sealed record ChatAnswer(

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
@@ -27,6 +28,7 @@ internal sealed class ChatMessageInterpreter(
     HomeDeviceDirectory homeDevices,
     IEnumerable<IIntentSource> intentSources,
     ScheduleService schedules,
+    ToolCatalogue catalog,
     TimeProvider time
 )
 {
@@ -99,7 +101,7 @@ internal sealed class ChatMessageInterpreter(
             }
         }
 
-        return new(message, intent, context, homeNames);
+        return new(message, request.IsGuessed ? ReadBack(intent, message, context) : intent, context, homeNames);
 
         Intent Parse(Utterance text) => IntentParser.Parse(text, context, now, homeNames);
 
@@ -108,5 +110,19 @@ internal sealed class ChatMessageInterpreter(
             await questionSaved;
             return await conversationStore.GetLinesAsync(caller.User, id, all: false, cancellationToken) ?? [];
         }
+    }
+
+    /// <summary>Turns an action into a proposal, unless the message confirms one or the action needs approval anyway.</summary>
+    private Intent ReadBack(Intent intent, Utterance message, DialogueContext context)
+    {
+        if (intent is not Intent.ToolCalls { Action: not null, IsExact: true } action)
+        {
+            return intent;
+        }
+
+        var isConfirmed =
+            context.Proposal is { } proposal && ConfirmationParser.IsConfirmation(message.Tokenized, proposal);
+        var needsApproval = action.Requests.All(call => catalog.Find(call.Tool)?.Tier > Tier.Yellow);
+        return isConfirmed || needsApproval ? action : action with { IsExact = false, BypassesModel = true };
     }
 }

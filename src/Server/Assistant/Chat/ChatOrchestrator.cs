@@ -25,7 +25,11 @@ internal sealed record ChatTurnRequest(
     bool SingleResponse = false,
     PageContext? Page = null,
     string? TimeZone = null
-);
+)
+{
+    /// <inheritdoc cref="ChatRequest.IsGuessed"/>
+    public bool IsGuessed { get; init; }
+}
 
 /// <summary>
 /// Orchestrates a chat turn: parses the message, selects providers, runs the agent loop and stores the answer. A

@@ -125,6 +125,7 @@ internal sealed class ChatRequestHandler(
                 new(caller, channel, message, request.SessionId, provider, request.From, singleResponse, page)
                 {
                     TimeZone = TimeZones.FindId(request.TimeZone),
+                    IsGuessed = request.IsGuessed,
                 },
                 cancellationToken
             );

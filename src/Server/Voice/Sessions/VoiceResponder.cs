@@ -64,19 +64,21 @@ internal sealed partial class VoiceResponder(
             return;
         }
 
-        await output.SendAsync(new VoiceEvent.Transcript(result with { Text = text }));
+        var transcript = result with { Text = text };
+        await output.SendAsync(new VoiceEvent.Transcript(transcript));
         if (text.Length == 0)
         {
             followUp.Open(TimeSpan.Zero);
         }
         else
         {
-            await AnswerAsync(text, captureNumber, speechToken);
+            await AnswerAsync(transcript, captureNumber, speechToken);
         }
     }
 
-    private async Task AnswerAsync(string text, int captureNumber, CancellationToken speechToken)
+    private async Task AnswerAsync(RecognitionResult transcript, int captureNumber, CancellationToken speechToken)
     {
+        var text = transcript.Text;
         var interrupted = _run is { HasEnded: false } running && running.Cancel();
         if (_run is not null)
         {
@@ -98,7 +100,7 @@ internal sealed partial class VoiceResponder(
         }
 
         await output.SendAsync(new VoiceEvent.State(VoiceState.Thinking));
-        var (run, refusal) = await service.AskAsync(user, text, closed);
+        var (run, refusal) = await service.AskAsync(user, transcript, closed);
         // A refused message must not detach the session from its conversation.
         _run = run ?? _run;
         if (captureNumber <= _lastCancelledCapture)

@@ -231,19 +231,26 @@ internal sealed partial class VoiceService : IDisposable
     /// <summary>Sends a message to the assistant in this device's conversation.</summary>
     public async Task<(ChatRun? Run, ApiError? Refused)> AskAsync(
         VoiceUser user,
-        string text,
+        RecognitionResult transcript,
         CancellationToken cancellationToken
     )
     {
-        var result = await _chat.SendAsync(
-            user.Principal,
-            new(text, _conversations.GetValueOrDefault(user.Caller.Session)),
-            Channel,
-            cancellationToken
-        );
+        var request = new ChatRequest(transcript.Text, _conversations.GetValueOrDefault(user.Caller.Session))
+        {
+            IsGuessed = transcript.Engine == EmbeddedSpeechRecognizer.Name,
+        };
+        var result = await _chat.SendAsync(user.Principal, request, Channel, cancellationToken);
         if (result.Refused is { Status: 404 } && _conversations.TryRemove(user.Caller.Session, out _))
         {
-            result = await _chat.SendAsync(user.Principal, new(text), Channel, cancellationToken);
+            result = await _chat.SendAsync(
+                user.Principal,
+                request with
+                {
+                    SessionId = null,
+                },
+                Channel,
+                cancellationToken
+            );
         }
 
         if (result.Run is not { } run)

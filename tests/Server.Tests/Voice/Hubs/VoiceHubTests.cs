@@ -15,7 +15,7 @@ namespace Jarvis.Server.Tests.Voice.Hubs;
 public sealed class VoiceHubTests
 {
     [Fact]
-    public async Task A_spoken_command_is_executed_and_answered_aloud()
+    public async Task A_spoken_command_is_read_back_and_then_executed_and_answered_aloud()
     {
         await using var rig = await TestVoiceDevice.StartRigAsync();
         await using var device = await TestVoiceDevice.ConnectAsync(rig);
@@ -23,6 +23,12 @@ public sealed class VoiceHubTests
         var transcript = await device.SayAsync(rig, "please start v m one oh five");
 
         Assert.Equal("please start vm 105", transcript);
+        Assert.Equal(
+            "Start spare (105)? Say yes to confirm.",
+            (await device.GetLastLineAsync(rig)).GetProperty("text").GetString()
+        );
+        Assert.Contains(" stopped ", (await rig.GetGuestStatesAsync())[105], StringComparison.Ordinal);
+        await device.ConfirmAsync(rig);
         await device.FinishActionsAsync(rig);
         Assert.Contains(" running ", (await rig.GetGuestStatesAsync())[105], StringComparison.Ordinal);
         var answer = device.DecodeSpeech();
@@ -37,9 +43,23 @@ public sealed class VoiceHubTests
             .GetProperty("lines")
             .EnumerateArray();
         Assert.Equal(
-            ["please start vm 105", "undo that"],
+            ["please start vm 105", "yes please", "undo that"],
             lines.Where(l => l.GetProperty("role").GetString() == "user").Select(l => l.GetProperty("text").GetString())
         );
+    }
+
+    [Fact]
+    public async Task A_question_that_is_heard_as_a_request_changes_nothing()
+    {
+        await using var rig = await TestVoiceDevice.StartRigAsync();
+        await using var device = await TestVoiceDevice.ConnectAsync(rig);
+
+        var transcript = await device.SayAsync(rig, "did you back up cache");
+
+        Assert.EndsWith("you back up cache", transcript, StringComparison.Ordinal);
+        var answer = await device.GetLastLineAsync(rig);
+        Assert.Equal("Back up cache (103)? Say yes to confirm.", answer.GetProperty("text").GetString());
+        Assert.Empty(answer.GetProperty("tools").EnumerateArray());
     }
 
     [Fact]
@@ -49,6 +69,7 @@ public sealed class VoiceHubTests
         await using var device = await TestVoiceDevice.ConnectAsync(rig);
 
         Assert.Equal("back up cache", await device.SayAsync(rig, "back up cache"));
+        await device.ConfirmAsync(rig);
 
         var answer = (await rig.Cluster.RequestAsync($"/api/chat/sessions/{device.Session}"))
             .GetProperty("lines")
@@ -64,7 +85,7 @@ public sealed class VoiceHubTests
                 $"/api/tools/runs/{answer.GetProperty("tools")[0].GetProperty("auditId").GetString()}"
             )
         );
-        await rig.WithClockAsync(device.UntilAsync(() => device.SpeechEndCount == 2));
+        await rig.WithClockAsync(device.UntilAsync(() => device.SpeechEndCount == 3));
         Assert.InRange(device.DecodeSpeech().Length.TotalSeconds, 0.5, 4);
         Assert.Equal(
             "Backed up cache (103). Verified: nfs has a new backup of cache (103).",
@@ -197,6 +218,7 @@ public sealed class VoiceHubTests
         );
 
         Assert.Equal("start vm 105", await device.SayAsync(rig, "start v m one oh five"));
+        await device.ConfirmAsync(rig);
         await device.FinishActionsAsync(rig);
         Assert.Contains(" running ", (await rig.GetGuestStatesAsync())[105], StringComparison.Ordinal);
 
