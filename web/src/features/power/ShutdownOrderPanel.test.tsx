@@ -12,7 +12,15 @@ it('numbers the stages as the dialog does, also after a stage of stopped guests'
     { vmid: 100, name: 'spare', stage: 1, wasRunning: false, servedStorages: [] },
     { vmid: 101, name: 'db', stage: 2, wasRunning: true, servedStorages: [] },
   ]
-  const readiness = { guests, nodes: [], warnings: [], settings: {}, expectedSeconds: 60, maxSeconds: 60 }
+  const readiness = {
+    guests,
+    nodes: [],
+    warnings: [],
+    settings: {},
+    wake: {},
+    expectedSeconds: 60,
+    maxSeconds: 60,
+  }
   useSessionStore.setState({ role: 'admin' })
   renderWithProviders(<ShutdownOrderPanel cluster="lab" readiness={readiness as unknown as PowerReadiness} />)
 
