@@ -78,8 +78,11 @@ internal static class PowerPlanForecast
 
         // The cut is assumed to begin at full charge and the present load.
         var full = ups.ChargePercent is > 0 and var charge ? runtime * 100 / charge : runtime;
+
+        // The UPS's own low battery is a last resort, at which upsmon also begins to stop the nodes.
+        var withoutLowBattery = ups with { LowChargePercent = null, LowRuntimeSeconds = null };
         var reserve = Math.Max(
-            UpsCutPolicy.GetReserveSeconds(settings, ups, runtime),
+            UpsCutPolicy.GetReserveSeconds(settings, withoutLowBattery, runtime),
             full - (settings.ShutdownAfterMinutes * 60) ?? 0
         );
         var left = Math.Min(full, reserve);
