@@ -59,6 +59,9 @@ public sealed record SimulatorOptions
     /// <summary>The time at which the cluster's clock and the host's clock agree. Null uses the start time.</summary>
     public DateTimeOffset? ClockOrigin { get; init; }
 
+    /// <summary>Lets the times of backup jobs pass without a run, so that a test does not depend on the time of day.</summary>
+    public bool SkipScheduledBackups { get; init; }
+
     /// <summary>Serves all nodes at the first address.</summary>
     public bool SingleEndpoint { get; init; }
 

@@ -23,6 +23,7 @@ public sealed class SimulatorTests : IAsyncLifetime
         host = await SimulatorHost.StartAsync(
             new SimulatorOptions
             {
+                SkipScheduledBackups = true,
                 Scenario = "three-nodes",
                 Listen = new IPEndPoint(IPAddress.Loopback, 0),
                 Token = Token,

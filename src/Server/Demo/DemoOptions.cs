@@ -46,6 +46,9 @@ public sealed class DemoOptions : IValidatableObject
     /// <summary>The time from which <see cref="ClockSpeed"/> applies. Empty means the server's start.</summary>
     public DateTimeOffset? ClockOrigin { get; set; }
 
+    /// <summary>Lets the times of the simulated backup jobs pass without a run.</summary>
+    public bool SkipScheduledBackups { get; set; }
+
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
         if (First is not ("" or "homelab" or "three-nodes" or "fleet"))

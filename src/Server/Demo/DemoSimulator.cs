@@ -147,6 +147,7 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
                 Listen = new(IPAddress.Loopback, 0),
                 DataFolder = folder,
                 WakePort = 0,
+                SkipScheduledBackups = demo.SkipScheduledBackups,
                 TransportClock = TransportClock,
             },
             clock,

@@ -53,6 +53,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
             options.Seed,
             options.PbsPort is null ? scenario : ScenarioCatalog.WithBackupServer(scenario)
         );
+        Cluster.BackupJobs.SkipsRuns = options.SkipScheduledBackups;
         nodes = [.. Cluster.Nodes.Keys];
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.Logging.AddSimpleConsole(c => c.SingleLine = true).SetMinimumLevel(LogLevel.Warning);

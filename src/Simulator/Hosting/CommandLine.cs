@@ -13,7 +13,7 @@ internal static class CommandLine
         "--scenario homelab|three-nodes|fleet [--nodes N --guests M] [--listen 127.0.0.1:8006] [--admin-port P] "
         + "[--pbs-port P] [--nut-port P] [--pveum FILE] [--wake-port P] "
         + "[--user root@pam --password S] [--token 'root@pam!test=UUID'] [--seed N] [--speed X] [--single-endpoint] "
-        + "[--data DIR] [--clock-origin ISO] [--terminal] [--pve-version 7|8|9] "
+        + "[--data DIR] [--clock-origin ISO] [--skip-scheduled-backups] [--terminal] [--pve-version 7|8|9] "
         + "[--vnc-server 127.0.0.1:5901 --vnc-password S] "
         + "[--replay FILE [--replay-cluster N]]";
 
@@ -63,6 +63,7 @@ internal static class CommandLine
                 "--clock-origin" => options with { ClockOrigin = ParseTimestamp(NextValue()) },
                 "--data" => options with { DataFolder = NextValue() },
                 "--single-endpoint" => options with { SingleEndpoint = true },
+                "--skip-scheduled-backups" => options with { SkipScheduledBackups = true },
                 "--terminal" => options with { Terminal = true },
                 "--vnc-server" => options with { VncServer = ParseAddress("--vnc-server", NextValue()) },
                 "--vnc-password" => options with { VncPassword = NextValue() },

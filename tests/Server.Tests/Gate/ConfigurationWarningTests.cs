@@ -93,7 +93,12 @@ public sealed class ConfigurationWarningTests
     {
         using var folder = new TestFolder();
         await using var simulator = await SimulatorHost.StartAsync(
-            new() { Scenario = "homelab", Listen = new(IPAddress.Loopback, 0) },
+            new()
+            {
+                SkipScheduledBackups = true,
+                Scenario = "homelab",
+                Listen = new(IPAddress.Loopback, 0),
+            },
             TimeProvider.System,
             Cancellation
         );

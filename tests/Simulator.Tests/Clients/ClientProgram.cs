@@ -24,6 +24,7 @@ internal sealed class ClientProgram : IAsyncDisposable
             await SimulatorHost.StartAsync(
                 new SimulatorOptions
                 {
+                    SkipScheduledBackups = true,
                     Scenario = "three-nodes",
                     Listen = new(IPAddress.Loopback, 0),
                     User = "root@pam",

@@ -161,6 +161,20 @@ public sealed class BackupTests
     }
 
     [Fact]
+    public void A_skipped_job_creates_no_backup_and_keeps_its_schedule()
+    {
+        lab.Cluster.BackupJobs.SkipsRuns = true;
+
+        lab.AdvanceSeconds(16 * 3600);
+
+        Assert.Empty(NewBackups());
+        Assert.Equal(
+            new DateTimeOffset(2026, 3, 6, 2, 30, 0, TimeSpan.Zero),
+            lab.Cluster.BackupJobs.All["backup-3f6c1a70-41d2"].NextRun
+        );
+    }
+
+    [Fact]
     public void Retention_keeps_the_newest_of_each_period()
     {
         var storage = lab.Cluster.Storages["nfs"];

@@ -130,7 +130,17 @@ export class Simulator {
 
   static async start(...args: string[]): Promise<Simulator> {
     const token = `root@pam!screen=${crypto.randomUUID()}`
-    const flags = ['--listen', '127.0.0.1:0', '--admin-port', '0', '--token', token, ...args]
+    // On the real clock, a nightly backup would run in any test that happens to start at its time.
+    const flags = [
+      '--listen',
+      '127.0.0.1:0',
+      '--admin-port',
+      '0',
+      '--skip-scheduled-backups',
+      '--token',
+      token,
+      ...args,
+    ]
     const child = spawn('dotnet', [getAssemblyPath('Simulator'), ...flags], {
       env: { ...process.env, ...runtime },
       stdio: ['ignore', 'pipe', 'inherit'],
@@ -217,6 +227,7 @@ export class Server {
       Jarvis__Data__Folder: join(folder, 'data'),
       Jarvis__Web__Root: join(root, 'web/dist'),
       Jarvis__Memory__ModelFolder: join(root, 'artifacts/models'),
+      Jarvis__Demo__SkipScheduledBackups: 'true',
       ...settings,
     }
     for (const [i, { key, name, simulator, token }] of clusters.entries()) {

@@ -10,6 +10,9 @@ internal sealed class BackupJobScheduler(VirtualCluster cluster)
 
     public IReadOnlyDictionary<string, BackupJob> All => jobs;
 
+    /// <summary>Whether a job's time passes without a run.</summary>
+    public bool SkipsRuns { get; set; }
+
     public void Seed(BackupJob job) => jobs.Add(job.Id, job);
 
     /// <summary>Schedules the first run of the scenario's jobs.</summary>
@@ -71,7 +74,11 @@ internal sealed class BackupJobScheduler(VirtualCluster cluster)
         {
             if (jobs.GetValueOrDefault(job.Id) == job && job.NextRun == next)
             {
-                Run(job);
+                if (!SkipsRuns)
+                {
+                    Run(job);
+                }
+
                 ScheduleNextRun(job);
             }
         });

@@ -57,6 +57,7 @@ public sealed class PowerKillTests : IDisposable
         await using var simulator = await SimulatorHost.StartAsync(
             new()
             {
+                SkipScheduledBackups = true,
                 Scenario = "three-nodes",
                 Listen = new(IPAddress.Loopback, 0),
                 WakePort = 0,

@@ -123,6 +123,7 @@ public sealed class DoctorTests : IDisposable
         await using var simulator = await SimulatorHost.StartAsync(
             new()
             {
+                SkipScheduledBackups = true,
                 Scenario = "three-nodes",
                 Listen = new(IPAddress.Loopback, 0),
                 UnauthorizedDelay = TimeSpan.Zero,

@@ -37,6 +37,7 @@ public sealed class PrivilegeCatalogTests
             await using var host = await SimulatorHost.StartAsync(
                 new()
                 {
+                    SkipScheduledBackups = true,
                     Scenario = "three-nodes",
                     Version = $"{profile.MajorVersion}.4.1",
                     Listen = new(IPAddress.Loopback, 0),

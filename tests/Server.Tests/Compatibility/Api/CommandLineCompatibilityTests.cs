@@ -215,7 +215,7 @@ public sealed class CommandLineCompatibilityTests : IDisposable
         const string Flags =
             "--scenario fleet --nodes 1 --guests 1 --listen 127.0.0.1:0 --admin-port 0 --user root@pam "
             + "--password throwaway --token root@pam!test=00000000-0000-4000-8000-000000000001 --seed=2 --speed 2 "
-            + "--single-endpoint --data {dir} --clock-origin 2026-06-01T12:00:00Z --terminal "
+            + "--single-endpoint --data {dir} --clock-origin 2026-06-01T12:00:00Z --skip-scheduled-backups --terminal "
             + "--vnc-server 127.0.0.1:5901 --vnc-password 12345678";
         using var process = Process.Start(CreateStartInfo(Program("Jarvis.Simulator"), Flags))!;
         try
