@@ -27,6 +27,13 @@ public sealed record HostDelegates
     public Func<Intended, CancellationToken, ValueTask<IReadOnlyList<Consequence>>> Foresee { get; init; } =
         static (_, _) => ValueTask.FromResult<IReadOnlyList<Consequence>>([]);
 
+    /// <summary>
+    /// Looks beyond the targets of a call whose plan has succeeded, and throws <see cref="WrongStateException"/> if the call
+    /// cannot work. It must limit its own time, so that a slow read does not refuse the call.
+    /// </summary>
+    public Func<Intended, CancellationToken, ValueTask<Surroundings>> Survey { get; init; } =
+        static (_, _) => ValueTask.FromResult(Surroundings.None);
+
     /// <summary>Creates a snapshot of a guest. Returns false if its storage does not support snapshots.</summary>
     public Func<TargetState, string, CancellationToken, ValueTask<bool>> Snapshot { get; init; } =
         static (_, _, _) => ValueTask.FromResult(false);

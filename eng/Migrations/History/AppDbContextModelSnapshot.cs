@@ -238,193 +238,6 @@ namespace Jarvis.Migrations.History
                         });
                 });
 
-            modelBuilder.Entity("Jarvis.Server.LanguageModels.Registry.ModelEntity", b =>
-                {
-                    b.Property<string>("Name")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name")
-                        .UseCollation("NOCASE");
-
-                    b.Property<long>("AddedAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("added_at");
-
-                    b.Property<string>("Address")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("address");
-
-                    b.Property<bool>("CallsTools")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("calls_tools");
-
-                    b.Property<int>("ContextTokens")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("context_tokens");
-
-                    b.Property<int?>("DailyTokens")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("daily_tokens");
-
-                    b.Property<bool>("HasKey")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("has_key");
-
-                    b.Property<bool>("HideNames")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("hide_names");
-
-                    b.Property<string>("InputPerMillion")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("input_price");
-
-                    b.Property<string>("Kind")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("kind");
-
-                    b.Property<int>("MaxOutputTokens")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("output_tokens");
-
-                    b.Property<string>("Model")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("model");
-
-                    b.Property<string>("OutputPerMillion")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("output_price");
-
-                    b.Property<string>("Thinking")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasDefaultValue("Auto")
-                        .HasColumnName("thinking");
-
-                    b.HasKey("Name");
-
-                    b.ToTable("models", (string)null);
-                });
-
-            modelBuilder.Entity("Jarvis.Server.LanguageModels.Providers.Pseudonymization.PseudonymEntity", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Alias")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("alias");
-
-                    b.Property<string>("Name")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("name")
-                        .UseCollation("NOCASE");
-
-                    b.HasKey("Id");
-
-                    b.HasAlternateKey("Alias");
-
-                    b.HasAlternateKey("Name");
-
-                    b.ToTable("pseudonyms", (string)null);
-                });
-
-            modelBuilder.Entity("Jarvis.Server.LanguageModels.Spending.SpendCapsEntity", b =>
-                {
-                    b.Property<int>("Id")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("one");
-
-                    b.Property<long?>("Daily")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("daily");
-
-                    b.Property<long?>("Monthly")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("monthly");
-
-                    b.HasKey("Id");
-
-                    b.ToTable("spend_caps", null, t =>
-                        {
-                            t.HasCheckConstraint("spend_caps_single_row", "one = 1");
-                        });
-                });
-
-            modelBuilder.Entity("Jarvis.Server.LanguageModels.Spending.SpendEntity", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<long>("CacheRead")
-                        .HasColumnType("INTEGER")
-                        .HasDefaultValue(0L)
-                        .HasColumnName("cache_read");
-
-                    b.Property<long>("CacheWrite")
-                        .HasColumnType("INTEGER")
-                        .HasDefaultValue(0L)
-                        .HasColumnName("cache_write");
-
-                    b.Property<string>("Day")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("day");
-
-                    b.Property<long>("Input")
-                        .HasColumnType("INTEGER")
-                        .HasDefaultValue(0L)
-                        .HasColumnName("input");
-
-                    b.Property<long>("Micros")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("micros");
-
-                    b.Property<string>("Model")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("model");
-
-                    b.Property<long>("Output")
-                        .HasColumnType("INTEGER")
-                        .HasDefaultValue(0L)
-                        .HasColumnName("output");
-
-                    b.Property<string>("Provider")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("provider");
-
-                    b.Property<string>("Session")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("session");
-
-                    b.Property<bool>("Settled")
-                        .HasColumnType("INTEGER")
-                        .HasDefaultValue(false)
-                        .HasColumnName("settled");
-
-                    b.HasKey("Id");
-
-                    b.HasIndex(new[] { "Day", "Micros" }, "spend_day");
-
-                    b.ToTable("spend", null, t =>
-                        {
-                            t.HasCheckConstraint("spend_not_negative", "micros >= 0");
-                        });
-                });
-
             modelBuilder.Entity("Jarvis.Server.Auth.Accounts.AccountEntity", b =>
                 {
                     b.Property<string>("Name")
@@ -1081,6 +894,10 @@ namespace Jarvis.Migrations.History
                         .HasColumnType("INTEGER")
                         .HasColumnName("is_pending");
 
+                    b.Property<string>("LostDisks")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("lost_disks");
+
                     b.Property<string>("Name")
                         .IsRequired()
                         .HasColumnType("TEXT")
@@ -1735,6 +1552,193 @@ namespace Jarvis.Migrations.History
                     b.HasIndex("Cluster", "Kind", "Name");
 
                     b.ToTable("config_versions", (string)null);
+                });
+
+            modelBuilder.Entity("Jarvis.Server.LanguageModels.Providers.Pseudonymization.PseudonymEntity", b =>
+                {
+                    b.Property<long>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("id");
+
+                    b.Property<string>("Alias")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("alias");
+
+                    b.Property<string>("Name")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("name")
+                        .UseCollation("NOCASE");
+
+                    b.HasKey("Id");
+
+                    b.HasAlternateKey("Alias");
+
+                    b.HasAlternateKey("Name");
+
+                    b.ToTable("pseudonyms", (string)null);
+                });
+
+            modelBuilder.Entity("Jarvis.Server.LanguageModels.Registry.ModelEntity", b =>
+                {
+                    b.Property<string>("Name")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("name")
+                        .UseCollation("NOCASE");
+
+                    b.Property<long>("AddedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("added_at");
+
+                    b.Property<string>("Address")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("address");
+
+                    b.Property<bool>("CallsTools")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("calls_tools");
+
+                    b.Property<int>("ContextTokens")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("context_tokens");
+
+                    b.Property<int?>("DailyTokens")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("daily_tokens");
+
+                    b.Property<bool>("HasKey")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("has_key");
+
+                    b.Property<bool>("HideNames")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("hide_names");
+
+                    b.Property<string>("InputPerMillion")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("input_price");
+
+                    b.Property<string>("Kind")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("kind");
+
+                    b.Property<int>("MaxOutputTokens")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("output_tokens");
+
+                    b.Property<string>("Model")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("model");
+
+                    b.Property<string>("OutputPerMillion")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("output_price");
+
+                    b.Property<string>("Thinking")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasDefaultValue("Auto")
+                        .HasColumnName("thinking");
+
+                    b.HasKey("Name");
+
+                    b.ToTable("models", (string)null);
+                });
+
+            modelBuilder.Entity("Jarvis.Server.LanguageModels.Spending.SpendCapsEntity", b =>
+                {
+                    b.Property<int>("Id")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("one");
+
+                    b.Property<long?>("Daily")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("daily");
+
+                    b.Property<long?>("Monthly")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("monthly");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("spend_caps", null, t =>
+                        {
+                            t.HasCheckConstraint("spend_caps_single_row", "one = 1");
+                        });
+                });
+
+            modelBuilder.Entity("Jarvis.Server.LanguageModels.Spending.SpendEntity", b =>
+                {
+                    b.Property<long>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("id");
+
+                    b.Property<long>("At")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("at");
+
+                    b.Property<long>("CacheRead")
+                        .HasColumnType("INTEGER")
+                        .HasDefaultValue(0L)
+                        .HasColumnName("cache_read");
+
+                    b.Property<long>("CacheWrite")
+                        .HasColumnType("INTEGER")
+                        .HasDefaultValue(0L)
+                        .HasColumnName("cache_write");
+
+                    b.Property<string>("Day")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("day");
+
+                    b.Property<long>("Input")
+                        .HasColumnType("INTEGER")
+                        .HasDefaultValue(0L)
+                        .HasColumnName("input");
+
+                    b.Property<long>("Micros")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("micros");
+
+                    b.Property<string>("Model")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("model");
+
+                    b.Property<long>("Output")
+                        .HasColumnType("INTEGER")
+                        .HasDefaultValue(0L)
+                        .HasColumnName("output");
+
+                    b.Property<string>("Provider")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("provider");
+
+                    b.Property<string>("Session")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("session");
+
+                    b.Property<bool>("Settled")
+                        .HasColumnType("INTEGER")
+                        .HasDefaultValue(false)
+                        .HasColumnName("settled");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex(new[] { "Day", "Micros" }, "spend_day");
+
+                    b.ToTable("spend", null, t =>
+                        {
+                            t.HasCheckConstraint("spend_not_negative", "micros >= 0");
+                        });
                 });
 
             modelBuilder.Entity("Jarvis.Server.Messaging.Buttons.PromptEntity", b =>

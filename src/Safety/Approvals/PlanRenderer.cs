@@ -99,7 +99,8 @@ internal sealed class PlanRenderer(OutputPolicy output)
             };
         }
 
-        foreach (var warning in call.Plan?.WarningDetails ?? [])
+        var surroundings = call.Surroundings.ToLookup(warning => warning.Severity is WarningSeverity.Note);
+        foreach (var warning in surroundings[false].Concat(call.Plan?.WarningDetails ?? []).Concat(surroundings[true]))
         {
             yield return warning;
         }

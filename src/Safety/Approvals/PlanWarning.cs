@@ -21,6 +21,9 @@ public sealed record PlanWarning(string Text, WarningSeverity Severity = Warning
     /// <summary>The guest that the call selects but the plan leaves out, if the warning is about one.</summary>
     public SkippedGuest? Skipped { get; init; }
 
+    /// <summary>The ID of the storage that the call writes to, if the warning is about its free space.</summary>
+    public string? Storage { get; init; }
+
     public static implicit operator PlanWarning(string text) => FromString(text);
 
     public static PlanWarning FromString(string text) => new(text);

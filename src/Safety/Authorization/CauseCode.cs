@@ -52,6 +52,15 @@ public enum CauseCode
 
     /// <summary>The server ended during the run.</summary>
     Interrupted,
+
+    /// <summary>Other guests, apps or storages depend on a target.</summary>
+    Dependents,
+
+    /// <summary>The call takes up space on a storage.</summary>
+    FreeSpace,
+
+    /// <summary>The API token lacks a privilege.</summary>
+    MissingPrivilege,
 }
 
 public static class CauseCodeExtensions

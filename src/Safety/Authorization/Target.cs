@@ -67,6 +67,9 @@ public enum ConsequenceKind
     LosesQuorum,
     StopsLastReplica,
     DeletesNewestBackup,
+
+    /// <summary>A protected guest would lose a storage that one of the targets provides.</summary>
+    InterruptsProtected,
 }
 
 /// <summary>A predicted side effect of a call, such as loss of quorum.</summary>
@@ -75,4 +78,17 @@ public sealed record Consequence(ConsequenceKind Kind, string Text);
 /// <summary>
 /// A call that is about to be evaluated, with the data that the host needs to predict its side effects.
 /// </summary>
-public sealed record Intended(string Tool, IReadOnlyList<Touched> Touched);
+public sealed record Intended(string Tool, IReadOnlyList<Touched> Touched)
+{
+    /// <summary>The tool's own plan, or null if it has none.</summary>
+    public Plan? Plan { get; init; }
+
+    /// <summary>The tier of the call, after any escalation by its arguments.</summary>
+    public Tier Tier { get; init; }
+}
+
+/// <summary>What the host adds to every plan: dependents, running work, and what it could not determine.</summary>
+public sealed record Surroundings(IReadOnlyList<PlanWarning> Warnings, IReadOnlyList<Consequence> Consequences)
+{
+    public static Surroundings None { get; } = new([], []);
+}

@@ -20,6 +20,9 @@ internal sealed record PreparedToolCall
     public required IReadOnlyList<Consequence> Consequences { get; init; }
     public required Plan? Plan { get; init; }
 
+    /// <summary>The warnings of <see cref="HostDelegates.Survey"/>.</summary>
+    public IReadOnlyList<PlanWarning> Surroundings { get; init; } = [];
+
     /// <summary>The reason why the target's current state does not allow the call, or null.</summary>
     public string? StateError { get; init; }
 

@@ -203,6 +203,7 @@ internal sealed class ScheduleRequestPreparer(
                 {
                     Cause = o.Cause,
                 }),
+                .. call.Surroundings.Where(warning => warning.Cause is not CauseCode.RunInProgress),
                 .. call.Plan?.WarningDetails ?? [],
                 .. call.Tool.SnapshotFirst
                     ? (PlanWarning[])[PlanWarning.Note("Each run can leave a safety snapshot (jarvis-…).")]

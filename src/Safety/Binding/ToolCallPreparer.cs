@@ -101,10 +101,23 @@ internal sealed class ToolCallPreparer(
             await AddTargetsAsync(targets, plan.Touches, linkedSource.Token);
         }
 
-        var consequences =
-            needsPlan && tier < Tier.Black
-                ? await host.Foresee(new Intended(tool.Name, targets), linkedSource.Token)
-                : [];
+        var intended = new Intended(tool.Name, targets) { Plan = plan, Tier = tier };
+        var isEvaluated = needsPlan && tier < Tier.Black;
+        var consequences = isEvaluated ? await host.Foresee(intended, linkedSource.Token) : [];
+        var surroundings = Surroundings.None;
+        // A request for a schedule gets the surroundings of the call that it schedules.
+        if (isEvaluated && stateError is null && plan?.Schedules is null)
+        {
+            try
+            {
+                surroundings = await host.Survey(intended, cancellationToken);
+            }
+            catch (WrongStateException e)
+            {
+                stateError = e;
+            }
+        }
+
         var canonical = Encoding.UTF8.GetString(CanonicalJson.Serialize(tool.Parameters, values));
         return new PreparedToolCall
         {
@@ -115,7 +128,8 @@ internal sealed class ToolCallPreparer(
             Tier = tier,
             EscalationReason = tier != tool.Tier ? escalation!.Why : null,
             Targets = targets,
-            Consequences = consequences,
+            Consequences = [.. consequences, .. surroundings.Consequences],
+            Surroundings = surroundings.Warnings,
             Plan = plan,
             StateError = stateError?.Message,
             StateErrorArgument = stateError?.Argument,

@@ -67,6 +67,9 @@ public sealed record AppItem
 
     /// <summary>A sentence that explains the state. It holds no text from the guest.</summary>
     public required string? Detail { get; init; }
+
+    /// <summary>The engine's reason why the container could not be started. It is untrusted text.</summary>
+    public string? StartError { get; init; }
     public required string? Version { get; init; }
     public required string? Image { get; init; }
 
@@ -105,7 +108,11 @@ public sealed record AppDiscoveryRequest(
     GuestSelector? Selector = null,
     int IntervalMinutes = 3,
     bool CheckImages = true
-);
+)
+{
+    /// <summary>Whether viewers can read app logs. Null keeps the current setting.</summary>
+    public bool? LogsForViewers { get; init; }
+}
 
 /// <summary>The discovery settings of a cluster.</summary>
 /// <param name="Cluster">The cluster's key.</param>
@@ -115,6 +122,7 @@ public sealed record AppDiscoveryRequest(
 /// <param name="VmIntervalMinutes">The interval of VMs, which the call budget can lengthen.</param>
 /// <param name="Guests">The number of guests that the selector matches.</param>
 /// <param name="CheckImages">Whether registries are asked for image updates.</param>
+/// <param name="LogsForViewers">Whether viewers can read app logs.</param>
 public sealed record ClusterAppDiscovery(
     string Cluster,
     bool Enabled,
@@ -122,14 +130,16 @@ public sealed record ClusterAppDiscovery(
     int IntervalMinutes,
     int VmIntervalMinutes,
     int Guests,
-    bool CheckImages
+    bool CheckImages,
+    bool LogsForViewers
 );
 
 /// <summary>A cluster for which discovery is on.</summary>
 /// <param name="Cluster">The cluster's key.</param>
 /// <param name="IntervalMinutes">The configured interval.</param>
 /// <param name="VmIntervalMinutes">The interval of VMs, which the call budget can lengthen.</param>
-public sealed record DiscoveredCluster(string Cluster, int IntervalMinutes, int VmIntervalMinutes);
+/// <param name="LogsForViewers">Whether viewers can read app logs.</param>
+public sealed record DiscoveredCluster(string Cluster, int IntervalMinutes, int VmIntervalMinutes, bool LogsForViewers);
 
 /// <summary>The settings of all clusters, with the statement and the script to show before discovery is turned on.</summary>
 public sealed record AppDiscoveryStatus(string Statement, string Command, IReadOnlyList<ClusterAppDiscovery> Clusters);

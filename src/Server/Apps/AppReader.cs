@@ -124,6 +124,7 @@ internal sealed class AppReader(
             State = status.State,
             Health = status.Health,
             Detail = status.Detail,
+            StartError = status.State is AppState.Failed ? app.Container?.Error : null,
             Version = app.Container?.Version ?? app.Script?.Version,
             Image = app.Container?.Image,
             Project = app.Container?.Compose?.Project,

@@ -113,6 +113,13 @@ internal static class AppStateRules
     public static bool IsPending(GuestView guest, GuestAppRecord? record) =>
         record?.AttemptedAt is not { } attemptedAt || attemptedAt < guest.StartedAt;
 
+    /// <summary>Whether the container has ended in a way that a user's stop explains.</summary>
+    public static bool MayBeStoppedByUser(GuestContainer container) =>
+        EvaluateContainer(new(container.Kind, container.Name), container).State
+            is AppState.Stopped
+                or AppState.Finished
+                or AppState.Paused;
+
     private static AppStatus EvaluateContainer(GuestApp app, GuestContainer container) =>
         container.Status switch
         {

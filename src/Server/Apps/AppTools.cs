@@ -7,7 +7,6 @@ using Jarvis.Server.Apps.Storage;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 
@@ -31,6 +30,9 @@ public sealed record AppRow(
 {
     /// <summary>When the app's guest was last read.</summary>
     public DateTimeOffset? CheckedAt { get; init; }
+
+    /// <summary>The engine's reason why the container could not be started.</summary>
+    public string? StartError { get; init; }
 }
 
 /// <summary>Apps, problems first. <c>AgeSeconds</c> is the age of the oldest state among the apps of running guests.</summary>
@@ -57,21 +59,17 @@ internal sealed class AppTools(
     AppReader reader,
     OnDemandAppReader onDemand,
     AppDiscoveryStore settings,
-    AppRefresher refresher,
-    GuestAppShell shell,
+    AppRestarter restarter,
     AppLogReader logs,
-    Lazy<IGuestServiceChecks> serviceChecks,
     TargetResolver resolver,
     TimeProvider time
 )
 {
+    public const string LogsToolName = "get_app_logs";
+
     /// <summary>So many rows fit into a tool's result.</summary>
     private const int MaxRows = 120;
     private const int MaxUnread = 20;
-    private static readonly TimeSpan RestartTimeout = TimeSpan.FromMinutes(3);
-
-    /// <summary>An app that fails at its start is briefly running.</summary>
-    private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(3);
 
     [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
     [Description(
@@ -138,6 +136,7 @@ internal sealed class AppTools(
     [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.Investigation)]
     public async Task<AppLog> GetAppLogsAsync(
         [Description("name or ID"), Length(1, 300)] string app,
+        ToolRun run,
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
         [Range(1, 500)] int lines = 100,
         ClusterKey? cluster = null,
@@ -145,6 +144,11 @@ internal sealed class AppTools(
     )
     {
         var target = await FindReachableAsync(app, guest, cluster, cancellationToken);
+        if (!settings.Get(target.Cluster.Key).AllowsLogs(run.Caller.Role))
+        {
+            throw new WrongStateException("App logs need the operator role, because they can contain passwords.");
+        }
+
         var handle = resolver.CreateHandle(target.Cluster, target.Guest);
         var all = await logs.ReadAsync(handle, target.App, lines, cancellationToken);
         var shown = NodeSystemTools.TakeNewestLines(all);
@@ -195,30 +199,7 @@ internal sealed class AppTools(
         // Acts on the app of the plan, whose guest the gate has checked.
         var id = run.Plan?.Binds[0] ?? app;
         var target = await FindReachableAsync(id, guest, cluster, cancellationToken);
-        var handle = resolver.CreateHandle(target.Cluster, target.Guest);
-        using var suppression = serviceChecks.Value.SuppressAlerts(target.Cluster.Key, target.Guest.Vmid);
-        var before = await ReadAgainAsync(cancellationToken);
-        var result = await shell.RunAsync(handle, AppCommands.Restart(before.App), RestartTimeout, cancellationToken);
-        if (result.ExitCode != 0)
-        {
-            await refresher.RefreshAsync(handle, cancellationToken);
-            AppCommands.RequireSuccess(result, $"Cannot restart {Describe(target)}");
-        }
-
-        await Task.Delay(SettleTime, time, cancellationToken);
-        var after = before;
-        await run.VerifyAsync(async token => CheckRestart(before, after = await ReadAgainAsync(token)));
-        return ToRow(after.Item);
-
-        async Task<CurrentApp> ReadAgainAsync(CancellationToken token)
-        {
-            await refresher.RefreshAsync(handle, token);
-            var guests = await reader.ReadAsync([target.Cluster], target.Guest.Vmid, token);
-            var current = AppLookup.FindOne([.. guests.SelectMany(g => g.Apps)], id);
-            return current.Item.State is AppState.Unknown
-                ? throw new ReadFailedException($"Cannot read {Describe(target)}. {current.Item.Detail}")
-                : current;
-        }
+        return ToRow((await restarter.RestartAsync(target, run, cancellationToken)).Item);
     }
 
     private async Task<Plan> PlanRestartAppAsync(
@@ -226,53 +207,12 @@ internal sealed class AppTools(
         GuestRef? guest,
         ClusterKey? cluster,
         CancellationToken cancellationToken
-    )
-    {
-        var target = await FindReachableAsync(app, guest, cluster, cancellationToken);
-        var command = AppCommands.Restart(target.App);
-        await TargetResolver.RequireUnlockedAsync(
-            resolver.CreateHandle(target.Cluster, target.Guest),
-            cancellationToken
-        );
-        var vmid = FormattableString.Invariant($"{target.Guest.Vmid}");
-        return new()
-        {
-            Summary = $"Restart {Describe(target)}.",
-            Changes = [new(target.App.Name, target.Item.State.ToString().ToLowerInvariant(), "restarted")],
-            Touches = [new(new(Kind.Guest, vmid, target.Cluster.Key), Effect.Changes)],
-            WarningDetails =
-            [
-                $"The app will be unavailable briefly. Jarvis runs this as root: {string.Join(' ', command)}",
-            ],
-            Binds = [target.Item.Id],
-        };
-    }
+    ) => await restarter.PlanAsync(await FindReachableAsync(app, guest, cluster, cancellationToken), cancellationToken);
 
     private static IReadOnlyList<CurrentApp> Select(IReadOnlyList<CurrentGuestApps> guests, string? app)
     {
         List<CurrentApp> all = [.. guests.SelectMany(g => g.Apps)];
         return app is null ? all : AppLookup.FindWithProject(all, app);
-    }
-
-    private static Verification CheckRestart(CurrentApp before, CurrentApp after)
-    {
-        var isSameRun =
-            before.App.Container?.StartedAt == after.App.Container?.StartedAt
-            && before.App.Service?.Instance == after.App.Service?.Instance;
-        var name = Describe(after);
-        if (after.App.IsRunning())
-        {
-            return isSameRun && before.App.IsRunning()
-                ? Verification.Contradicted($"{name} has been running since before the request")
-                : Verification.Verified($"{name} is running");
-        }
-
-        return after.Item.State switch
-        {
-            AppState.Finished when !isSameRun => Verification.Verified($"{name} ran once and exited without an error"),
-            AppState.Starting => Verification.NotConfirmed($"{name} is still starting"),
-            _ => Verification.Contradicted($"{name} is not running. Check its logs for the cause"),
-        };
     }
 
     /// <exception cref="WrongStateException">There is no such app, or no command can reach it.</exception>
@@ -320,9 +260,6 @@ internal sealed class AppTools(
             .Select(c => new UnreadSource(c.Key, $"App discovery is off for {c.Entry.Name}. {Remedy}"));
     }
 
-    /// <summary>Only for an app whose name <see cref="AppCommands"/> has accepted.</summary>
-    private static string Describe(CurrentApp app) => $"the app {app.App.Name} in {app.Guest.DisplayName}";
-
     private static AppRow ToRow(AppItem item) =>
         new(
             item.Name,
@@ -341,5 +278,6 @@ internal sealed class AppTools(
         )
         {
             CheckedAt = item.CheckedAt,
+            StartError = item.StartError,
         };
 }

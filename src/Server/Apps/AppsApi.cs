@@ -89,7 +89,8 @@ internal static class AppsApi
             select new DiscoveredCluster(
                 cluster.Key,
                 settings.IntervalMinutes,
-                (int)store.GetVmInterval(cluster).TotalMinutes
+                (int)store.GetVmInterval(cluster).TotalMinutes,
+                settings.LogsForViewers
             );
         return TypedResults.Ok(rows.ToArray());
     }
@@ -151,7 +152,8 @@ internal static class AppsApi
                 settings.IntervalMinutes,
                 (int)store.GetVmInterval(cluster).TotalMinutes,
                 cluster.Current.View.Guests.Count(settings.Matches),
-                settings.CheckImages
+                settings.CheckImages,
+                settings.LogsForViewers
             );
         return TypedResults.Ok(new AppDiscoveryStatus(GuestInspector.Statement, GuestInspector.Script, [.. rows]));
     }
@@ -185,11 +187,13 @@ internal static class AppsApi
             return ApiError.BadRequest("APPS_SETTINGS", error).ToProblem();
         }
 
+        await store.LoadAsync(cancellationToken);
         var settings = new AppDiscoverySettings(
             request.Enabled,
             request.Selector,
             request.IntervalMinutes,
-            request.CheckImages
+            request.CheckImages,
+            request.LogsForViewers ?? store.Get(cluster.Key).LogsForViewers
         );
         await store.SaveAsync(cluster.Key, settings, cancellationToken);
         var guests = settings.Selector is null

@@ -4,6 +4,7 @@ using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Apps.Images;
 using Jarvis.Server.Apps.Storage;
 using Jarvis.Server.Apps.Suggestions;
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
@@ -32,6 +33,8 @@ internal static class AppsSetup
             .AddSingleton<AppReader>()
             .AddSingleton<OnDemandAppReader>()
             .AddSingleton<AppLogReader>()
+            .AddSingleton<AppRestarter>()
+            .AddSingleton<IDependencySource, AppDependencySource>()
             .AddSingleton<AppNameSource>()
             .AddSingleton<IGuestContentSource>(s => s.GetRequiredService<AppNameSource>())
             .AddSingleton<ICheckTrial, CheckTrial>()

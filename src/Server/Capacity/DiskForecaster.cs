@@ -30,7 +30,10 @@ internal sealed class DiskForecaster(
     {
         var earlier = active.ToDictionary(condition => condition.Target);
         var guests = view
-            .Guests.Where(g => g is { Template: false, Missing: false, Status: not GuestStatus.Stopped })
+            .Guests.Where(g =>
+                g is { Template: false, Missing: false }
+                && (g.Status is not GuestStatus.Stopped || earlier.ContainsKey(g.Ref))
+            )
             .Select(g => (Guest: g, Earlier: earlier.GetValueOrDefault(g.Ref), Mounts: GetMounts(g)))
             .OrderByDescending(g => g.Earlier is not null)
             .ThenByDescending(g => g.Mounts?.Max(m => (double?)m.Usage.UsedBytes / m.Usage.TotalBytes))
@@ -41,7 +44,12 @@ internal sealed class DiskForecaster(
         {
             // A guest that cannot be read keeps its alert.
             var condition = mounts is null
-                ? before
+                ? before is null
+                    ? null
+                    : before with
+                    {
+                        Measurement = guest.Status is GuestStatus.Running ? Measurement.Pending : Measurement.Missing,
+                    }
                 : await CheckGuestAsync(
                     guest,
                     mounts,
@@ -63,7 +71,8 @@ internal sealed class DiskForecaster(
     private IReadOnlyList<RecordedMount>? GetMounts(GuestView guest) =>
         guest switch
         {
-            { Type: GuestType.Vm } => getVmUsage(guest.Vmid)?.Recorded,
+            { Status: GuestStatus.Stopped } => null,
+            { Type: GuestType.Vm } => getVmUsage(guest.Vmid) is { IsStale: false } usage ? usage.Recorded : null,
             { Disk: > 0 and var used, MaxDisk: > 0 and var total } => [new(guest.Ref, new("/", used, total))],
             _ => null,
         };

@@ -1,5 +1,6 @@
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Activities;
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.LongRuns;
@@ -90,6 +91,9 @@ internal static class ClusterSetup
             .AddSingleton<ProxmoxTaskRunner>()
             .AddSingleton<LongRunTracker>()
             .AddSingleton<RunningWorkReader>()
+            .AddSingleton<DependencyMapReader>()
+            .AddSingleton<DependencyService>()
+            .AddSingleton<SharedVolumeCheck>()
             .AddSingleton<RunTasks>()
             .AddSingleton<ActionRecordReader>()
             .AddSingleton<ActionHistory>()
@@ -109,6 +113,7 @@ internal static class ClusterSetup
         app.MapLookupApi();
         app.MapJournalApi();
         app.MapGuestDetailApi();
+        app.MapDependenciesApi();
         app.MapProxmoxLinkApi();
         app.MapActivityApi();
     }

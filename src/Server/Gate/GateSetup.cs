@@ -32,6 +32,9 @@ internal static class GateSetup
             .AddGuestData<GuestGrantCleanup>()
             .AddAccountData<AccountRequestCleanup>()
             .AddSingleton<ImpactAnalyzer>()
+            .AddSingleton<PlanSurveyor>()
+            .AddSingleton<DependentsSurveyor>()
+            .AddSingleton<RunningWorkSurveyor>()
             .AddSingleton<SafetyEventPublisher>()
             .AddSingleton<ProposedFixSource>()
             .AddSingleton<FixApprovals>()
@@ -68,6 +71,7 @@ internal static class GateSetup
                     AccountIdOf = callers.GetAccountIdAsync,
                     AllowsScoped = (tool, scope) => catalog.Find(tool)?.Scope.Allows(scope) is true,
                     Foresee = services.GetRequiredService<ImpactAnalyzer>().AnalyzeAsync,
+                    Survey = services.GetRequiredService<PlanSurveyor>().SurveyAsync,
                     Snapshot = targets.SnapshotAsync,
                     Reconcile = (run, cancellationToken) =>
                         services.GetServices<IRunReconciler>().FirstOrDefault(r => r.Handles(run.Tool)) is { } owner

@@ -36,6 +36,7 @@ internal static class MessagingSetup
             .AddSingleton<PromptRefresher>()
             .AddSingleton<PressHandler>()
             .AddSingleton<IMessageButtonSource, NotificationButtonSource>()
+            .AddSingleton<IRecipientPolicy, LinkedChatPolicy>()
             .AddWorker<MessengerPoller>()
             .AddWorker<MessengerOutputWorker>();
         return builder;

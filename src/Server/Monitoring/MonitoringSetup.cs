@@ -69,6 +69,7 @@ internal static class MonitoringSetup
             .AddSingleton<HealthSource>()
             .AddSingleton<ProblemService>()
             .AddSingleton<ProblemActions>()
+            .AddSingleton<ProblemDependents>()
             .AddSingleton<IGaugeSource, ResourceGaugeSource>()
             .AddGuestData<GuestMonitoringCleanup>();
         builder

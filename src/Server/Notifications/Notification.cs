@@ -134,6 +134,14 @@ internal sealed record Notification
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasReturned { get; init; }
 
+    /// <summary>Only administrators can see its event.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsForAdmins { get; init; }
+
+    /// <summary>The user who asked for a reminder, and who may see it whatever their scope is.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Owner { get; init; }
+
     /// <summary>The title, prefixed with the severity or state.</summary>
     [JsonIgnore]
     public string Headline => MarkSimulated(TitleWithState, Simulated);

@@ -1,7 +1,7 @@
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations;
 
@@ -39,11 +39,26 @@ internal static class NodeStorages
                 .FirstOrDefault()
                 ?? throw new WrongStateException($"{node} has no available storage for {content}.", "storage");
 
-    /// <summary>Returns a warning if the storage has less free space than a new disk may take.</summary>
-    public static IReadOnlyList<PlanWarning> WarnOfLowSpace(StorageView storage, int sizeGib) =>
-        storage.Total - storage.Used < sizeGib * (1L << 30)
-            ? [$"{storage.Name} has only {Sizes.FormatGib(storage.Total - storage.Used)} free."]
-            : [];
+    /// <summary>Describes the free space on each storage of the node that receives some of the disks.</summary>
+    /// <param name="cluster">The cluster.</param>
+    /// <param name="node">The node that receives the disks.</param>
+    /// <param name="disks">The disks.</param>
+    /// <param name="storage">The storage for all of them, or null if each goes to a storage with the name of its own.</param>
+    /// <exception cref="WrongStateException">Proxmox cannot allocate them.</exception>
+    public static List<PlanWarning> DescribeSpace(
+        LiveCluster cluster,
+        string node,
+        IEnumerable<GuestVolume> disks,
+        string? storage
+    ) =>
+        [
+            .. from disk in disks
+            where !disk.IsHostPath
+            group disk by storage ?? disk.Storage into sameStorage
+            let view = Find(cluster, node, sameStorage.Key ?? "")
+            where view is not null
+            select StorageSpace.DescribeDisks(view, StorageSpace.GetSize(sameStorage)),
+        ];
 
     public static IReadOnlyList<StorageView> GetAvailable(LiveCluster cluster, string node, string content) =>
         [.. cluster.Current.View.Storages.Where(s => s.CanStore(node, content))];

@@ -29,6 +29,8 @@ internal static class OperationsSetup
             .Services.AddSingleton<SafetySnapshotService>()
             .AddGuestData<ManagedSnapshotStore>()
             .AddSingleton<ManagedSnapshotService>()
+            .AddSingleton<PrivilegeCheck>()
+            .AddSingleton<ConfigEditRunner>()
             .AddClusterTable<ManagedSnapshotEntity>(description: null);
         builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>
             s.GetRequiredService<IConfiguration>().GetSection(WakeOptions.Section[..^2]).Get<List<WakeOptions>>() ?? []

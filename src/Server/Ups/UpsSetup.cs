@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Hosts.Temperatures;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Telemetry;
@@ -22,6 +23,7 @@ internal static class UpsSetup
             .AddSingleton<UpsHistoryService>()
             .AddSingleton<IGaugeSource, UpsGaugeSource>()
             .AddSingleton<ISharedPowerSource, UpsPowerSource>()
+            .AddSingleton<IDependencySource, UpsDependencySource>()
             .AddSingleton<UpsPoller>()
             .AddWorker<UpsMonitor>();
 }

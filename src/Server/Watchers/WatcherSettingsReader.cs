@@ -18,6 +18,7 @@ internal sealed class WatcherSettingsReader(
     ClusterClients clients,
     ChannelStore channels,
     ChannelSender sender,
+    IRecipientPolicy recipients,
     PushKeys pushKeys,
     MonitorSettingsStore thresholds,
     RemediationRuleStore rules,
@@ -30,7 +31,7 @@ internal sealed class WatcherSettingsReader(
     {
         try
         {
-            var stored = await channels.ReadAsync(cancellationToken);
+            var stored = await ReadChannelsAsync(cancellationToken);
             var now = time.GetUtcNow();
             var watched = clusters.All.Where(c => !c.Entry.Paused && watcher.TokenIds.ContainsKey(c.Key)).ToList();
             var copies = await ReadClustersAsync(watched, cancellationToken);
@@ -54,6 +55,13 @@ internal sealed class WatcherSettingsReader(
             return null;
         }
     }
+
+    /// <summary>A watcher has no accounts, so it could not apply the scope of a chat's user.</summary>
+    private async Task<List<StoredChannel>> ReadChannelsAsync(CancellationToken cancellationToken) =>
+        await (await channels.ReadAsync(cancellationToken))
+            .ToAsyncEnumerable()
+            .Where(async (channel, token) => !await recipients.HasScopeAsync(channel, token))
+            .ToListAsync(cancellationToken);
 
     /// <summary>Quiet hours default to the time zone of this machine, and the watcher's may differ.</summary>
     private async Task<NotificationSettings> ReadNotificationSettingsAsync(CancellationToken cancellationToken)

@@ -172,6 +172,9 @@ internal sealed record AppSpec
     public IReadOnlyList<string> Ports { get; set; } = [];
     public bool HealthCheck { get; set; }
 
+    /// <summary>The container whose network it uses.</summary>
+    public string? Network { get; set; }
+
     /// <summary>A container that runs once and exits.</summary>
     public bool Job { get; set; }
 

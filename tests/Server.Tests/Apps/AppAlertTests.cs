@@ -38,7 +38,11 @@ public sealed class AppAlertTests
         );
         await rig.RemoveFaultAsync(slow);
         Assert.Equal("Restart shop in web (100)", incident.Proposal!.Description);
-        Assert.Contains("exit code 1. Its last log line is", incident.LikelyCause, StringComparison.Ordinal);
+        Assert.Contains(
+            "exit code 1. Its log has no known error. An operator can read it",
+            incident.LikelyCause,
+            StringComparison.Ordinal
+        );
         Assert.Equal(["shop in web (100) has failed"], await ListTitlesAsync(rig));
         var health = (await rig.SendAsync(HttpMethod.Get, "/api/monitor/health")).GetProperty("items")[0];
         Assert.DoesNotContain("shop", health.GetProperty("state").ToString(), StringComparison.Ordinal);
@@ -172,6 +176,10 @@ public sealed class AppAlertTests
         Assert.Equal(AlertKinds.AppFailed, FindKind(container with { FinishedAt = rig.Now.AddMinutes(-5) }, false));
         Assert.Null(FindKind(container with { FinishedAt = rig.Now.AddDays(-2) }, false));
         Assert.Null(FindKind(oneOff, true));
+        Assert.Equal(
+            AlertKinds.AppFailed,
+            FindKind(container with { Error = "port is taken", FinishedAt = null }, false)
+        );
         var unread = shop with { Item = shop.Item with { State = AppState.Unknown } };
         var stopped = guest.Record! with { Docker = SectionStatus.Stopped, DockerService = ServiceStatus.Stopped };
         var died = stopped with { DockerService = ServiceStatus.Failed };

@@ -1,5 +1,7 @@
+using Jarvis.Safety;
 using Jarvis.Server.Apps;
 using Jarvis.Server.Apps.Catalog;
+using Jarvis.Server.Apps.Commands;
 using Jarvis.Server.Apps.Discovery;
 
 namespace Jarvis.Server.Tests.Apps;
@@ -21,6 +23,21 @@ public sealed class GuestReportTests
     [InlineData("\"status\":\"new\"", AppState.Unknown)]
     public void The_state_tells_a_stop_and_a_job_from_an_error(string fields, AppState expected) =>
         Assert.Equal(expected, Assert.Single(Build(Container(fields))).LastStatus.State);
+
+    [Theory]
+    [InlineData("running", AppState.Running)]
+    [InlineData("exited", AppState.Failed)]
+    public void A_Swarm_slot_is_judged_by_its_newest_task_and_never_restarted(string status, AppState expected)
+    {
+        var app = Assert.Single(Build($"{Task("old", "exited", 1)}\n{Task("new", status, 2)}"));
+
+        Assert.Equal(("shop_api.1", "new", expected), (app.Name, app.Container!.Id, app.LastStatus.State));
+        var refusal = Assert.Throws<WrongStateException>(() => AppCommands.Restart(app));
+        Assert.EndsWith("docker service update --force shop_api", refusal.Message, StringComparison.Ordinal);
+
+        static string Task(string id, string state, int day) =>
+            $$"""container docker {"id":"{{id}}","name":"/shop_api.1.{{id}}","swarmTask":"shop_api.1.{{id}}","status":"{{state}}","exitCode":1,"startedAt":"2026-01-0{{day}}T00:00:00Z"}""";
+    }
 
     [Fact]
     public void A_rising_restart_count_is_a_loop_until_the_container_stays_up()

@@ -63,6 +63,29 @@ public sealed class ImageCheckTests
     }
 
     [Fact]
+    public async Task The_digest_of_one_platform_is_not_compared_with_that_of_a_list()
+    {
+        await using var registry = await StartAsync();
+        Serve("1", 'a', "application/vnd.oci.image.index.v1+json");
+        Serve(Digest('b'), 'b', "application/vnd.oci.image.manifest.v1+json");
+        Serve(Digest('c'), 'c', "application/vnd.oci.image.index.v1+json");
+        var withOldList = registry.Pull("shop", 'b', 'c');
+
+        Assert.Equal(
+            Unknown(ImageNotes.OnePlatform),
+            await registry.CheckAsync(registry.Pull("shop", 'b'), withOldList)
+        );
+        Assert.Equal(Available, registry.Checker.GetUpdate(withOldList));
+
+        void Serve(string reference, char digest, string type) =>
+            registry.Handle($"/v2/shop/manifests/{reference}", http =>
+            {
+                http.Response.ContentType = type;
+                return Respond(http, 200, "Docker-Content-Digest", Digest(digest));
+            });
+    }
+
+    [Fact]
     public async Task A_different_digest_is_an_update_only_if_the_registry_has_it()
     {
         await using var registry = await StartAsync();

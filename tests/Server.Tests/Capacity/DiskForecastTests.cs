@@ -54,7 +54,7 @@ public sealed class DiskForecastTests
     }
 
     [Fact]
-    public async Task A_VM_whose_agent_was_not_read_keeps_its_alert_until_it_is_stopped()
+    public async Task A_VM_that_was_not_read_or_is_stopped_keeps_its_alert()
     {
         var alert = new AlertCondition(
             AlertKinds.DiskForecast,
@@ -69,7 +69,7 @@ public sealed class DiskForecastTests
         var stopped = TrackerHarness.CreateGuest(102) with { Status = GuestStatus.Stopped };
 
         Assert.Equal(
-            [alert],
+            [alert with { Measurement = Measurement.Pending }],
             await forecasts.CheckAsync(
                 CreateView(TrackerHarness.CreateGuest(102)),
                 new(),
@@ -77,7 +77,10 @@ public sealed class DiskForecastTests
                 CheckHarness.Cancellation
             )
         );
-        Assert.Empty(await forecasts.CheckAsync(CreateView(stopped), new(), [alert], CheckHarness.Cancellation));
+        Assert.Equal(
+            [alert with { Measurement = Measurement.Missing }],
+            await forecasts.CheckAsync(CreateView(stopped), new(), [alert], CheckHarness.Cancellation)
+        );
     }
 
     [Fact]

@@ -54,11 +54,14 @@ internal static class AppSteps
         world.Faulted.Add(ResourceRef.Node("pve3"));
         await rig.WaitUntilAsync(() => FindAlert() is not null, "the app's alert");
         await rig.FaultAsync("node-off", "pve3");
-        await rig.WaitUntilAsync(() => FindAlert()?.Cause is not null, "the alert to join the outage");
+        await rig.WaitUntilAsync(
+            () => FindAlert() is { Cause: not null, IsNotChecked: true },
+            "the alert to join the outage"
+        );
         await rig.WaitUntilAsync(() => FindWakeProposal() is not null, "the proposal to wake the node");
         await rig.ApproveAsync(FindWakeProposal()!.Id);
-        await rig.WaitUntilAsync(() => FindAlert()?.Cause is null, "the end of the outage");
-        Assert.Null(FindAlert());
+        await rig.WaitUntilAsync(() => FindAlert()!.Cause is null, "the end of the outage");
+        Assert.True(FindAlert()!.IsNotChecked);
         return "pve3 loses power and returns";
 
         Alert? FindAlert() => rig.Alerts.Active.SingleOrDefault(alert => AlertKinds.IsApp(alert.Kind));
@@ -129,13 +132,16 @@ internal static class AppSteps
     {
         var alerted = world
             .Rig.Alerts.Active.Where(alert => AlertKinds.IsApp(alert.Kind))
-            .SelectMany(alert => alert.GetFacts<AppAlertFacts>()!.Apps, (alert, app) => (app.Id, alert.Cause))
+            .SelectMany(
+                alert => alert.GetFacts<AppAlertFacts>()!.Apps,
+                (alert, app) => (app.Id, IsCurrent: alert is { Cause: null, IsNotChecked: false })
+            )
             .ToList();
         List<string> errors =
         [
             .. alerted
                 .Where(entry =>
-                    entry.Cause is null && !listed.Exists(app => app.GetText("id") == entry.Id && MayBeBroken(app))
+                    entry.IsCurrent && !listed.Exists(app => app.GetText("id") == entry.Id && MayBeBroken(app))
                 )
                 .Select(entry => $"{entry.Id} has an alert, but no problem in the list of apps"),
         ];

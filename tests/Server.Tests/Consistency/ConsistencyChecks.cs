@@ -7,7 +7,7 @@ using Jarvis.Server.Tests.Assistant.Memory;
 namespace Jarvis.Server.Tests.Consistency;
 
 /// <summary>What must hold after every step. Each check returns the disagreements that it finds.</summary>
-internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
+internal sealed partial class ConsistencyChecks(ConsistencyWorld world, MeasurementCheck measurements)
 {
     private static readonly string[] InternalNames =
     [
@@ -45,6 +45,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world)
             .. await CheckScopeAsync(problems),
             .. await CheckRefusalsAsync(),
             .. await CheckFalseAlarmsAsync(),
+            .. await measurements.RunAsync(),
             .. await ScheduleSteps.CheckAsync(world, _texts),
             .. await ActivityChecks.CheckAsync(world, _texts),
             .. await ActivityChecks.CheckScopeAsync(world),

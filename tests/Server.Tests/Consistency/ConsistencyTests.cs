@@ -64,7 +64,7 @@ public sealed class ConsistencyTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public Task An_app_alert_ends_with_the_outage_that_stopped_its_guest() =>
+    public Task An_app_alert_outlasts_the_outage_that_stopped_its_guest() =>
         PlaySequenceAsync(world => AppSteps.BreakAsync(world, "app-restart-loop", 104), AppSteps.PowerCycleNodeAsync);
 
     [Fact]
@@ -93,6 +93,10 @@ public sealed class ConsistencyTests
     [Trait(TestLevel.Name, TestLevel.Full)]
     public Task A_shutdown_is_never_healthy_and_never_hides_a_later_outage() =>
         PlaySequenceAsync(PowerSteps.FailAfterClusterShutdownAsync);
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public Task A_shutdown_resolves_no_problem() => PlaySequenceAsync(PowerSteps.ShutDownWithProblemsAsync);
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
@@ -145,7 +149,8 @@ public sealed class ConsistencyTests
         Func<int, Func<ConsistencyWorld, Task<string?>>> getStep
     )
     {
-        var checks = new ConsistencyChecks(world);
+        using var measurements = new MeasurementCheck(world);
+        var checks = new ConsistencyChecks(world, measurements);
         List<string> timeline = [];
         await AppSteps.EnableDiscoveryAsync(world);
         while (timeline.Count < stepCount)

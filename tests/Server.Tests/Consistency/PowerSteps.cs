@@ -34,6 +34,34 @@ internal static class PowerSteps
         return "a user shuts down pve3 and starts it again";
     }
 
+    /// <summary>A crashed guest, a full disk and a full storage, none of which the shutdown repairs.</summary>
+    public static async Task<string?> ShutDownWithProblemsAsync(ConsistencyWorld world)
+    {
+        var rig = world.Rig;
+        world.Faulted.UnionWith(["guest/103", "guest/104", "storage/pve2/local"]);
+        await rig.FaultAsync("guest-load", "103", ("root", "97"));
+        await rig.FaultAsync("disk-fill", "local", ("to-percent", "97"), ("node", "pve2"));
+        await rig.FaultAsync("guest-crash", "104");
+        string[] kinds = [AlertKinds.Disk, AlertKinds.StorageFull, AlertKinds.GuestCrashed];
+        await rig.WaitUntilAsync(() => ListAlerts().Count == kinds.Length, "three alerts", 3);
+        var before = ListAlerts().ConvertAll(alert => (alert.Kind, alert.Id, IsNotChecked: false));
+
+        Assert.True(await TryRunAsync(world, "shutdown_cluster", new { }));
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(3), 3);
+        var problems = (await world.ListAsync("/api/problems")).FindAll(problem =>
+            kinds.Contains(problem.GetText("kind"))
+        );
+        Assert.Equal(kinds.Length, problems.Count(problem => problem.GetText("notChecked") is not null));
+        Assert.True(await TryRunAsync(world, "start_cluster", new { }));
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(8), 3);
+
+        Assert.Equal(before, ListAlerts().Select(alert => (alert.Kind, alert.Id, alert.IsNotChecked)));
+        return "a user shuts down a cluster with three problems, and starts it again";
+
+        List<Alert> ListAlerts() =>
+            [.. rig.Alerts.Active.Where(alert => kinds.Contains(alert.Kind)).OrderBy(alert => alert.Kind)];
+    }
+
     /// <summary>The snapshot starts while the cluster still lists the guest as running.</summary>
     public static async Task<string?> TakeSnapshotAfterStopAsync(ConsistencyWorld world)
     {

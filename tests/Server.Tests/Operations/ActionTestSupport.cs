@@ -3,6 +3,7 @@ using System.Text.Json;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Simulator;
+using Jarvis.Simulator.Engine.Guests;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Operations;
@@ -58,6 +59,21 @@ internal static class ActionTestSupport
         using var scope = cluster.Enter();
         cluster.Configs.Update(cluster.FindGuest(vmid)!, settings.ToDictionary());
     }
+
+    public static void AccessGuest(this ToolRig rig, int vmid, Action<VirtualGuest> action)
+    {
+        var cluster = rig.Cluster.Simulators[rig.Simulator].Cluster;
+        using var scope = cluster.Enter();
+        action(cluster.FindGuest(vmid)!);
+    }
+
+    /// <summary>Gives the guest the address of the storage nfs, which holds the disks of web (100) and files (106).</summary>
+    public static void MakeNas(this ToolRig rig, int vmid) => rig.AccessGuest(vmid, guest =>
+        {
+            guest.Ip = "10.0.0.5";
+            var (key, value) = guest.Kind is GuestKind.Lxc ? ("net7", "name=eth7,bridge=vmbr0,") : ("ipconfig0", "");
+            guest.Config[key] = $"{value}ip=10.0.0.5/24";
+        });
 
     /// <summary>Returns the summary and the warnings of a dry run that the gate does not refuse.</summary>
     public static async Task<string> PlanTextAsync(this ToolRig rig, string tool, object args)

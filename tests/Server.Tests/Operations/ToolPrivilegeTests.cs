@@ -172,6 +172,12 @@ public sealed class ToolPrivilegeTests
         await rig.Cluster.AddAsync("lab", host, await CreateTokenAsync(host, "PVEAuditor"));
         var before = await rig.GetGuestStatesAsync();
 
+        Assert.Contains(
+            "lacks VM.PowerMgmt",
+            await rig.PlanTextAsync("start_vm", new { guest = 105 }),
+            StringComparison.Ordinal
+        );
+        await rig.AssertRefusedAsync("stop_vm", new { guest = 104 }, "lacks VM.PowerMgmt on /vms/104");
         var (status, answer) = await rig.CallAsync("start_vm", new { guest = 105 }, confirmed: true);
 
         Assert.Equal((HttpStatusCode.OK, "failed"), (status, answer.GetProperty("outcome").GetString()));

@@ -153,6 +153,45 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/clusters/{key}/guests/{vmid}/dependencies": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** What a guest needs, what needs it, and what Jarvis does not know about that. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                    readonly vmid: number;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["DependencyReport"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/clusters/{key}/proxmox-link": {
         readonly parameters: {
             readonly query?: never;
@@ -6914,6 +6953,44 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/problems/{id}/dependents": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Returns the storages and guests that depend on the target of a problem. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly id: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["DependencyReport"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/problems/{id}/acknowledge": {
         readonly parameters: {
             readonly query?: never;
@@ -11303,6 +11380,8 @@ export interface components {
              *     of its own.
              */
             readonly cause: null | string;
+            /** @description Its target is off or unreadable, so the alert shows the last measurement. */
+            readonly isNotChecked?: boolean;
             /** @description The ID of the problem. Missing in data formats 1 and 2. */
             readonly problemId?: null | string;
         };
@@ -11453,6 +11532,8 @@ export interface components {
             readonly intervalMinutes?: number;
             /** @default true */
             readonly checkImages?: boolean;
+            /** @description Whether viewers can read app logs. Null keeps the current setting. */
+            readonly logsForViewers?: null | boolean;
         };
         /** @description The settings of all clusters, with the statement and the script to show before discovery is turned on. */
         readonly AppDiscoveryStatus: {
@@ -11483,6 +11564,8 @@ export interface components {
             readonly health: components["schemas"]["AppHealth"];
             /** @description A sentence that explains the state. It holds no text from the guest. */
             readonly detail: null | string;
+            /** @description The engine's reason why the container could not be started. It is untrusted text. */
+            readonly startError: null | string;
             readonly version: null | string;
             readonly image: null | string;
             /** @description The Compose project. */
@@ -11980,7 +12063,7 @@ export interface components {
             readonly monthlyFixed: boolean;
         };
         /** @enum {string} */
-        readonly CauseCode: "targetUnreadable" | "storeUnavailable" | "targetsChanged" | "runInProgress" | "guestLocked" | "nodeOffline" | "noQuorum" | "storageUnavailable" | "sideEffect" | "unknownTool" | "forbiddenTool" | "sshNotSetUp" | "sshUnreachable" | "sshRejected" | "snapshotsBlock" | "cancelled" | "interrupted";
+        readonly CauseCode: "targetUnreadable" | "storeUnavailable" | "targetsChanged" | "runInProgress" | "guestLocked" | "nodeOffline" | "noQuorum" | "storageUnavailable" | "sideEffect" | "unknownTool" | "forbiddenTool" | "sshNotSetUp" | "sshUnreachable" | "sshRejected" | "snapshotsBlock" | "cancelled" | "interrupted" | "dependents" | "freeSpace" | "missingPrivilege";
         /** @description Two words shown in the web UI. Saying them next approves one tool call. */
         readonly Challenge: {
             readonly approvalId: string;
@@ -12223,6 +12306,8 @@ export interface components {
             readonly guests: number;
             /** @description Whether registries are asked for image updates. */
             readonly checkImages: boolean;
+            /** @description Whether viewers can read app logs. */
+            readonly logsForViewers: boolean;
         };
         /** @description A cluster in the list of clusters. */
         readonly ClusterListing: {
@@ -12439,6 +12524,8 @@ export interface components {
             readonly backupBytes: null | number;
             /** Format: int32 */
             readonly restoredVmid: null | number;
+            /** @description The disks that were deleted without being in the final backup, such as `scsi1`. */
+            readonly lostDisks: readonly string[];
         };
         /** @description Deleted guests, newest first. */
         readonly DeletedGuestList: {
@@ -12482,6 +12569,24 @@ export interface components {
         /** @description The tools that the cluster's API token cannot run on a guest or node. */
         readonly DeniedActions: {
             readonly actions: readonly components["schemas"]["DeniedAction"][];
+        };
+        /** @description A resource in a list of dependencies. The name of an app is untrusted text. */
+        readonly DependencyItem: {
+            /** @description The type of the resource. */
+            readonly type: components["schemas"]["MapResourceType"];
+            /** @description The display name. */
+            readonly name: string;
+            /** @description Such as `guest/100`. Null unless it is a guest, a storage or a node. */
+            readonly target: null | string;
+        };
+        /** @description The dependencies of a resource, direct and indirect, within the caller's scope. Each list has at most 200 items. */
+        readonly DependencyReport: {
+            /** @description The resources whose outage affects it. */
+            readonly needs: readonly components["schemas"]["DependencyItem"][];
+            /** @description The resources that its outage affects, or that share a volume with it. */
+            readonly neededBy: readonly components["schemas"]["DependencyItem"][];
+            /** @description A sentence for everything that could not be determined. */
+            readonly unknown: readonly string[];
         };
         /**
          * @description A page of detections, newest first. Pass `Next` as `before` to get the next page; it is null on the last
@@ -12600,6 +12705,8 @@ export interface components {
              * @description The interval of VMs, which the call budget can lengthen.
              */
             readonly vmIntervalMinutes: number;
+            /** @description Whether viewers can read app logs. */
+            readonly logsForViewers: boolean;
         };
         /** @description A container template in a node's template index. */
         readonly DownloadableTemplate: {
@@ -12983,6 +13090,8 @@ export interface components {
             readonly rebooted: boolean;
             /** @description Whether the guest or one of its services may still run replaced code. */
             readonly restartPending: boolean;
+            /** @description A clause that names what is stopped or could not be compared, for an update that was kept. */
+            readonly gap: null | string;
             readonly message: null | string;
         };
         readonly GuestUpdateList: {
@@ -13643,6 +13752,8 @@ export interface components {
                 readonly [key: string]: string;
             };
         };
+        /** @enum {string} */
+        readonly MapResourceType: "guest" | "storage" | "node" | "volume" | "pool" | "disk" | "app" | "ups";
         /** @description A resource mapping of the type `usb` or `pci`. It is available if it has a device on the node. */
         readonly MappingOption: {
             readonly name: string;
@@ -14996,6 +15107,8 @@ export interface components {
             readonly since: null | string;
             /** Format: date-time */
             readonly resolvedAt: null | string;
+            /** @description Why the problem cannot be measured now. It stays open until a new measurement ends it. */
+            readonly notChecked: null | string;
             readonly acknowledgedBy: null | string;
             readonly acknowledgeReason: null | string;
             /**
@@ -17424,6 +17537,8 @@ export type DemoPowerRequest = components['schemas']['DemoPowerRequest'];
 export type DemoRequest = components['schemas']['DemoRequest'];
 export type DeniedAction = components['schemas']['DeniedAction'];
 export type DeniedActions = components['schemas']['DeniedActions'];
+export type DependencyItem = components['schemas']['DependencyItem'];
+export type DependencyReport = components['schemas']['DependencyReport'];
 export type DetectionPage = components['schemas']['DetectionPage'];
 export type DetectionView = components['schemas']['DetectionView'];
 export type DiagnosisAction = components['schemas']['DiagnosisAction'];
@@ -17540,6 +17655,7 @@ export type MaintenanceRepeat = components['schemas']['MaintenanceRepeat'];
 export type MaintenanceWindow = components['schemas']['MaintenanceWindow'];
 export type ManualEntryView = components['schemas']['ManualEntryView'];
 export type ManualPageView = components['schemas']['ManualPageView'];
+export type MapResourceType = components['schemas']['MapResourceType'];
 export type MappingOption = components['schemas']['MappingOption'];
 export type MeasureSettings = components['schemas']['MeasureSettings'];
 export type MediaOption = components['schemas']['MediaOption'];

@@ -18,6 +18,7 @@ export const buildProblem = (change: Partial<Problem> = {}): Problem => ({
   target: 'node/pve2',
   title: 'Node pve2 is offline',
   shortTitle: 'Offline',
+  notChecked: null,
   summary: 'Node pve2 is offline.',
   related: [],
   affected: [{ cluster: null, target: 'node/pve2', name: 'pve2' }],

@@ -19,10 +19,8 @@ internal sealed class AppAlertWorker(
     AlertWorkerServices services
 ) : AlertWorker(services, "app alerts")
 {
-    /// <summary>Long enough for the monitor to tell a crash of a guest from a requested stop.</summary>
-    private static readonly TimeSpan StopAnalysisTime = TimeSpan.FromMinutes(1);
-
-    private readonly ConditionalWeakTable<LiveCluster, Dictionary<int, GuestTimes>> _times = [];
+    /// <summary>When the alerts of each guest were last suppressed.</summary>
+    private readonly ConditionalWeakTable<LiveCluster, Dictionary<int, DateTimeOffset?>> _times = [];
 
     protected override TimeSpan Period => TimeSpan.FromSeconds(10);
 
@@ -71,22 +69,13 @@ internal sealed class AppAlertWorker(
 
         var context = await contexts.CreateAsync(state, cancellationToken);
         var earlier = _times.GetOrCreateValue(state.Cluster);
-        Dictionary<int, GuestTimes> times = [];
+        Dictionary<int, DateTimeOffset?> times = [];
         List<AlertCondition> conditions = [];
         foreach (var current in guests)
         {
             var guest = current.Guest;
-            var previous = earlier.GetValueOrDefault(guest.Vmid);
             var isSuppressed = IsSuppressed(state.Cluster, guest, context);
-            var (suppressedAt, stoppedAt) = times[guest.Vmid] = new(
-                isSuppressed ? context.Now : previous.SuppressedAt,
-                ServiceCheckConditions.IsStopped(guest) ? previous.StoppedAt ?? context.Now : null
-            );
-            if (context.Now - stoppedAt >= StopAnalysisTime && !ServiceCheckConditions.HasOwnOutage(guest, active))
-            {
-                continue;
-            }
-
+            var suppressedAt = times[guest.Vmid] = isSuppressed ? context.Now : earlier.GetValueOrDefault(guest.Vmid);
             // A report from the time of an update or a boot can show a state that has passed since.
             var readAt = current.Record?.AttemptedAt;
             var isTransient = readAt <= suppressedAt || readAt - guest.StartedAt < ServiceCheckRunner.BootTime;
@@ -104,7 +93,4 @@ internal sealed class AppAlertWorker(
         serviceAlerts.IsSuppressed(cluster.Key, guest, context)
         || context.RebootingNodes.Contains(guest.Node)
         || RecentTaskTracker.IsInterrupting(cluster.Current.View, guest, context.Now);
-
-    /// <summary>When a guest's alerts were last suppressed, and since when it has been off.</summary>
-    private readonly record struct GuestTimes(DateTimeOffset? SuppressedAt, DateTimeOffset? StoppedAt);
 }

@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.ServiceChecks;
@@ -29,7 +30,7 @@ internal static class AppConditions
 
     public static IReadOnlySet<string> Kinds { get; } = AlertCatalog.GetDeclaredKinds(typeof(AppConditions));
 
-    /// <param name="guest">A guest that runs, or that is not yet known to be off on purpose.</param>
+    /// <param name="guest">The guest. While it is off, its alerts stay as they are.</param>
     /// <param name="clusterAlerts">The active alerts of the guest's cluster.</param>
     /// <param name="isSuppressed">Whether further apps are withheld. Those in an alert remain.</param>
     public static IEnumerable<AlertCondition> Create(
@@ -44,15 +45,7 @@ internal static class AppConditions
         foreach (var kind in Kinds)
         {
             var active = clusterAlerts.FirstOrDefault(alert => alert.Kind == kind && alert.Target == target);
-            // An alert ends with an outage that stopped or restarted the guest. Otherwise it would return during the boot.
-            var hasEndedWithOutage =
-                outage is null
-                && active?.Cause is not null
-                && (
-                    ServiceCheckConditions.IsStopped(guest.Guest)
-                    || (guest.IsPending && guest.Guest.StartedAt > active.RaisedAt)
-                );
-            var listed = hasEndedWithOutage ? null : active?.GetFacts<AppAlertFacts>()?.Apps;
+            var listed = active?.GetFacts<AppAlertFacts>()?.Apps;
             var kept = (listed ?? []).Where(entry => Remains(guest, kind, entry)).ToList();
             var added = broken[kind]
                 .Where(app => !isSuppressed && !kept.Exists(entry => entry.Id == app.Item.Id))
@@ -80,10 +73,21 @@ internal static class AppConditions
             )
             {
                 Parent = outage is null ? null : (outage.Kind, outage.Target),
+                Measurement = broken[kind].Any() ? Measurement.Current : GetMeasurement(guest, apps),
                 Causes = apps.ConvertAll(app => app.ToCause()),
                 Facts = AlertFacts.Write(new AppAlertFacts(apps)),
             };
         }
+    }
+
+    private static Measurement GetMeasurement(CurrentGuestApps guest, List<AlertedApp> alerted)
+    {
+        var isUnknown = guest.Apps.Any(app =>
+            app.Item.State is AppState.Unknown && alerted.Exists(entry => entry.Id == app.Item.Id)
+        );
+        return guest.Guest.Status is not GuestStatus.Running || (isUnknown && !guest.IsPending)
+            ? Measurement.Missing
+            : Measurement.Pending;
     }
 
     private static bool Remains(CurrentGuestApps guest, string kind, AlertedApp entry)

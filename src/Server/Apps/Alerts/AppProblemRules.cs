@@ -22,6 +22,8 @@ internal static class AppProblemRules
         var isRelevant =
             app.Container is null
             || app.WasSeenRunning
+            // A container that has never started has no exit time.
+            || app.Container is { Error: not null, FinishedAt: null }
             || current.Item.CheckedAt - app.Container.FinishedAt < RecentExit;
         return current.Item.State switch
         {

@@ -43,6 +43,7 @@ internal abstract class RestartBrokenApp(
         var candidates = apps.FindAll(app =>
             (app.Item.State is AppState.Failed || app.Item.Health is AppHealth.Unhealthy)
             && AppText.IsSafeName(app.App.Name)
+            && app.App.Container?.SwarmSlot is null
         );
         if (candidates.Count == 0)
         {

@@ -25,9 +25,18 @@ internal static class AppCommands
         };
     }
 
-    /// <exception cref="WrongStateException">The app has no service, or its name is not safe.</exception>
+    /// <exception cref="WrongStateException">The app has no service, its name is not safe, or Swarm manages it.</exception>
     public static string[] Restart(GuestApp app)
     {
+        if (app.Container?.SwarmSlot is { } slot)
+        {
+            throw new WrongStateException(
+                "Docker Swarm manages this app, and a restart of its container would start a second copy. On a manager, "
+                    + $"run: docker service update --force {RequireSafe(slot[..Math.Max(slot.LastIndexOf('.'), 0)])}",
+                "app"
+            );
+        }
+
         // systemd removes the container of a unit when it stops, so Podman cannot restart it.
         var (kind, name) = app.Container?.Unit is { } unit ? (AppKind.Systemd, RequireSafe(unit)) : GetTarget(app);
         return kind switch

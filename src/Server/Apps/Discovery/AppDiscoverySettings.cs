@@ -1,17 +1,27 @@
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Apps.Discovery;
 
-/// <summary>The discovery settings of a cluster. Without a selector, all guests are read.</summary>
+/// <summary>
+/// The discovery settings of a cluster. Without a selector, all guests are read. A stored row without
+/// <c>LogsForViewers</c> keeps the access that it was saved with.
+/// </summary>
 internal sealed record AppDiscoverySettings(
     bool Enabled,
     GuestSelector? Selector = null,
     int IntervalMinutes = 3,
-    bool CheckImages = true
+    bool CheckImages = true,
+    bool LogsForViewers = true
 )
 {
     public const int MaxIntervalMinutes = 60;
+
+    public static AppDiscoverySettings CreateDefault(bool enabled) => new(enabled, LogsForViewers: false);
+
+    /// <summary>Apps print passwords in forms that no pattern recognizes.</summary>
+    public bool AllowsLogs(Role role) => LogsForViewers || role >= Role.Operator;
 
     public bool Includes(GuestView guest) => Enabled && Matches(guest);
 

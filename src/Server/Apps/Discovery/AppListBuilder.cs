@@ -14,7 +14,7 @@ internal sealed class AppListBuilder(GuestReport report, IReadOnlyList<GuestApp>
     {
         var containers = report
             .Containers.Where(c => !Infrastructure.Contains("image", ImageReference.Parse(c.Image).Repository))
-            .Select(c => new GuestApp(c.Kind, c.Name) { Container = c, Ports = c.Ports })
+            .Select(c => new GuestApp(c.Kind, c.SwarmSlot ?? c.Name) { Container = c, Ports = c.Ports })
             .ToList();
         var services = report.Services.Items.Where(IsApp).Select(CreateServiceApp).ToList();
         if (CreateScriptApp(services, containers) is { } script)

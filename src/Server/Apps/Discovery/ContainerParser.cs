@@ -82,6 +82,8 @@ internal sealed partial class ContainerParser(
                     }
                     : null,
             Unit = FindUnit(name, Text("unit", 200)),
+            // Swarm names a container after its task: the service, the slot and the task's ID.
+            SwarmSlot = Text("swarmTask", 200) == name && name.LastIndexOf('.') is > 0 and var end ? name[..end] : null,
         };
 
         string? Text(string field, int maxLength) => GetText(GetProperty(json, field), maxLength);

@@ -98,6 +98,8 @@ internal sealed record ComposeLabels(
 /// <summary>A Docker or Podman container. Every text is untrusted, and has been reduced to one printable line.</summary>
 internal sealed record GuestContainer(AppKind Kind, string Id, string Name, string Image, string ImageId, string Status)
 {
+    private const int ShortIdLength = 12;
+
     public IReadOnlyList<string> RepoDigests { get; init; } = [];
     public string? Version { get; init; }
     public int ExitCode { get; init; }
@@ -122,6 +124,19 @@ internal sealed record GuestContainer(AppKind Kind, string Id, string Name, stri
 
     /// <summary>The systemd unit that runs a Podman container.</summary>
     public string? Unit { get; init; }
+
+    /// <summary>Such as <c>shop_api.1</c>. Swarm never restarts a task: it starts a new one in the slot, and keeps the old.</summary>
+    public string? SwarmSlot { get; init; }
+
+    /// <summary>Whether it has joined the other's network, which it loses when the other restarts.</summary>
+    public bool UsesNetworkOf(GuestContainer? other) =>
+        other?.Kind == Kind
+        && other.Id != Id
+        && NetworkMode?.Split(':', 2) is ["container", { Length: > 0 } owner]
+        && (
+            owner == other.Name
+            || (owner.Length >= ShortIdLength && other.Id.StartsWith(owner, StringComparison.Ordinal))
+        );
 }
 
 /// <summary>The community script that installed the guest.</summary>
@@ -149,7 +164,12 @@ internal sealed record GuestReport(
     /// <summary>The simulator wrote the report, so its addresses must not be contacted.</summary>
     public bool IsSimulated { get; init; }
 
-    public IEnumerable<GuestContainer> Containers => Docker.Items.Concat(Podman.Items);
+    /// <summary>The containers of both engines, without the Swarm tasks that have a successor.</summary>
+    public IEnumerable<GuestContainer> Containers =>
+        Docker
+            .Items.GroupBy(container => container.SwarmSlot ?? container.Id, StringComparer.Ordinal)
+            .Select(tasks => tasks.MaxBy(task => (task.Status is "running", task.StartedAt ?? task.FinishedAt))!)
+            .Concat(Podman.Items);
 
     /// <summary>
     /// Returns the status of Docker's own service, or null without an init system. systemd lists every failed unit, but

@@ -156,6 +156,7 @@ container_template() {
   label configFiles 1000 com.docker.compose.project.config_files
   label workingDir 500 com.docker.compose.project.working_dir
   label envFiles 1000 com.docker.compose.project.environment_file
+  label swarmTask 200 com.docker.swarm.task.name
   label oneOff 5 com.docker.compose.oneoff
   printf '%s' '"exitCode":{{json .State.ExitCode}},"oom":{{json .State.OOMKilled}},"restarts":{{json .RestartCount}},' \
     '"startedAt":{{json .State.StartedAt}},"finishedAt":{{json .State.FinishedAt}},' \

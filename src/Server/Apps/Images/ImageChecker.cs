@@ -29,9 +29,9 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
         var state = _tags.GetValueOrDefault(image.Tag);
         var isCurrent = state?.Digest is not null && now - state.CheckedAt <= MaxAge;
         var isLatest = isCurrent && image.Digests.Contains(state!.Digest);
-        bool? isFromRegistry = isCurrent && state!.Origins.TryGetValue(image.Identity, out var found) ? found : null;
+        Origin? origin = isCurrent && state!.Origins.TryGetValue(image.Identity, out var found) ? found : null;
         // A tag that has moved stays moved during an outage.
-        if (!isLatest && isFromRegistry is true)
+        if (!isLatest && origin is Origin.Registry)
         {
             return new(AppUpdateStatus.Available, ImageNotes.Available);
         }
@@ -46,8 +46,13 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
             return new(AppUpdateStatus.Unknown, ImageNotes.Describe(failure));
         }
 
-        var pendingNote = state is null || isCurrent ? ImageNotes.NotChecked : ImageNotes.Expired;
-        return new(AppUpdateStatus.Unknown, isFromRegistry is false ? ImageNotes.Foreign : pendingNote);
+        var note = origin switch
+        {
+            Origin.Foreign => ImageNotes.Foreign,
+            Origin.OnePlatform => ImageNotes.OnePlatform,
+            _ => state is null || isCurrent ? ImageNotes.NotChecked : ImageNotes.Expired,
+        };
+        return new(AppUpdateStatus.Unknown, note);
     }
 
     public DateTimeOffset? GetCheckTime(PulledImage image) =>
@@ -105,25 +110,30 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
 
         // An image that the registry did not have may have been pushed since.
         var origins = state
-            .Origins.Where(origin => origin.Value || now < state.DueAt)
+            .Origins.Where(origin => origin.Value is Origin.Registry || now < state.DueAt)
             .IntersectBy(images.Select(image => image.Identity), origin => origin.Key)
             .ToDictionary(StringComparer.Ordinal);
         foreach (var image in images.Where(i => i.Digests.Contains(digest) || i.Digests.Contains(state.Digest)))
         {
-            origins[image.Identity] = true;
+            origins[image.Identity] = Origin.Registry;
         }
 
         RegistryStatus? failure = null;
         foreach (var image in images.Where(i => !origins.ContainsKey(i.Identity)).Take(MaxOriginsPerCheck))
         {
-            var status = await FindOriginAsync(image, cancellationToken);
-            if (status is not (RegistryStatus.Found or RegistryStatus.NotFound))
+            var own = await FindOriginAsync(image, cancellationToken);
+            if (own?.Status is not (RegistryStatus.Found or RegistryStatus.NotFound))
             {
-                failure = status;
+                failure = own?.Status;
                 break;
             }
 
-            origins[image.Identity] = status is RegistryStatus.Found;
+            origins[image.Identity] = own switch
+            {
+                { Status: RegistryStatus.NotFound } => Origin.Foreign,
+                { IsIndex: false } when response.IsIndex is true => Origin.OnePlatform,
+                _ => Origin.Registry,
+            };
         }
 
         _tags[tag] = new()
@@ -137,18 +147,24 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
     }
 
     /// <summary>An engine can also report digests for an image that it built. Only the registry knows whether it has them.</summary>
-    private async Task<RegistryStatus?> FindOriginAsync(PulledImage image, CancellationToken cancellationToken)
+    private async Task<RegistryResponse?> FindOriginAsync(PulledImage image, CancellationToken cancellationToken)
     {
+        RegistryResponse best = new(RegistryStatus.NotFound);
         foreach (var digest in image.Digests.Take(MaxDigestsPerOrigin))
         {
-            var status = (await TryLookUpAsync(image.Tag, digest, cancellationToken))?.Status;
-            if (status is not RegistryStatus.NotFound)
+            var response = await TryLookUpAsync(image.Tag, digest, cancellationToken);
+            if (response is { Status: RegistryStatus.Found, IsIndex: false })
             {
-                return status;
+                // Podman records the digest of the platform's image beside that of its list.
+                best = response;
+            }
+            else if (response?.Status is not RegistryStatus.NotFound)
+            {
+                return response;
             }
         }
 
-        return RegistryStatus.NotFound;
+        return best;
     }
 
     /// <summary>Returns null without a request if the registry is paused or the hourly limit is reached.</summary>
@@ -212,6 +228,15 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
         }
     }
 
+    private enum Origin
+    {
+        Foreign,
+        Registry,
+
+        /// <summary>The engine knows the digest for its platform only, which never equals that of the tag's list.</summary>
+        OnePlatform,
+    }
+
     private sealed record Pause(RegistryStatus Reason, DateTimeOffset Until);
 
     private sealed record TagState
@@ -224,7 +249,7 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
         /// <summary>Why the last attempt failed.</summary>
         public RegistryStatus? Failure { get; init; }
 
-        /// <summary>Whether each image that guests had at that time came from the registry.</summary>
-        public IReadOnlyDictionary<string, bool> Origins { get; init; } = ImmutableDictionary<string, bool>.Empty;
+        /// <summary>Where each image that guests had at that time came from.</summary>
+        public IReadOnlyDictionary<string, Origin> Origins { get; init; } = ImmutableDictionary<string, Origin>.Empty;
     }
 }

@@ -14,6 +14,8 @@ internal static class ImageNotes
     public const string NoDigest =
         "The image has no digest from its registry. It was built locally, or a newer one was pulled without recreating the container.";
     public const string Foreign = "The registry does not have this image. It was built locally or has been deleted.";
+    public const string OnePlatform =
+        "The engine knows the image by its digest for one platform, which cannot be compared with the digest of its tag.";
     public const string NotChecked = "The image has not been checked yet.";
     public const string Expired = "The last check is out of date.";
 

@@ -21,14 +21,20 @@ internal enum RegistryStatus
     Invalid,
 }
 
-internal sealed record RegistryResponse(RegistryStatus Status, string? Digest = null, TimeSpan? RetryAfter = null);
+internal sealed record RegistryResponse(RegistryStatus Status, string? Digest = null, TimeSpan? RetryAfter = null)
+{
+    /// <summary>Whether the digest is that of a list of images for several platforms. Null if the registry does not say.</summary>
+    public bool? IsIndex { get; init; }
+}
 
 /// <summary>Looks up digests anonymously. It never downloads a manifest, which would count as a pull on Docker Hub.</summary>
 internal sealed partial class RegistryClient(PublicWebClient web, TimeProvider time)
 {
-    private const string ManifestTypes =
-        "application/vnd.oci.image.index.v1+json, application/vnd.docker.distribution.manifest.list.v2+json, "
-        + "application/vnd.oci.image.manifest.v1+json, application/vnd.docker.distribution.manifest.v2+json";
+    private const string OciIndex = "application/vnd.oci.image.index.v1+json";
+    private const string DockerIndex = "application/vnd.docker.distribution.manifest.list.v2+json";
+    private const string OciManifest = "application/vnd.oci.image.manifest.v1+json";
+    private const string DockerManifest = "application/vnd.docker.distribution.manifest.v2+json";
+    private const string ManifestTypes = $"{OciIndex}, {DockerIndex}, {OciManifest}, {DockerManifest}";
     private const int MaxTokenResponseBytes = 64 * 1024;
 
     internal static readonly TimeSpan Timeout = TimeSpan.FromSeconds(25);
@@ -177,7 +183,13 @@ internal sealed partial class RegistryClient(PublicWebClient web, TimeProvider t
         }
 
         var digest = response.Headers.TryGetValues("Docker-Content-Digest", out var values) ? values.First() : "";
-        return IsDigest(digest) ? new(RegistryStatus.Found, digest) : new(RegistryStatus.Invalid);
+        bool? isIndex = response.Content.Headers.ContentType?.MediaType switch
+        {
+            OciIndex or DockerIndex => true,
+            OciManifest or DockerManifest => false,
+            _ => null,
+        };
+        return IsDigest(digest) ? new(RegistryStatus.Found, digest) { IsIndex = isIndex } : new(RegistryStatus.Invalid);
     }
 
     private RegistryResponse ReadFailure(HttpResponseMessage response)

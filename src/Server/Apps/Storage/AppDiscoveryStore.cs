@@ -31,7 +31,7 @@ internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, Simulat
 
     /// <summary>Returns the default until <see cref="LoadAsync"/> has run.</summary>
     public AppDiscoverySettings Get(string cluster) =>
-        _settings.GetValueOrDefault(cluster) ?? new(Enabled: simulated.IsSimulated(cluster));
+        _settings.GetValueOrDefault(cluster) ?? AppDiscoverySettings.CreateDefault(simulated.IsSimulated(cluster));
 
     /// <summary>The real interval of VMs, which the call budget can lengthen. The demo's VMs cost no calls.</summary>
     public TimeSpan GetVmInterval(LiveCluster cluster) =>
@@ -58,7 +58,11 @@ internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, Simulat
             var row in await db.ReadAsync(context => context.Set<AppDiscoveryEntity>().ToList(), cancellationToken)
         )
         {
-            _settings.TryAdd(row.Cluster, AppJson.Deserialize<AppDiscoverySettings>(row.Json) ?? new(Enabled: false));
+            _settings.TryAdd(
+                row.Cluster,
+                AppJson.Deserialize<AppDiscoverySettings>(row.Json)
+                    ?? AppDiscoverySettings.CreateDefault(enabled: false)
+            );
         }
 
         _isLoaded = true;

@@ -149,7 +149,12 @@ internal static class AppAnswers
             AppState.Unknown => "has an unknown state",
             _ => $"is {app.State.ToString().ToLowerInvariant()}",
         };
-        var version = app.Version is { } known && AppText.IsSafeName(known) ? $" Its version is {known}." : "";
-        return $"{state}. {app.Detail}".TrimEnd() + version;
+        // A tag such as "latest" is no version, and would read as "up to date".
+        var version =
+            app.Version is { } known && AppText.IsSafeName(known) && known.Any(char.IsAsciiDigit)
+                ? $" Its version is {known}."
+                : "";
+        var error = app.StartError is { } text ? $" The reason is `{text.Replace('`', '\'')}`." : "";
+        return $"{state}. {app.Detail}".TrimEnd() + error + version;
     }
 }

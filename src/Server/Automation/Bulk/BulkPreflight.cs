@@ -105,11 +105,6 @@ internal static class BulkPreflight
                     check.Warnings.Add($"Proxmox will suspend {handle.DisplayName} during its backup: {reason}.");
                 }
 
-                if (BackupPreflight.DescribeLowSpace(storage, handle.Guest.MaxDisk) is { } lowSpace)
-                {
-                    check.Warnings.Add($"{ResourceRef.FormatGuest(handle.Guest.Name, handle.Vmid)}: {lowSpace}");
-                }
-
                 BackupPreflight.RequireRoomInRetention(
                     handle,
                     await BackupPreflight.ReadRetentionAsync(handle, storage.Name, optionalReads)

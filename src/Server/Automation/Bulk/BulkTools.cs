@@ -5,8 +5,10 @@ using Jarvis.Safety;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Pickers;
 using Jarvis.Server.Operations.Power;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -38,6 +40,7 @@ internal sealed class BulkTools(
     TargetResolver resolver,
     ProxmoxTaskRunner taskRunner,
     GuestLockWaiter lockWaiter,
+    PrivilegeCheck privileges,
     TimeProvider time
 )
 {
@@ -233,6 +236,13 @@ internal sealed class BulkTools(
         }
 
         planned = [.. planned.Except(skipped.Select(c => c.Guest))];
+        var privilege = action switch
+        {
+            BulkAction.Snapshot => "VM.Snapshot",
+            BulkAction.Backup => "VM.Backup",
+            _ => "VM.PowerMgmt",
+        };
+        await privileges.RequireOnGuestsAsync(liveCluster, "bulk_guests", planned, privilege, cancellationToken);
         var suspended = checks.Where(c => c.IsSuspended).Select(c => c.Guest.Vmid).ToHashSet();
         var haManaged =
             action is BulkAction.Shutdown ? planned.Where(g => g.HaState is not (null or "ignored")).ToList() : [];
@@ -267,6 +277,7 @@ internal sealed class BulkTools(
             [
                 .. skipped.Select(c => PlanWarning.Skip(c.Guest.Vmid, c.Guest.DisplayName, c.Refusal!, c.RefusalCause)),
                 .. checks.Where(c => c.Refusal is null).SelectMany(c => c.Warnings),
+                .. action is BulkAction.Backup ? DescribeBackupSpace(liveCluster, planned) : [],
                 .. action is BulkAction.Stop
                     ? (PlanWarning[])
                         [PlanWarning.DataLoss("The guests will be powered off immediately. Unsaved data will be lost.")]
@@ -314,6 +325,12 @@ internal sealed class BulkTools(
         string DescribeState(GuestView guest) =>
             paused.Contains(guest) ? "paused" : guest.Status.ToString().ToLowerInvariant();
     }
+
+    private IEnumerable<PlanWarning> DescribeBackupSpace(LiveCluster cluster, List<GuestView> guests) =>
+        from guest in guests
+        let storage = BackupTools.SelectBackupStorage(resolver.CreateHandle(cluster, guest), null)
+        group (storage, guest.MaxDisk) by storage.Id into backups
+        select StorageSpace.Describe(backups.First().storage, backups.Sum(backup => backup.MaxDisk));
 
     /// <summary>
     /// Finds paused VMs, which the cluster list reports with a delay. A VM that cannot be queried keeps its listed

@@ -44,6 +44,9 @@ public sealed record GuestUpdate : IRunRecord
 
     /// <summary>Whether the guest or one of its services may still run replaced code.</summary>
     public bool RestartPending { get; init; }
+
+    /// <summary>A clause that names what is stopped or could not be compared, for an update that was kept.</summary>
+    public string? Gap { get; init; }
     public string? Message { get; init; }
 
     internal bool IsUnfinished() => State is GuestUpdateState.Pending or GuestUpdateState.Running;
@@ -55,6 +58,17 @@ public sealed record GuestUpdate : IRunRecord
                 or GuestUpdateState.Failed
                 or GuestUpdateState.Unknown
                 or GuestUpdateState.Interrupted;
+
+    /// <summary>Whether its snapshot may still be needed to undo it.</summary>
+    internal bool MayNeedRollback() =>
+        State
+            is not (
+                GuestUpdateState.Updated
+                or GuestUpdateState.RolledBack
+                or GuestUpdateState.Skipped
+                or GuestUpdateState.Blocked
+            )
+        || Gap is not null;
 
     internal GuestUpdate Finish(GuestUpdateState state, string message) =>
         this with
@@ -107,7 +121,7 @@ public enum GuestUpdateState
     Updated,
     UpToDate,
 
-    /// <summary>The guest was updated, but has no service check and could not be compared.</summary>
+    /// <summary>The guest was updated, but nothing could verify it, or something that ran before is stopped.</summary>
     NotVerified,
     Skipped,
 

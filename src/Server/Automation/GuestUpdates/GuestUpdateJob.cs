@@ -26,6 +26,12 @@ internal sealed class GuestUpdateJob
     public required bool ActsOnComparison { get; init; }
     public required bool MayRunScript { get; init; }
 
+    /// <summary>The plan's bindings if someone saw it. Empty on a schedule.</summary>
+    public required IReadOnlyList<string> SeenBindings { get; init; }
+
+    /// <summary>A clause from <see cref="RestorePoints.RollbackRisks"/>, as found just before the update.</summary>
+    public string? RollbackRisk { get; set; }
+
     /// <summary>Where a backup takes the place of the snapshot. Null for a guest that gets a snapshot.</summary>
     public required string? BackupStorage { get; init; }
     public required GuestUpdate Update { get; set; }
@@ -38,6 +44,9 @@ internal sealed class GuestUpdateJob
 
     /// <summary>The names of the containers that have received a new image.</summary>
     public List<string> UpdatedContainers { get; } = [];
+
+    /// <summary>The updated containers, and those that were created again with them.</summary>
+    public List<string> RecreatedContainers { get; } = [];
 
     /// <summary>Sentences about restarts, for the result.</summary>
     public List<string> Notes { get; } = [];

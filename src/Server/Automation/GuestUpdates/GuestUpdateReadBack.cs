@@ -19,6 +19,10 @@ internal static class GuestUpdateReadBack
         var guest = ResourceRef.FormatGuest(update.Name, update.Vmid);
         return update.State switch
         {
+            GuestUpdateState.Updated when update.Gap is { } gap => Verification.Unverifiable(
+                $"{guest} passes its service checks, but {gap}"
+            ),
+            GuestUpdateState.NotVerified when update.Gap is { } gap => Verification.Unverifiable($"in {guest}, {gap}"),
             GuestUpdateState.Updated when update.RestartPending => Verification.Verified(
                 $"{guest} works as before, but a restart is pending"
             ),

@@ -29,7 +29,10 @@ internal sealed partial class GuestUpdateReporter(
                     _ when update.NeedsAttention() => "guest-update.failed",
                     _ => "guest-update.completed",
                 },
-                Severity = update.NeedsAttention() ? Severity.Warning : Severity.Info,
+                Severity =
+                    update.NeedsAttention() || update is { State: GuestUpdateState.NotVerified, Gap: not null }
+                        ? Severity.Warning
+                        : Severity.Info,
                 Source = Source.System,
                 Summary = ShortText.Truncate(summary, MaxSummaryLength),
                 Cluster = update.Cluster,

@@ -38,10 +38,25 @@ internal static class GuestUpdateResults
         var changes = UpdateText.JoinPhrases(job.Changes);
         var done = DisplayFormat.Capitalize(changes);
         string[] details = [verdict.Describe(), .. job.Notes, .. job.Omissions];
+        var gap = verdict.Comparison.Gap;
         return verdict.Status switch
         {
-            ServiceCheckStatus.Passing => Finish(job, GuestUpdateState.Updated, [$"{done}.", .. details]),
-            null => Finish(job, GuestUpdateState.NotVerified, [$"{done}, but not verified.", .. details]),
+            ServiceCheckStatus.Passing => Finish(
+                job,
+                GuestUpdateState.Updated,
+                [gap is null ? $"{done}." : $"{done}, but {gap}.", .. details]
+            ) with
+            {
+                Gap = gap,
+            },
+            null => Finish(
+                job,
+                GuestUpdateState.NotVerified,
+                [$"{done}, but not verified{(gap is null ? "" : $": {gap}")}.", .. details]
+            ) with
+            {
+                Gap = gap,
+            },
             _ => Finish(
                 job,
                 GuestUpdateState.Unknown,
@@ -61,7 +76,7 @@ internal static class GuestUpdateResults
             obstacle,
             job.BackedUpConfig is { } config
                 ? InPlaceRestore.DescribeCommand(handle, config, job.Update.Backup!)
-                : null,
+                : "Repair the guest, or roll it back under Updates → History.",
             cause
         );
 

@@ -1,12 +1,14 @@
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
 /// <summary>Stores the latest guest updates of each cluster.</summary>
 internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs)
-    : RunRecordStore<GuestUpdate, GuestUpdateEntity>(db, runs, GuestUpdatesJson.Default.GuestUpdate)
+    : RunRecordStore<GuestUpdate, GuestUpdateEntity>(db, runs, GuestUpdatesJson.Default.GuestUpdate),
+        IUndoSnapshotSource
 {
     private const int MaxPerCluster = 500;
 
@@ -36,6 +38,22 @@ internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs)
 
         return new([.. updates.OrderByDescending(u => u.StartedAt).ThenBy(u => u.Vmid)]);
     }
+
+    /// <summary>A later verified update shows that the guest works again.</summary>
+    public async Task<IReadOnlySet<(int Vmid, string Name)>> ListUndoSnapshotsAsync(
+        string cluster,
+        CancellationToken cancellationToken
+    ) =>
+        (await ReadAsync(row => row.Cluster == cluster, cancellationToken))
+            .GroupBy(update => update.Vmid)
+            .SelectMany(updates =>
+                updates
+                    .OrderByDescending(update => update.StartedAt)
+                    .TakeWhile(update => update is not { State: GuestUpdateState.Updated, Gap: null })
+            )
+            .Where(update => update.Snapshot is not null && update.MayNeedRollback())
+            .Select(update => (update.Vmid, update.Snapshot!))
+            .ToHashSet();
 
     protected override GuestUpdateEntity CreateRow(GuestUpdate record) =>
         new() { AuditId = record.AuditId, StartedAt = record.StartedAt };

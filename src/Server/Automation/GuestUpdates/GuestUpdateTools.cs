@@ -55,7 +55,13 @@ internal sealed class GuestUpdateTools(
     [ReadBack("each guest's services, containers, ports and service checks", MayChangeNothing = true)]
     [Title("Install guest updates")]
     [Phrase("install updates in {guests}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.TestsRestore | ToolTraits.OneTargetAtATime | ToolTraits.EndsWithTask)]
+    [Traits(
+        ToolTraits.PublicPlan
+            | ToolTraits.TestsRestore
+            | ToolTraits.OneTargetAtATime
+            | ToolTraits.EndsWithTask
+            | ToolTraits.ChangesVolumes
+    )]
     [OfferedTo(Audiences.SmallChat)]
     public async Task<GuestUpdateList> SafeUpdateGuestAsync(
         ToolRun run,
@@ -122,6 +128,7 @@ internal sealed class GuestUpdateTools(
             MayRunScript =
                 communityScript
                 || (!isScheduled && run.Plan!.Binds.Contains(GuestUpdatePlanner.GetScriptBinding(GetVmid(target)))),
+            SeenBindings = isScheduled ? [] : run.Plan!.Binds,
             BackupStorage = FindBackupStorage(run, target),
             Update = updates[GetVmid(target)],
         });

@@ -4,7 +4,11 @@ using Jarvis.Server.Monitoring.ServiceChecks;
 namespace Jarvis.Server.Automation.GuestUpdates;
 
 /// <summary>The combined result of a guest's service checks. <c>Detail</c> names the checks that do not pass.</summary>
-internal sealed record GuestVerification(ServiceCheckStatus Status, string Detail);
+internal sealed record GuestVerification(ServiceCheckStatus Status, string Detail)
+{
+    /// <summary>The checks that failed in each of the last rounds.</summary>
+    public IReadOnlyList<ServiceCheckRun> Failures { get; init; } = [];
+}
 
 /// <summary>Repeats a guest's service checks, or its comparison, until the result is stable.</summary>
 internal sealed class GuestUpdateVerifier(Lazy<IGuestServiceChecks> checks, TimeProvider time)
@@ -75,7 +79,7 @@ internal sealed class GuestUpdateVerifier(Lazy<IGuestServiceChecks> checks, Time
                     .ToList();
                 if (failing.Count > 0)
                 {
-                    return new(ServiceCheckStatus.Failing, describe(failing));
+                    return new(ServiceCheckStatus.Failing, describe(failing)) { Failures = failing };
                 }
 
                 // A check that has just begun to pass or to fail gets its remaining rounds, unless it keeps changing.

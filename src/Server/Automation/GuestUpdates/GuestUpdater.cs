@@ -27,6 +27,7 @@ internal sealed class GuestUpdater(
     GuestComparer comparer,
     GuestUpdateBackups backups,
     GuestUpdateRollback rollback,
+    RollbackRisks risks,
     GuestUpdateSnapshotCleaner cleaner,
     ManagedSnapshotService snapshots,
     GuestSnapshotLock snapshotLock,
@@ -85,6 +86,7 @@ internal sealed class GuestUpdater(
         var baseline = await RecordAsync(job, handle, sample, cancellationToken);
         // Refreshing the package lists and pulling images can take minutes.
         handle = await steps.RequireChangeableAsync(job, cancellationToken);
+        job.RollbackRisk = await risks.FindAsync(handle, system, sample.Inspection.Report, cancellationToken);
         // A backup can suspend the guest.
         using var suppression = checks.Value.SuppressAlerts(job.Cluster.Key, handle.Vmid);
         await CreateRestorePointAsync(job, handle, cancellationToken);
@@ -95,6 +97,8 @@ internal sealed class GuestUpdater(
         }
 
         var error = await ApplyAsync(job, handle, parts, cancellationToken);
+        var touched = parts.TrueForAll(part => part is ComposeUpdate) ? job.RecreatedContainers : null;
+        baseline = baseline with { Running = baseline.Running with { TouchedContainers = touched } };
         var result = await DecideAsync(job, handle, baseline, error, cancellationToken);
         await RefreshAppsAsync(handle, cancellationToken);
         return result;

@@ -3,6 +3,7 @@ using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Automation.GuestUpdates.Planning;
 using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
@@ -24,6 +25,9 @@ internal static class GuestUpdatesSetup
             .AddSingleton<GuestComparer>()
             .AddSingleton<GuestUpdateBackups>()
             .AddSingleton<GuestUpdateRollback>()
+            .AddSingleton<RollbackRisks>()
+            .AddSingleton<ComposeConfigReader>()
+            .AddSingleton<IUndoSnapshotSource>(s => s.GetRequiredService<GuestUpdateStore>())
             .AddSingleton<GuestUpdateVerifier>()
             .AddSingleton<GuestUpdateSnapshotCleaner>()
             .AddSingleton<IRunReconciler, GuestUpdateReconciler>();

@@ -8,7 +8,18 @@ internal sealed record UpdateVerdict(GuestVerification? Checks, ComparisonResult
 {
     public bool ChecksFail => Checks?.Status is ServiceCheckStatus.Failing;
 
-    /// <summary>The worse of the two results. Null if nothing could verify the update.</summary>
+    /// <summary>
+    /// Whether something that the update touched keeps failing. A service check on something unknown counts only if no
+    /// other failure explains it.
+    /// </summary>
+    public bool PointsToUpdate =>
+        Comparison
+            .Failures.Concat(Checks?.Failures ?? [])
+            .Any(failure =>
+                Comparison.IsEvidence(failure) ?? (Comparison.Failures.Count == 0 && !Comparison.HasStoppedItems)
+            );
+
+    /// <summary>The worse of the two results. Null if nothing could verify the update, or if something is stopped.</summary>
     public ServiceCheckStatus? Status
     {
         get
@@ -19,7 +30,8 @@ internal sealed record UpdateVerdict(GuestVerification? Checks, ComparisonResult
                 ServiceCheckStatus.Unknown,
                 ServiceCheckStatus.Passing,
             ];
-            return Array.Find(order, status => Checks?.Status == status || Comparison.Status == status);
+            var worst = Array.Find(order, status => Checks?.Status == status || Comparison.Status == status);
+            return worst is ServiceCheckStatus.Passing && Comparison.HasStoppedItems ? null : worst;
         }
     }
 

@@ -16,7 +16,6 @@ internal static class PowerSetup
             .AddAccountData<PowerSettingsStore>()
             .AddSingleton<PowerSessionServices>()
             .AddSingleton<PowerReporter>()
-            .AddSingleton<GuestRoleReader>()
             .AddSingleton<CephPowerSteps>()
             .AddSingleton<GuestStartSteps>()
             .AddSingleton<NodePowerSteps>()

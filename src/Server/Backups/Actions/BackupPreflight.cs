@@ -3,9 +3,7 @@ using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
 
 namespace Jarvis.Server.Backups.Actions;
@@ -83,11 +81,4 @@ internal static class BackupPreflight
             };
         }
     }
-
-    /// <summary>Returns a plan warning if the uncompressed disk is larger than the free space, otherwise null.</summary>
-    public static string? DescribeLowSpace(StorageView storage, long? diskBytes) =>
-        diskBytes > storage.Total - storage.Used
-            ? $"{storage.Name} has {Sizes.FormatGib(storage.Total - storage.Used)} free, and the disk is "
-                + $"{Sizes.FormatGib(diskBytes)}: without compression it does not fit."
-            : null;
 }

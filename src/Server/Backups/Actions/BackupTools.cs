@@ -117,7 +117,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     [ReadBack("the new guest's node and configuration")]
     [Phrase("restore a backup[ of {planned_guest}][ as guest {new_id}] on {node}")]
     [Traits(ToolTraits.PublicPlan)]
-    [NeedsPrivileges(AclPaths.Guest, "VM.Backup")]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Backup", Or = "Datastore.Allocate", OrPath = AclPaths.AnyStorage)]
     [NeedsPrivileges(AclPaths.AnyGuest, "VM.Allocate")]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
     public async Task<RestoreReport> RestoreBackupAsync(
@@ -256,11 +256,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             );
         }
 
-        if (BackupPreflight.DescribeLowSpace(targetStorage, status.MaxDisk) is { } lowSpace)
-        {
-            warnings.Add(lowSpace);
-        }
-
+        warnings.Add(StorageSpace.Describe(targetStorage, status.MaxDisk));
         var plan = new Plan
         {
             Summary =
@@ -416,6 +412,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
                 .. config is null
                     ? (string[])["Could not read the configuration in the backup, so its disks were not checked."]
                     : [],
+                .. NodeStorages.DescribeSpace(liveCluster, node.Value, volumes.Where(v => v.IsBackedUp), targetStorage),
             ],
             Undo = "delete the new guest",
         };

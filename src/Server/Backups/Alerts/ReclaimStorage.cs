@@ -8,12 +8,13 @@ using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Backups.Alerts;
 
 /// <summary>Proposes deleting a backup that newer ones have superseded, and lists other uses of space.</summary>
-internal sealed class ReclaimStorage : Runbook
+internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots) : Runbook
 {
     /// <summary>This many of each guest's newest backups are never proposed for deletion.</summary>
     private const int BackupsToKeep = 2;
@@ -76,9 +77,10 @@ internal sealed class ReclaimStorage : Runbook
                 .Take(MaxListed)
                 .Select(v => new Evidence("old backup", $"{v.Name}, {Sizes.FormatGib(v.Bytes)}", null, v.At)),
         ];
+        var needed = await undoSnapshots.ListUndoSnapshotsAsync(context.Snapshot.View.Key, cancellationToken);
         ProposedCall[] alternatives =
         [
-            .. CreateSnapshotDeletions(context, usage).Take(MaxListed),
+            .. CreateSnapshotDeletions(context, usage, needed).Take(MaxListed),
             .. usage
                 .Items.Where(use => use.Kind is StorageUseKind.InstallMedia)
                 // The tool deletes no imported images.
@@ -148,12 +150,16 @@ internal sealed class ReclaimStorage : Runbook
     }
 
     /// <summary>Offers the snapshots that Jarvis created, and other snapshots once they are old.</summary>
-    private static IEnumerable<ProposedCall> CreateSnapshotDeletions(RunbookContext context, StorageUsage usage) =>
+    private static IEnumerable<ProposedCall> CreateSnapshotDeletions(
+        RunbookContext context,
+        StorageUsage usage,
+        IReadOnlySet<(int Vmid, string Name)> needed
+    ) =>
         from use in usage.Items
         where use.Kind is StorageUseKind.Snapshot
         where use.CreatedByJarvis || context.Snapshot.View.Header.ObservedAt - use.At >= HealthScan.OldSnapshotAge
         let guest = context.Snapshot.Guest(use.Vmid ?? 0)
-        where guest is not null
+        where guest is not null && !needed.Contains((guest.Vmid, use.Name!))
         orderby use.At
         select HealthScan.CreateSnapshotDeletion(guest, use.Name!);
 

@@ -30,7 +30,7 @@ internal sealed class BackupCoverageTools(
     TargetResolver resolver,
     BackupCoverageService coverage,
     BackupJobService jobs,
-    ProxmoxTaskRunner taskRunner
+    ConfigEditRunner edits
 )
 {
     [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
@@ -98,10 +98,10 @@ internal sealed class BackupCoverageTools(
             settings["digest"] = digest;
         }
 
-        var report = await taskRunner.RunAsync(
-            handle.Cluster,
-            handle.Client,
+        var report = await edits.RunAsync(
+            handle,
             $"Including {disk} of {handle.DisplayName} in backups",
+            [disk],
             token => handle.Client.ConfigureGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, settings, token),
             run,
             cancellationToken

@@ -19,7 +19,11 @@ public sealed record DeletedGuest(
     string? Volume,
     [Unit(UnitKind.Bytes)] long? BackupBytes,
     [Unit(UnitKind.GuestId)] int? RestoredVmid
-);
+)
+{
+    /// <summary>The disks that were deleted without being in the final backup, such as <c>scsi1</c>.</summary>
+    public IReadOnlyList<string> LostDisks { get; init; } = [];
+}
 
 /// <summary>Deleted guests, newest first.</summary>
 public sealed record DeletedGuestList(IReadOnlyList<DeletedGuest> Items);

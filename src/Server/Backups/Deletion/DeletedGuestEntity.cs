@@ -35,6 +35,9 @@ internal sealed class DeletedGuestEntity : IClusterOwned
     /// <summary>Stays set when the final backup is deleted, which tells that case from a deletion without one.</summary>
     public long? BackupBytes { get; set; }
 
+    /// <summary>The disks that were deleted without being in the final backup, separated by semicolons.</summary>
+    public string? LostDisks { get; set; }
+
     /// <summary>The VMID of the latest attempt to restore the guest.</summary>
     public int? RestoredVmid { get; set; }
     public DateTimeOffset? RestoredAt { get; set; }
@@ -60,7 +63,10 @@ internal sealed class DeletedGuestEntity : IClusterOwned
             Volume,
             BackupBytes,
             RestoredAt is null ? null : RestoredVmid
-        );
+        )
+        {
+            LostDisks = LostDisks?.Split(';', StringSplitOptions.RemoveEmptyEntries) ?? [],
+        };
 
     internal sealed class Configuration : IEntityTypeConfiguration<DeletedGuestEntity>
     {

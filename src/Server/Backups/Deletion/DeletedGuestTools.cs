@@ -173,6 +173,9 @@ internal sealed class DeletedGuestTools(
             Touches = [new(new(Kind.Node, restore.Node, guest.Cluster), Effect.Adds)],
             WarningDetails =
             [
+                .. guest.ToContract().LostDisks is [_, ..] lost
+                    ? [new PlanWarning($"Not in the final backup, so not restored: {string.Join(", ", lost)}.")]
+                    : (PlanWarning[])[],
                 .. restore.Warnings,
                 "Its backup jobs, replication, HA entry, permissions, schedules and service checks are not restored.",
             ],
@@ -279,6 +282,8 @@ internal sealed class DeletedGuestTools(
             restore.Warnings.Add(dropped);
         }
 
+        var restored = GuestVolume.From(config).Where(disk => disk.IsBackedUp);
+        restore.Warnings.AddRange(NodeStorages.DescribeSpace(cluster, nodeName, restored, disks));
         await AvoidDuplicateAddressesAsync(restore, client, cancellationToken);
         await ReturnToPoolAsync(restore, client, cancellationToken);
         return restore;

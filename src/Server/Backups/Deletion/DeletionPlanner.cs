@@ -4,6 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
@@ -32,7 +33,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
         RequireName(handle, guest.Config, typedName);
         await guest.RequireNoLinkedClonesAsync(handle, cancellationToken);
         var backupStorage = SelectStorage(handle, finalBackup, storage);
-        var unreadWarning = await sharedVolumes.RequireUnsharedAsync(handle, guest.Config, cancellationToken);
+        var unreadWarning = await RequireUnsharedAsync(sharedVolumes, handle, guest.Config, cancellationToken);
         var volumes = GuestVolume.From(guest.Config).Where(v => !v.IsCdrom || v.IsCloudInit).ToList();
         var replication = (await handle.Client.GetReplicationJobsAsync(cancellationToken))
             .Where(job => job.Guest == handle.Vmid)
@@ -79,12 +80,43 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
                 backupStorage?.Name ?? "",
                 .. changes.Select(change => $"{change.What}: {change.After}"),
             ],
-            Undo = backupStorage is null
-                ? null
-                : "restore it under Backups → Recently deleted. Its jobs, HA entry, permissions, schedules and service "
-                    + "checks are not restored.",
+            Undo =
+                backupStorage is null
+                || (
+                    volumes.Exists(v => v.IsDataDisk)
+                    && !volumes.Exists(v => v is { IsDataDisk: true, IsBackedUp: true })
+                )
+                    ? null
+                    : "restore it under Backups → Recently deleted. Its jobs, HA entry, permissions, schedules and service "
+                        + "checks are not restored.",
         };
     }
+
+    /// <summary>Returns the volumes that a deletion removes and that no backup contains.</summary>
+    public static IEnumerable<GuestVolume> ListLost(IEnumerable<GuestVolume> volumes, int vmid) =>
+        volumes.Where(volume =>
+            volume.IsOwnedBy(vmid) && volume is { IsBackedUp: false, IsCloudInit: false, IsCdrom: false }
+        );
+
+    /// <summary>Returns a warning if not all other guests could be read.</summary>
+    /// <exception cref="WrongStateException">Another guest uses a volume that would be deleted.</exception>
+    public static Task<string?> RequireUnsharedAsync(
+        SharedVolumeCheck sharedVolumes,
+        GuestHandle handle,
+        GuestConfig config,
+        CancellationToken cancellationToken
+    ) =>
+        sharedVolumes.RequireUnsharedAsync(
+            handle,
+            GuestVolume.From(config).Where(volume => volume.IsOwnedBy(handle.Vmid)).Select(volume => volume.Source),
+            uses =>
+                DeletableGuest.CreateRefusal(
+                    handle,
+                    $"{uses}, which Proxmox would delete too. "
+                        + "Remove the disk from the other guest, or reassign it to that guest in Proxmox."
+                ),
+            cancellationToken
+        );
 
     /// <summary>A guest without a name is confirmed with its ID, or with the name under which Proxmox lists it.</summary>
     public static void RequireName(GuestHandle handle, GuestConfig config, string typedName)
@@ -209,8 +241,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
     {
         List<string> lost =
         [
-            .. volumes
-                .Where(volume => volume.IsOwnedBy(handle.Vmid) && volume is { IsBackedUp: false, IsCloudInit: false })
+            .. ListLost(volumes, handle.Vmid)
                 .Select(volume => $"{volume.Slot} ({(volume.IsUnused ? "unused disk" : "excluded from backups")})"),
         ];
         if (guest.Snapshots.Count > 0)
@@ -222,6 +253,11 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
         {
             yield return PlanWarning.DataLoss(
                 $"Not in the final backup, and lost for good: {string.Join(", ", lost)}."
+                    + (
+                        volumes.Exists(v => v is { CanBeBackedUp: true, IsBackedUp: false })
+                            ? " To keep an excluded disk, include it in backups on the Hardware tab first."
+                            : ""
+                    )
             );
         }
 
@@ -250,10 +286,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
             yield return "A restore in Jarvis leaves out the lxc.* settings. To keep them, use pct restore on the node.";
         }
 
-        if (BackupPreflight.DescribeLowSpace(storage, handle.Guest.MaxDisk) is { } lowSpace)
-        {
-            yield return lowSpace;
-        }
+        yield return StorageSpace.Describe(storage, handle.Guest.MaxDisk);
     }
 
     /// <summary>Two jobs or schedules can have the same description, and the dashboard needs distinct labels.</summary>

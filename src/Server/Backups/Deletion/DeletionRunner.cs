@@ -4,8 +4,10 @@ using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.Rules;
 
 namespace Jarvis.Server.Backups.Deletion;
 
@@ -54,7 +56,7 @@ internal sealed class DeletionRunner(
                 );
 
                 // The approval has checked this, but a backup can take hours.
-                await sharedVolumes.RequireUnsharedAsync(handle, before.Config, cancellationToken);
+                await DeletionPlanner.RequireUnsharedAsync(sharedVolumes, handle, before.Config, cancellationToken);
             }
 
             var guest = await RequireUnchangedAsync(handle, run, cancellationToken);
@@ -205,5 +207,11 @@ internal sealed class DeletionRunner(
             IsPending = true,
             Volume = backup?.VolId,
             BackupBytes = backup?.Size,
+            LostDisks = backup is null
+                ? null
+                : string.Join(
+                    ';',
+                    DeletionPlanner.ListLost(GuestVolume.From(config), handle.Vmid).Select(disk => disk.Slot)
+                ),
         };
 }

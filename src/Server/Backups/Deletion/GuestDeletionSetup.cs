@@ -12,7 +12,6 @@ internal static class GuestDeletionSetup
             .AddClusterTable<DeletedGuestEntity>("The list of recently deleted guests, but not their final backups")
             .AddSingleton<FormerGuestLoader>()
             .AddHostedService(services => services.GetRequiredService<FormerGuestLoader>())
-            .AddSingleton<SharedVolumeCheck>()
             .AddSingleton<DeletionPlanner>()
             .AddSingleton<DeletionRunner>()
             .AddSingleton<DeletionRecorder>()

@@ -6,6 +6,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Pickers;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Backups.Jobs;
@@ -14,7 +15,7 @@ namespace Jarvis.Server.Backups.Jobs;
 public sealed record BackupJobChangeReport(string Cluster, string Job);
 
 /// <summary>Tools that list, create and edit the datacenter's backup jobs.</summary>
-internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService jobs)
+internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService jobs, PrivilegeCheck privileges)
 {
     public const int MaxIdLength = 100;
     private const int MaxGuests = 5_000;
@@ -44,7 +45,7 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
     }
 
     [
-        Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanCreateBackupJob)),
+        Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanCreateBackupJobAsync)),
         ClusterWide
     ]
     [Description("Creates a scheduled backup job. Specify exactly one of guests, pool and all_except.")]
@@ -222,7 +223,7 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         }
     }
 
-    private Plan PlanCreateBackupJob(
+    private Task<Plan> PlanCreateBackupJobAsync(
         StorageId storage,
         string schedule,
         IReadOnlyList<VmId>? guests,
@@ -233,10 +234,12 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         string? retention,
         string? comment,
         bool enabled,
-        ClusterKey? cluster
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
     )
     {
-        var view = resolver.GetCluster(cluster).Cluster.Current.View;
+        var liveCluster = resolver.GetCluster(cluster).Cluster;
+        var view = liveCluster.Current.View;
         var edit = new BackupJobEdit(
             storage,
             schedule,
@@ -249,11 +252,12 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
             comment,
             enabled
         );
-        return BackupJobPlans.ForChange(
+        return PlanChangeAsync(
             $"Create a backup job on {view.Key} that writes to {storage}.",
             BackupJobSettings.Empty,
             edit.ApplyTo(BackupJobSettings.Empty, view),
-            view
+            liveCluster,
+            cancellationToken
         );
     }
 
@@ -288,11 +292,12 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
             comment,
             enabled
         );
-        return BackupJobPlans.ForChange(
+        return await PlanChangeAsync(
             $"Change {before.Description} on {view.Key}.",
             before,
             BackupJobPlans.RequireEditable(job, before, edit.ApplyTo(before, view)),
-            view
+            liveCluster,
+            cancellationToken
         );
     }
 
@@ -308,12 +313,36 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         var subject = guests is [var only]
             ? resolver.GetGuest(only, cluster).Guest.DisplayName
             : $"{guests.Count} guests";
-        return BackupJobPlans.ForChange(
+        return await PlanChangeAsync(
             $"Add {subject} to {before.Description}.",
             before,
             BackupJobPlans.RequireEditable(job, before, AddGuests(before, guests, cluster)),
-            liveCluster.Current.View
+            liveCluster,
+            cancellationToken
         );
+    }
+
+    /// <summary>Proxmox checks the job's old storage as well as its new one.</summary>
+    private async Task<Plan> PlanChangeAsync(
+        string summary,
+        BackupJobSettings before,
+        BackupJobSettings after,
+        LiveCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var plan = BackupJobPlans.ForChange(summary, before, after, cluster.Current.View);
+        string?[] storages = [before["storage"], after["storage"]];
+        PrivilegeRequirement[] requirements =
+        [
+            new(AclPaths.Root, ["Sys.Modify"]),
+            .. storages
+                .OfType<string>()
+                .Distinct()
+                .Select(name => new PrivilegeRequirement($"/storage/{name}", ["Datastore.Allocate"])),
+        ];
+        await privileges.RequireAsync(cluster, new("update_backup_job", requirements), cancellationToken);
+        return plan;
     }
 
     private BackupJobSettings AddGuests(BackupJobSettings job, IReadOnlyList<GuestRef> guests, ClusterKey? cluster) =>

@@ -15,19 +15,24 @@ internal static class PveumCommands
     }
 
     /// <summary>
-    /// Grants roles to the token and to its user, because a token with privilege separation has only what both have. The path
-    /// is always <c>/</c>: a permission on a deeper path replaces the inherited roles there, so it would take others away.
+    /// Grants roles to the token and to its user, because a token with privilege separation has only what both have. A permission
+    /// on a deeper path than <c>/</c> replaces the inherited roles there, so its roles must include those privileges.
     /// </summary>
-    public static string Grant(string roles, string tokenId) =>
-        $"pveum acl modify / --roles {Quote(roles)} --users {Quote(GetUser(tokenId))} --tokens {Quote(tokenId)}";
+    public static string Grant(string roles, string tokenId, string path = "/") =>
+        $"pveum acl modify {Quote(path)} --roles {Quote(roles)} --users {Quote(GetUser(tokenId))} --tokens {Quote(tokenId)}";
 
     /// <summary>Creates a role and grants it.</summary>
-    public static IReadOnlyList<string> GrantNewRole(string role, IReadOnlyList<string> privileges, string tokenId)
+    public static IReadOnlyList<string> GrantNewRole(
+        string role,
+        IReadOnlyList<string> privileges,
+        string tokenId,
+        string path = "/"
+    )
     {
         List<string> commands =
         [
             $"pveum role add {Quote(role)} --privs {Quote(string.Join(' ', privileges))}",
-            Grant(role, tokenId),
+            Grant(role, tokenId, path),
         ];
         if (privileges.Contains("Sys.Modify", StringComparer.Ordinal))
         {
@@ -42,12 +47,20 @@ internal static class PveumCommands
     /// Like <see cref="GrantNewRole"/>, for a role that may already exist with fewer privileges. In that case the first command
     /// fails and the second adds them.
     /// </summary>
-    public static IReadOnlyList<string> RepairRole(string role, IReadOnlyList<string> privileges, string tokenId)
+    public static IReadOnlyList<string> RepairRole(
+        string role,
+        IReadOnlyList<string> privileges,
+        string tokenId,
+        string path = "/"
+    )
     {
-        List<string> commands = [.. GrantNewRole(role, privileges, tokenId)];
+        List<string> commands = [.. GrantNewRole(role, privileges, tokenId, path)];
         commands.Insert(1, $"pveum role modify {Quote(role)} --privs {Quote(string.Join(' ', privileges))} --append 1");
         return commands;
     }
+
+    /// <summary>Whether the token belongs to the user that the setup creates, who needs no other roles.</summary>
+    public static bool IsOwnUser(string tokenId) => GetUser(tokenId) == GetUser(PrivilegeCatalog.TokenId);
 
     public static string ListTokens(string tokenId) => $"pveum user token list {Quote(GetUser(tokenId))}";
 

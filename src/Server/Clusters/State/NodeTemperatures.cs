@@ -8,11 +8,16 @@ internal sealed class NodeTemperatures
 {
     public static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(2);
 
+    private static readonly TimeSpan MaxPollGap = TimeSpan.FromMinutes(15);
+
     private readonly ConcurrentDictionary<string, Reading> _readings = new(StringComparer.Ordinal);
 
     public static string GetHistoryTarget(string node, string sensor) => $"{ResourceRef.Node(node)}/sensor/{sensor}";
 
     public Reading? Find(string node) => _readings.GetValueOrDefault(node);
+
+    /// <summary>Whether a read was tried lately. Failed reads are recorded too, so this is false once SSH is turned off.</summary>
+    public bool IsPolled(string node, DateTimeOffset now) => now - Find(node)?.At < MaxPollGap;
 
     /// <summary>Returns null if the node is not online or its reading is old.</summary>
     public Reading? FindCurrent(NodeView node, DateTimeOffset now) =>

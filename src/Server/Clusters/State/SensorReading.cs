@@ -62,6 +62,9 @@ public sealed record SensorReading(string Id, SensorKind Kind, string Name, doub
 
     internal bool IsTemperature => Kind is not (SensorKind.Fan or SensorKind.Power);
 
+    /// <summary>Boards report inputs that are not connected as -62 or 127 °C, and nothing tells them from real ones.</summary>
+    internal bool IsReliable => Kind is not SensorKind.Other;
+
     internal bool HasProblem => State is SensorState.Warning or SensorState.Critical or SensorState.Stopped;
 }
 

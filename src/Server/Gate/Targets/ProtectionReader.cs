@@ -13,6 +13,10 @@ internal sealed class ProtectionReader(Func<SafetyKernel> getKernel, TargetState
 {
     public string? FindForGuest(string cluster, int vmid) => Describe(targets.FindGuest(cluster, vmid));
 
+    /// <summary>Also answers for a guest outside the caller's scope.</summary>
+    public bool IsProtected(LiveCluster cluster, GuestView guest) =>
+        getKernel().FindProtection(TargetStateProvider.ToState(cluster, guest)) is not null;
+
     public async Task<string?> FindForNodeAsync(string cluster, string node, CancellationToken cancellationToken) =>
         Describe(await FindNodeAsync(cluster, node, cancellationToken));
 

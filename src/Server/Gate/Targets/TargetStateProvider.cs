@@ -136,7 +136,7 @@ internal sealed class TargetStateProvider(
         return snapshot.FindGuestByVmidText(text) is { } guest ? [guest] : [];
     }
 
-    private static TargetState ToState(LiveCluster cluster, GuestView guest) =>
+    internal static TargetState ToState(LiveCluster cluster, GuestView guest) =>
         new()
         {
             Target = new(cluster.Key, Kind.Guest, $"{guest.Vmid}"),

@@ -23,8 +23,8 @@ internal sealed partial class TemperaturePoller(
     private const int MaxConcurrentReads = 4;
 
     /// <summary>
-    /// The wait before retrying a node that has no sensor or rejects the login. Shorter than the time that an alert
-    /// stays open without a reading.
+    /// The wait before retrying a node that has no sensor or rejects the login. Shorter than the gap that
+    /// <see cref="NodeTemperatures.IsPolled"/> allows.
     /// </summary>
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(7);
 

@@ -64,7 +64,15 @@ internal sealed class TemperatureTools(
         }
 
         var temperatures = reading.Sensors.Where(sensor => sensor.IsTemperature).ToList();
-        return new(live.Key, view.Name, [.. ListKnown(temperatures).OrderByDescending(known => known.Celsius)])
+        return new(
+            live.Key,
+            view.Name,
+            [
+                .. ListKnown(temperatures)
+                    .OrderBy(known => known.MayBeUnconnected)
+                    .ThenByDescending(known => known.Celsius),
+            ]
+        )
         {
             UnreadDisks =
             [
@@ -93,6 +101,7 @@ internal sealed class TemperatureTools(
             State = sensor.State,
             Limits = sensor.Limits,
             CheckedAt = sensor.QueriedAt,
+            MayBeUnconnected = !sensor.IsReliable,
         };
 }
 
@@ -116,6 +125,9 @@ public sealed record Temperature(string Sensor, [Unit(UnitKind.Celsius)] double 
 
     /// <summary>When a disk was last queried, up to 15 minutes ago. Null for a sensor that was read just now.</summary>
     public DateTimeOffset? CheckedAt { get; init; }
+
+    /// <summary>An input of the mainboard or a card. Its value can be meaningless, and raises no alert.</summary>
+    public bool MayBeUnconnected { get; init; }
 }
 
 /// <summary>A disk without a current temperature: it is idle, or its state is unknown.</summary>

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Apps;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.Monitoring.Incidents;
@@ -44,7 +45,7 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
     public InvestigationResult LimitToViewer(InvestigationResult result)
     {
         var restricted = result
-            .Steps.Where(step => kernel.Invoker.Catalogue.Find(step.Name) is { Tier: > Tier.Green })
+            .Steps.Where(step => kernel.Invoker.Catalogue.Find(step.Name) is { } tool && NeedsOperator(tool))
             .ToList();
         var steps = result.Steps.Select(step =>
             step.State is InvestigationStepState.Failed && restricted.Contains(step) ? step with { Error = null } : step
@@ -154,6 +155,8 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
                 or Caller.McpClient { Limit: >= Tier.Yellow }
         && caller.Role >= Role.Operator;
 
+    private static bool NeedsOperator(Tool tool) => tool.Tier > Tier.Green || tool.Name is AppTools.LogsToolName;
+
     private static IEnumerable<string?> GetRequired(Tool tool) =>
         tool.Schema.TryGetProperty("required", out var names) ? names.EnumerateArray().Select(n => n.GetString()) : [];
 
@@ -172,7 +175,8 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
         var viewer = requester with { Role = Role.Viewer, Scope = [.. tools.Select(tool => tool.Name)] };
         if (!tools.Exists(tool => tool.Name == toolName && tool.Tier is Tier.Yellow))
         {
-            return viewer;
+            var readsLogs = toolName is AppTools.LogsToolName && requester.Role >= Role.Operator;
+            return readsLogs ? viewer with { Role = Role.Operator } : viewer;
         }
 
         var caller = viewer with { Role = Role.Operator };

@@ -84,7 +84,7 @@ internal sealed class DiagnosisService(
             Tasks = [.. tasks, .. actions.Select(a => a.ToUpdateTask(node, guest?.Vmid)).OfType<TaskFacts>()],
             HasAllTasks = hasAllTasks,
             Actions = actions.FindAll(a => a.At >= now - JournalQuery.History || a.At <= at),
-            Apps = await apps.ReadAsync(reader, guest, request.Symptom, cancellationToken),
+            Apps = await apps.ReadAsync(reader, guest, request, cancellationToken),
             Problems = await ownRecords.ReadProblemsAsync(reader, target, cancellationToken),
         };
 

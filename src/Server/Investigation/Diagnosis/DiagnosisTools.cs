@@ -37,6 +37,7 @@ internal sealed class DiagnosisTools(TargetResolver resolver, IDiagnosisService 
             Format(ValueFormat.Resource)
         ]
             string target,
+        ToolRun run,
         Symptom symptom = Symptom.Unspecified,
         [Description("when the fault happened; default: the latest fault")] Moment? at = null,
         ClusterKey? cluster = null,
@@ -50,7 +51,10 @@ internal sealed class DiagnosisTools(TargetResolver resolver, IDiagnosisService 
             .ToList();
         return matching switch
         {
-            [var match] => diagnosis.DiagnoseAsync(new(match.Key, target, symptom, at?.At), cancellationToken),
+            [var match] => diagnosis.DiagnoseAsync(
+                new(match.Key, target, symptom, at?.At) { ReaderRole = run.Caller.Role },
+                cancellationToken
+            ),
             [] => throw new ReadFailedException(
                 string.Join(' ', clusters.Select(c => MetricsReader.ValidateTarget(c.Current, target)).Distinct())
             ),

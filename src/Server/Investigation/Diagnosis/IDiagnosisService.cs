@@ -1,3 +1,5 @@
+using Jarvis.Safety;
+
 namespace Jarvis.Server.Investigation.Diagnosis;
 
 /// <summary>Finds the cause of a fault from task logs, journals, metrics and recent changes, without a model.</summary>
@@ -20,4 +22,8 @@ internal sealed record DiagnosisRequest(
     string Target,
     Symptom Symptom = Symptom.Unspecified,
     DateTimeOffset? At = null
-);
+)
+{
+    /// <summary>The lowest role that will see the result. A stored diagnosis is shown to viewers.</summary>
+    public Role ReaderRole { get; init; } = Role.Viewer;
+}

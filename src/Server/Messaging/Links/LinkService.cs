@@ -93,6 +93,25 @@ internal sealed class LinkService(
             return null;
         }
 
+        // The earlier chat would lose its owner, and with that the limits on its notifications.
+        foreach (
+            var chatId in (await connection.ListNotifiedChatsAsync(bot, cancellationToken)).Where(id =>
+                id != message.ChatId
+            )
+        )
+        {
+            if (
+                await links.FindRecipientAsync(chatId, cancellationToken) is { SeesEverything: false } owner
+                && owner.Name == userName
+            )
+            {
+                const string Refusal =
+                    "Cannot link this chat: a notification channel still sends to your earlier one. Ask an administrator to change it.";
+                await bot.SendAsync(message.ChatId, Refusal, cancellationToken);
+                return null;
+            }
+        }
+
         var link = new MessengerLinkEntity
         {
             UserName = userName,
@@ -118,7 +137,7 @@ internal sealed class LinkService(
     public async Task UnlinkAsync(string userName, string? actor, CancellationToken cancellationToken)
     {
         _codes.TryRemove(userName, out _);
-        if (await links.DeleteAsync(userName, cancellationToken))
+        if (await links.EndAsync(userName, cancellationToken))
         {
             events.PostUserEvent(
                 "messenger.unlinked",

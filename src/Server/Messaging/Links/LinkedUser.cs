@@ -12,6 +12,8 @@ internal sealed record LinkedUser(MessengerLinkEntity Link, Guid AccountId, Role
     /// <summary>The role requires a second factor that the account does not have. Until then, the link gives no access.</summary>
     public bool IsSuspended { get; init; }
 
+    public bool SeesEverything => Role is Role.Admin && Scope is null;
+
     public bool IsOperator => Role >= Role.Operator && !IsSuspended;
 
     /// <summary>A fix runs as its runbook, which has no scope, so a user with a scope cannot approve it.</summary>

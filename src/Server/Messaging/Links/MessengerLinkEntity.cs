@@ -11,7 +11,7 @@ internal sealed class MessengerLinkEntity : IUserOwned
     public required string ChatId { get; set; }
     public required string ChatName { get; set; }
 
-    /// <summary>When the code was created. A later change of the password ends the link.</summary>
+    /// <summary>When the code was created. A later change of the password ends the link. The Unix epoch once it is unlinked.</summary>
     public required DateTimeOffset LinkedAt { get; set; }
     public string? ConversationId { get; set; }
 

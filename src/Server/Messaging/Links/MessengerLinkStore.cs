@@ -7,7 +7,7 @@ using AccessScope = Jarvis.Safety.AccessScope;
 
 namespace Jarvis.Server.Messaging.Links;
 
-/// <summary>Stores the links of accounts. It returns only links that are still valid.</summary>
+/// <summary>Stores the links of accounts. Only valid links give access.</summary>
 internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollment)
 {
     public async Task<IReadOnlyList<LinkedUser>> ListAsync(CancellationToken cancellationToken)
@@ -38,6 +38,17 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
         return user is null ? null : await ApplySuspensionAsync(user, cancellationToken);
     }
 
+    /// <summary>Returns the owner of a chat even if the link has ended, which must not lift their limits.</summary>
+    public Task<LinkedUser?> FindRecipientAsync(string chatId, CancellationToken cancellationToken) =>
+        db.ReadAsync(
+            context =>
+                context.Set<MessengerLinkEntity>().SingleOrDefault(e => e.ChatId == chatId) is { } link
+                && context.Find<AccountEntity>(link.UserName) is { } account
+                    ? ToUser(link, account)
+                    : null,
+            cancellationToken
+        );
+
     /// <summary>Replaces the earlier links of the account and the chat. Returns false if the account cannot be linked.</summary>
     public Task<bool> AddAsync(MessengerLinkEntity link, Guid? accountId, CancellationToken cancellationToken) =>
         db.WriteAsync(
@@ -58,9 +69,18 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
             cancellationToken
         );
 
-    public Task<bool> DeleteAsync(string userName, CancellationToken cancellationToken) =>
+    /// <summary>Ends the link, but keeps the chat's ID. Otherwise a user could lift the limits on their notifications.</summary>
+    public Task<bool> EndAsync(string userName, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context => context.Set<MessengerLinkEntity>().Where(e => e.UserName == userName).ExecuteDelete() > 0,
+            context =>
+                context
+                    .Set<MessengerLinkEntity>()
+                    .Where(e => e.UserName == userName && e.LinkedAt != DateTimeOffset.UnixEpoch)
+                    .ExecuteUpdate(s =>
+                        s.SetProperty(e => e.LinkedAt, DateTimeOffset.UnixEpoch)
+                            .SetProperty(e => e.ChatName, "")
+                            .SetProperty(e => e.ConversationId, (string?)null)
+                    ) > 0,
             cancellationToken
         );
 
@@ -111,8 +131,12 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
     // Like a session, a link ends with the password. A voice device is an operator for the gate, but cannot chat.
     private static LinkedUser? Resolve(AppDbContext context, MessengerLinkEntity? link) =>
         link is not null
+        && link.LinkedAt != DateTimeOffset.UnixEpoch
         && context.Find<AccountEntity>(link.UserName) is { Role: >= Role.Viewer } account
         && account.PasswordChangedAt <= link.LinkedAt
-            ? new(link, account.Id, CallerFactory.ToSafetyRole(account.Role), AccessScope.FromJson(account.Scope))
+            ? ToUser(link, account)
             : null;
+
+    private static LinkedUser ToUser(MessengerLinkEntity link, AccountEntity account) =>
+        new(link, account.Id, CallerFactory.ToSafetyRole(account.Role), AccessScope.FromJson(account.Scope));
 }

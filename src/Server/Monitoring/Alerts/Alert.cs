@@ -71,6 +71,10 @@ public sealed record Alert : IProjectedEntry<Alert>, IAcknowledgeable
     /// </summary>
     public string? Cause { get; init; }
 
+    /// <summary>Its target is off or unreadable, so the alert shows the last measurement.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsNotChecked { get; init; }
+
     /// <summary>The ID of the problem. Missing in data formats 1 and 2.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ProblemId { get; init; }

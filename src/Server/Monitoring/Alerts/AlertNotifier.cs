@@ -69,7 +69,7 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
                 row.Event.Type is "alert.cleared" ? "" : FormatAdvice(alert.Kind, alert.Evidence),
             ]),
             IsResolved = alert.ClearedAt is not null || row.Event.Type is "alert.cleared",
-            NeedsNoReminder = alert.AcknowledgedBy is not null,
+            NeedsNoReminder = alert.AcknowledgedBy is not null || alert.IsNotChecked,
             SilencedUntil = alert.SilencedUntil,
         };
 }
@@ -92,4 +92,5 @@ internal sealed record AlertEventData
     public string? AcknowledgedBy { get; init; }
     public DateTimeOffset? SilencedUntil { get; init; }
     public string? Cause { get; init; }
+    public bool IsNotChecked { get; init; }
 }

@@ -46,7 +46,7 @@ internal sealed class AlertReconciler(
     /// <param name="cluster">The cluster key.</param>
     /// <param name="kinds">
     /// The alert kinds that were evaluated. Alerts of these kinds are cleared if they have no condition, unless their
-    /// node reports nothing.
+    /// node is offline or reports nothing.
     /// </param>
     /// <param name="conditions">The current conditions, one per kind and target.</param>
     /// <param name="cancellationToken">Cancels between two alerts.</param>
@@ -79,6 +79,11 @@ internal sealed class AlertReconciler(
             var cause = condition.Parent is { } key
                 ? active.GetValueOrDefault(key)?.Id
                 : condition.ExternalCause ?? FindOutage(condition, alert, outages)?.Id;
+            if (alert is null && condition.Measurement is not Measurement.Current)
+            {
+                continue;
+            }
+
             if (alert is null)
             {
                 cleared ??= await ListClearedAsync(cluster, cancellationToken);
@@ -127,15 +132,15 @@ internal sealed class AlertReconciler(
             }
         }
 
-        foreach (
-            var ended in active
-                .Values.Where(a => kinds.Contains(a.Kind) && !currentKeys.Contains((a.Kind, a.Target)))
-                .Where(a => !IsUnobservable(a))
-                .OrderBy(a => a.Cause is null ? 1 : 0)
-                .ToList()
-        )
+        var measurements = conditions.ToLookup(c => c.Key, c => (Measurement?)c.Measurement);
+        foreach (var alert in active.Values.Where(a => kinds.Contains(a.Kind)).OrderBy(a => a.Cause is null ? 1 : 0))
         {
-            await alerts.ClearAsync(ended.Id, AlertCatalog.GetClearedSummary(ended), cancellationToken);
+            var measurement = FindGap(alert) ?? measurements[(alert.Kind, alert.Target)].FirstOrDefault();
+            await (
+                measurement is null
+                    ? alerts.ClearAsync(alert.Id, AlertCatalog.GetClearedSummary(alert), cancellationToken)
+                    : MarkAsync(alert, measurement.Value, cancellationToken)
+            );
         }
     }
 
@@ -210,13 +215,37 @@ internal sealed class AlertReconciler(
     }
 
     /// <summary>
-    /// A node with stale statistics yields no conditions, which is not a recovery. The state tracker handles such a node
-    /// itself.
+    /// A node that is offline or has stale statistics yields no conditions, which is not a recovery. The state tracker handles
+    /// such a node itself, and what an outage has caused ends with it.
     /// </summary>
-    private bool IsUnobservable(Alert alert) =>
-        alert.Node is not null
-        && !ClusterStateTracker.Kinds.Contains(alert.Kind)
-        && clusters.Find(alert.Cluster)?.Current.Node(alert.Node) is { Status: NodeStatus.Unknown, Missing: false };
+    private Measurement? FindGap(Alert alert) =>
+        MeasurementGaps.FindSilentNode(alert, clusters.Find(alert.Cluster)?.Current) switch
+        {
+            _ when ClusterStateTracker.Kinds.Contains(alert.Kind) => null,
+            not null when alert.Cause is null => Measurement.Missing,
+            { Status: NodeStatus.Unknown } => Measurement.Pending,
+            _ => null,
+        };
+
+    private async Task MarkAsync(Alert alert, Measurement measurement, CancellationToken cancellationToken)
+    {
+        var marked = alert with { IsNotChecked = measurement is Measurement.Missing };
+        if (measurement is Measurement.Pending || marked.IsNotChecked == alert.IsNotChecked)
+        {
+            return;
+        }
+
+        var summary = marked.IsNotChecked
+            ? $"Not checked: {MeasurementGaps.Describe(marked, clusters.Find(alert.Cluster)?.Current)} The problem stays open."
+            : "Checked again. The problem is still there.";
+        await alerts.ChangeAsync(
+            alert.Id,
+            summary,
+            a => a with { IsNotChecked = marked.IsNotChecked },
+            null,
+            cancellationToken
+        );
+    }
 
     private Alert CreateAlert(string cluster, AlertCondition condition, string? cause) =>
         new()

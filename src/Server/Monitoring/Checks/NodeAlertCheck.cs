@@ -39,18 +39,22 @@ internal abstract class NodeAlertCheck(TimeProvider time) : IAlertCheck
                 continue;
             }
 
+            IReadOnlyList<AlertCondition>? found = null;
             try
             {
-                if (await EvaluateNodeAsync(context, node, cancellationToken) is { } found)
-                {
-                    conditions.RemoveAll(condition => condition.Node == node);
-                    conditions.AddRange(found);
-                    _checkedAt[node] = time.GetTimestamp();
-                }
+                found = await EvaluateNodeAsync(context, node, cancellationToken);
             }
             catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
             {
                 context.ReportError(exception);
+            }
+
+            var earlier = conditions.FindAll(condition => condition.Node == node);
+            conditions.RemoveAll(earlier.Contains);
+            conditions.AddRange(found ?? earlier.ConvertAll(c => c with { Measurement = Measurement.Missing }));
+            if (found is not null)
+            {
+                _checkedAt[node] = time.GetTimestamp();
             }
 
             await context.PauseAsync(cancellationToken);

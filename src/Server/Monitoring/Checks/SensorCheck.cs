@@ -26,7 +26,7 @@ internal sealed class SensorCheck(TimeProvider time) : IAlertCheck
 {
     private const int MaxNamed = 4;
 
-    /// <summary>How long an online node keeps its alerts without a reading, for example after SSH was turned off.</summary>
+    /// <summary>How long an online node keeps its alerts after its last reading, once SSH was turned off.</summary>
     private static readonly TimeSpan MaxSilence = TimeSpan.FromMinutes(30);
 
     private static readonly string[] Kinds =
@@ -64,9 +64,15 @@ internal sealed class SensorCheck(TimeProvider time) : IAlertCheck
             {
                 conditions.AddRange(Create(node.Name, sensors, previous));
             }
-            else if (now - _silentSince.GetValueOrDefault(node.Name, now) < MaxSilence)
+            else if (
+                context.Cluster.Temperatures.IsPolled(node.Name, now)
+                || now - _silentSince.GetValueOrDefault(node.Name, now) < MaxSilence
+            )
             {
-                conditions.AddRange(previous);
+                var measurement = context.Cluster.Temperatures.Find(node.Name) is null
+                    ? Measurement.Pending
+                    : Measurement.Missing;
+                conditions.AddRange(previous.Select(condition => condition with { Measurement = measurement }));
             }
         }
 
@@ -93,7 +99,10 @@ internal sealed class SensorCheck(TimeProvider time) : IAlertCheck
             }
             else if (earlier is not null && related.Exists(s => s.State is SensorState.Unknown && Lists(earlier, s)))
             {
-                yield return earlier;
+                yield return earlier with
+                {
+                    Measurement = Measurement.Missing,
+                };
             }
         }
     }

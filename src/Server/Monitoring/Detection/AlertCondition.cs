@@ -4,6 +4,17 @@ using Jarvis.Server.Monitoring.Alerts;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
+internal enum Measurement
+{
+    Current,
+
+    /// <summary>A new measurement is expected soon, as after a start.</summary>
+    Pending,
+
+    /// <summary>The target is off or unreadable.</summary>
+    Missing,
+}
+
 /// <summary>
 /// A problem found by one evaluation. The same condition in consecutive evaluations maps to one <see cref="Alert"/>.
 /// </summary>
@@ -35,6 +46,9 @@ internal sealed record AlertCondition(
     public IReadOnlyList<AlertCause>? Causes { get; init; }
 
     public IReadOnlyList<string>? CauseKeys => Causes?.Select(cause => cause.Key).ToList();
+
+    /// <summary>Whether this repeats an earlier result, which keeps an alert open but never raises one.</summary>
+    public Measurement Measurement { get; init; }
 
     /// <summary>Set with <see cref="AlertFacts.Write"/>.</summary>
     public JsonElement? Facts { get; init; }

@@ -199,7 +199,9 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
 
             if (GuestConditions.Evaluate(guest, detector, unreachableNodes, context) is { } condition)
             {
-                conditions.Add(condition);
+                var isHidden = unreachableNodes.ContainsKey(guest.Node) || context.IsShutDown(guest.Ref, guest.Node);
+                var isEarlier = isHidden && detector.Problem == condition;
+                conditions.Add(isEarlier ? condition with { Measurement = Measurement.Missing } : condition);
             }
         }
 
@@ -282,7 +284,12 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
         {
             var node = ClusterSnapshot.Find(view.Nodes, n => string.CompareOrdinal(n.Name, guest.Node));
             // Stale statistics say nothing about a guest, so its state and its alert stay as they are.
-            if (node is { Status: NodeStatus.Unknown, StaleSince: not null })
+            // Neither does the outage of its node end an earlier crash.
+            var hasCrashed = detector is { State: TrackedGuestState.Crashed, IsRestored: false } && !guest.Missing;
+            if (
+                node is { Status: NodeStatus.Unknown, StaleSince: not null }
+                || (hasCrashed && observed is ObservedGuestState.Unknown)
+            )
             {
                 return false;
             }
@@ -318,13 +325,23 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
             return DowntimeExplanation.None;
         }
 
+        // A shutdown stops what is running. It does not say that a crashed guest may stay off.
+        var hasCrashed = detector.State is TrackedGuestState.Crashed;
+        if (hasCrashed && context.IsShutDown(guest.Ref, guest.Node))
+        {
+            return DowntimeExplanation.None;
+        }
+
         if (context.FindMaintenance(guest.Ref, guest.Node) is { } window)
         {
             return new(DowntimeReason.Requested, window);
         }
 
         // No task explains a fault.
-        return isFault ? DowntimeExplanation.None : _tasks.ExplainStop(guest, detector.Lock, context.Elapsed);
+        var explanation = isFault
+            ? DowntimeExplanation.None
+            : _tasks.ExplainStop(guest, detector.Lock, context.Elapsed);
+        return hasCrashed && explanation.Reason is DowntimeReason.NodeShutdown ? DowntimeExplanation.None : explanation;
     }
 
     private static AlertCondition CreateUnreachableCondition(ClusterView view, DateTimeOffset since) =>

@@ -21,6 +21,12 @@ internal sealed record EvaluationContext(
     /// <summary>Whether Jarvis is shutting down or starting the whole cluster, or has shut it down.</summary>
     public bool IsClusterShutDown { get; init; }
 
+    /// <summary>Given a target and its node, whether a shutdown by Jarvis covers it.</summary>
+    public Func<string, string?, bool> IsShutDown { get; init; } = static (_, _) => false;
+
+    /// <summary>Whether Jarvis still tries to read the sensors of the given node.</summary>
+    public Func<string, bool> ReadsSensors { get; init; } = static _ => false;
+
     public static EvaluationContext WithoutMaintenance(TimeSpan at, DateTimeOffset now) =>
         new(at, now, static (_, _) => null);
 }

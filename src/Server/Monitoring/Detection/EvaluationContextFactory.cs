@@ -34,6 +34,8 @@ internal sealed class EvaluationContextFactory(
                 checks.Any(c => c.Definition.Vmid == vmid && c.Definition.Cluster == key && c.Settings.Enabled),
             RebootingNodes = rebooting,
             IsClusterShutDown = shutDown.IsWholeCluster,
+            IsShutDown = shutDown.Covers,
+            ReadsSensors = node => state.Cluster.Temperatures.IsPolled(node, now),
         };
     }
 

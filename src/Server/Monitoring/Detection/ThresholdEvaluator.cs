@@ -27,8 +27,6 @@ internal sealed class ThresholdEvaluator(
 {
     private static readonly TimeSpan CpuAverageWindow = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan MinCpuAverageWindow = TimeSpan.FromMinutes(4);
-    private static readonly TimeSpan MaxUnknownDuration = TimeSpan.FromMinutes(10);
-    private static readonly string[] DelayedKinds = [AlertKinds.Cpu, AlertKinds.Load, AlertKinds.Temperature];
     private static readonly TimeSpan StaleLockAge = TimeSpan.FromMinutes(10);
     private readonly Dictionary<(string Measure, string Target), ThresholdState> _states = [];
     private readonly Dictionary<(string Kind, string Target), AlertSeverity> _restoredSeverities = active
@@ -36,23 +34,7 @@ internal sealed class ThresholdEvaluator(
         .ToDictionary(a => (a.Kind, a.Target), a => a.Severity);
     private readonly Dictionary<string, Queue<(TimeSpan At, double Cpu)>> _cpuSamples = new(StringComparer.Ordinal);
 
-    /// <summary>
-    /// Breaches of metrics that nodes may report late, each with the time since which its value has been unknown.
-    /// </summary>
-    private readonly Dictionary<
-        (string Kind, string Target),
-        (AlertCondition Condition, TimeSpan? Since)
-    > _delayedConditions = active
-        .Where(a => a.Cluster == cluster && DelayedKinds.Contains(a.Kind))
-        .ToDictionary(
-            a => (a.Kind, a.Target),
-            a => (AlertCondition.From(a) with { HasVolatileSummary = true }, (TimeSpan?)null)
-        );
-
-    /// <summary>Disk alerts from before the server started. That of a VM holds until its agent has been read.</summary>
-    private readonly Dictionary<string, Alert> _diskAlerts = active
-        .Where(a => a.Cluster == cluster && a.Kind is AlertKinds.Disk)
-        .ToDictionary(a => a.Target);
+    private readonly UnmeasuredConditions _unmeasured = new(active.Where(a => a.Cluster == cluster));
     private readonly Dictionary<int, TimeSpan> _lockedSince = [];
     private readonly Dictionary<string, int> _unavailableCounts = new(StringComparer.Ordinal);
     private readonly Dictionary<int, string> _targetIds = [];
@@ -80,18 +62,9 @@ internal sealed class ThresholdEvaluator(
             {
                 CheckNode(view, node, settings, context, conditions);
             }
-            else if (node.Status is NodeStatus.Unknown && !node.Missing)
-            {
-                // Its alerts stay, so the previous results must last until there is a new average.
-                _cpuSamples.Remove(node.Name);
-            }
             else
             {
                 _cpuSamples.Remove(node.Name);
-                foreach (var kind in DelayedKinds)
-                {
-                    _delayedConditions.Remove((kind, node.Ref));
-                }
             }
         }
 
@@ -116,6 +89,7 @@ internal sealed class ThresholdEvaluator(
             }
         }
 
+        _unmeasured.Complete(conditions, view, context);
         return conditions;
     }
 
@@ -128,58 +102,28 @@ internal sealed class ThresholdEvaluator(
     )
     {
         var resource = new Target(node.Ref, node.Name, node.Name, null);
-        CheckDelayedThreshold(
-            Measure.NodeCpu,
-            GetAverageCpu(node, context.Elapsed) * 100,
-            "CPU usage, 5-minute average",
-            v => $"CPU usage on {node.Name} is {v}."
+        Check(Measure.NodeCpu, GetAverageCpu(node, context.Elapsed) * 100, "CPU usage, 5-minute average", v =>
+            $"CPU usage on {node.Name} is {v}."
         );
-        CheckDelayedThreshold(
+        Check(
             Measure.NodeLoad,
             node is { Load: [_, var load, ..], MaxCpu: > 0 and var cores } ? load / cores : null,
             "load per core, 5-minute average",
             v => $"The load average on {node.Name} is {v}."
         );
         CheckNodeMemory(view, node, resource, settings, context, conditions);
-        if (GetPercent(node.RootUsed, node.RootTotal) is { } root)
-        {
-            CheckThreshold(Measure.NodeDisk, resource, root, "root file system used", v =>
-                $"The root file system of {node.Name} is {v} full."
-            );
-        }
-
-        CheckDelayedThreshold(Measure.Temperature, node.Temperature, "CPU temperature", v =>
+        Check(Measure.NodeDisk, GetPercent(node.RootUsed, node.RootTotal), "root file system used", v =>
+            $"The root file system of {node.Name} is {v} full."
+        );
+        Check(Measure.Temperature, node.Temperature, "CPU temperature", v =>
             $"The CPU temperature on {node.Name} is {v}."
         );
 
-        void CheckThreshold(
-            Measure measure,
-            Target target,
-            double value,
-            string label,
-            Func<string, string> formatSummary
-        ) => this.CheckThreshold(view, measure, target, value, label, formatSummary, settings, context, conditions);
-
-        // An overloaded node responds late, and there is no average right after startup, so keep the previous result
-        // for a while.
-        void CheckDelayedThreshold(Measure measure, double? value, string label, Func<string, string> formatSummary)
+        void Check(Measure measure, double? value, string label, Func<string, string> formatSummary)
         {
-            var key = (measure.Kind, resource.Id);
-            var count = conditions.Count;
-            var wasBreached = _delayedConditions.Remove(key, out var previous);
-            var since = previous.Since ?? context.Elapsed;
-            if (value is { } currentValue)
+            if (value is { } known)
             {
-                CheckThreshold(measure, resource, currentValue, label, formatSummary);
-            }
-            else if (wasBreached && context.Elapsed - since < MaxUnknownDuration)
-            {
-                conditions.Add(previous.Condition);
-            }
-
-            if (conditions.Count > count)
-            {
-                _delayedConditions[key] = (conditions[^1], value is null ? since : null);
+                CheckThreshold(view, measure, resource, known, label, formatSummary, settings, context, conditions);
             }
         }
     }
@@ -251,7 +195,11 @@ internal sealed class ThresholdEvaluator(
             // healthy VM. It is checked only if the VM has its own threshold.
             var isMonitored =
                 guest.Type is GuestType.Container || settings.HasOverride(Measure.GuestMemory, cluster, id);
-            if (isMonitored && GetPercent(guest.Memory, guest.MaxMemory) is { } memory)
+            if (!isMonitored)
+            {
+                _unmeasured.AddMeasured(AlertKinds.Memory, id);
+            }
+            else if (GetPercent(guest.Memory, guest.MaxMemory) is { } memory)
             {
                 CheckThreshold(
                     view,
@@ -282,13 +230,9 @@ internal sealed class ThresholdEvaluator(
             }
         }
 
-        if (guest is { Type: GuestType.Vm, Status: GuestStatus.Running or GuestStatus.Paused })
+        if (guest is { Type: GuestType.Vm, Status: GuestStatus.Running })
         {
             CheckVmFileSystems(view, guest, resource, settings, context, conditions);
-        }
-        else if (_diskAlerts.Count > 0)
-        {
-            _diskAlerts.Remove(id);
         }
 
         if (guest.HaState is "error")
@@ -354,17 +298,13 @@ internal sealed class ThresholdEvaluator(
         List<AlertCondition> conditions
     )
     {
-        if (getVmFileSystems?.Invoke(guest.Vmid) is not { } usage)
+        if (getVmFileSystems?.Invoke(guest.Vmid) is not { IsStale: false } usage)
         {
-            if (_diskAlerts.TryGetValue(target.Id, out var alert))
-            {
-                conditions.Add(AlertCondition.From(alert));
-            }
-
             return;
         }
 
-        _diskAlerts.Remove(target.Id);
+        // A VM whose agent was removed from its options is no longer monitored.
+        _unmeasured.AddMeasured(AlertKinds.Disk, target.Id);
         if (usage.Fullest is { } fullest && GetPercent(fullest.UsedBytes, fullest.TotalBytes) is { } used)
         {
             var mountPoint = SafeMountPoint(fullest.MountPoint);
@@ -421,6 +361,11 @@ internal sealed class ThresholdEvaluator(
         {
             CheckPartlyUnavailable(storage, resource, inactiveNodes, conditions);
             return;
+        }
+
+        if (storage.Status is StorageStatus.Available)
+        {
+            _unmeasured.AddMeasured(AlertKinds.StorageOffline, resource.Id);
         }
 
         var isUnknown = storage is { Missing: false, Status: StorageStatus.Unknown };
@@ -586,6 +531,7 @@ internal sealed class ThresholdEvaluator(
         bool isProvisional = false
     )
     {
+        _unmeasured.AddMeasured(measure.Kind, resource.Id);
         var threshold = settings.GetThreshold(measure, cluster, resource.Id);
         var hasState = _states.TryGetValue((measure.Name, resource.Id), out var state);
         if (!hasState)

@@ -261,7 +261,10 @@ internal sealed partial class IncidentReconciler(
                 return await ResolveAsync(incident, "No longer critical", [], primary.Summary, cancellationToken);
             }
 
-            return await remediation.StepAsync(incident, primary, cancellationToken);
+            // A fix could neither be planned from a current state nor be verified.
+            return primary.IsNotChecked && incident.State is not IncidentState.Acting
+                ? null
+                : await remediation.StepAsync(incident, primary, cancellationToken);
         }
 
         if (incident.State is IncidentState.Acting)
@@ -292,7 +295,7 @@ internal sealed partial class IncidentReconciler(
             : null;
     }
 
-    /// <summary>An alert also clears when its target can no longer be seen, which is not a recovery.</summary>
+    /// <summary>An alert also clears when its target is removed or turned off on purpose, which is not a recovery.</summary>
     private string DescribeEnd(Incident incident)
     {
         if (Alert.IsDeviceCluster(incident.Cluster))
@@ -323,7 +326,7 @@ internal sealed partial class IncidentReconciler(
         }
 
         var isStillDown = IsCrashKind(incident.Kind) && context.Guest is not { Status: GuestStatus.Running };
-        return isStillDown ? "Now off on purpose or unreachable" : "Recovered";
+        return isStillDown ? "Now off on purpose" : "Recovered";
     }
 
     private async Task<Alert> GetPrimaryAlertAsync(Incident incident, CancellationToken cancellationToken) =>

@@ -69,6 +69,9 @@ public sealed record Problem
 
     public DateTimeOffset? ResolvedAt { get; init; }
 
+    /// <summary>Why the problem cannot be measured now. It stays open until a new measurement ends it.</summary>
+    public string? NotChecked { get; init; }
+
     public string? AcknowledgedBy { get; init; }
 
     public string? AcknowledgeReason { get; init; }

@@ -54,6 +54,7 @@ internal static class ProblemFactory
             ),
             Since = alerts.Append(lead).Min(alert => alert.RaisedAt),
             ResolvedAt = alerts.Append(lead).All(alert => !alert.IsOpen) ? alerts.Max(alert => alert.ClearedAt) : null,
+            NotChecked = MeasurementGaps.Describe(lead, snapshot),
             AlertId = alerts.FirstOrDefault()?.Id,
             IncidentId = incident?.Id,
         };

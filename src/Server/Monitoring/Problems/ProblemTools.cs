@@ -69,6 +69,7 @@ internal sealed class ProblemTools(ProblemService problems, TargetResolver resol
         )
         {
             IsDescriptionTrusted = problem.IsDescriptionTrusted,
+            NotChecked = problem.NotChecked,
             Vmids = ListGuests(problem, onlyCluster ?? problem.Cluster) is { Count: > 0 } vmids ? vmids : null,
         };
 
@@ -102,6 +103,10 @@ public sealed record ProblemRow(
     /// <summary>All affected guests in the requested cluster, or else in the problem's cluster.</summary>
     [Unit(UnitKind.GuestId), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<int>? Vmids { get; init; }
+
+    /// <summary>Why there is no current measurement. The summary is the last one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? NotChecked { get; init; }
 
     internal bool IsDescriptionTrusted { get; init; }
 

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -38,6 +39,12 @@ internal static class ProblemsApi
             .AllowScoped()
             .RequireAuthorization("viewer")
             .WithSummary("Returns a problem and its history, by its own ID or that of an alert or incident.");
+        problems
+            .MapGet("/{id}/dependents", GetDependentsAsync)
+            .AllowScoped()
+            .RequireAuthorization("viewer")
+            .ProducesProblem(409)
+            .WithSummary("Returns the storages and guests that depend on the target of a problem.");
         problems
             .MapPost("/{id}/acknowledge", AcknowledgeAsync)
             .AllowScoped()
@@ -90,12 +97,17 @@ internal static class ProblemsApi
         string id,
         ProblemService problems,
         CancellationToken cancellationToken
+    ) => await problems.FindAsync(id, cancellationToken) is { } history ? TypedResults.Ok(history) : NotFound();
+
+    private static async Task<Results<Ok<DependencyReport>, ProblemHttpResult>> GetDependentsAsync(
+        string id,
+        ProblemService problems,
+        ProblemDependents dependents,
+        CancellationToken cancellationToken
     ) =>
         await problems.FindAsync(id, cancellationToken) is { } history
-            ? TypedResults.Ok(history)
-            : ApiError
-                .NotFound("PROBLEM_UNKNOWN", "The problem does not exist, or its history has expired.")
-                .ToProblem();
+            ? LookupApi.ToHttpResult(await dependents.GetAsync(history.Problem, cancellationToken))
+            : NotFound();
 
     private static async Task<Results<Ok<Problem>, ProblemHttpResult>> AcknowledgeAsync(
         string id,
@@ -123,6 +135,9 @@ internal static class ProblemsApi
         && await problems.FindAsync(id, cancellationToken) is { } updated
             ? TypedResults.Ok(updated.Problem)
             : NotOpen();
+
+    private static ProblemHttpResult NotFound() =>
+        ApiError.NotFound("PROBLEM_UNKNOWN", "The problem does not exist, or its history has expired.").ToProblem();
 
     private static ProblemHttpResult NotOpen() =>
         ApiError.NotFound("PROBLEM_UNKNOWN", "The problem has ended, or it sends no notifications.").ToProblem();

@@ -41,4 +41,7 @@ public enum ServiceCheckStatus
 public sealed record ServiceCheckSummary(string Id, string Name, ServiceCheckKind Kind);
 
 /// <summary>The result of one check. The message never contains text from the service's response.</summary>
-public sealed record ServiceCheckRun(string Id, string Name, ServiceCheckStatus Status, string Message);
+public sealed record ServiceCheckRun(string Id, string Name, ServiceCheckStatus Status, string Message)
+{
+    internal ServiceCheckSettings? Settings { get; init; }
+}

@@ -53,24 +53,24 @@ internal static class ServiceCheckConditions
         DateTimeOffset now
     )
     {
-        if (IsStopped(guest) && !HasOwnOutage(guest, clusterAlerts))
-        {
-            yield break;
-        }
-
+        var isOff = IsStopped(guest) && !HasOwnOutage(guest, clusterAlerts);
         string target = guest.Ref;
         foreach (var rule in Rules)
         {
             var active = clusterAlerts.FirstOrDefault(a => a.Kind == rule.Kind && a.Target == target);
             var isGrouped = rule.Kind is not AlertKinds.ServiceCertificate;
-            var outage = isGrouped ? FindOutage(guest, clusterAlerts) : null;
+            var outage = isGrouped && !isOff ? FindOutage(guest, clusterAlerts) : null;
             // An alert ends with the outage that caused it. Otherwise it would be notified while the guest boots.
             var outageEnded = isGrouped && outage is null;
-            var held = outageEnded && active?.Cause is not null ? null : active;
+            var hasOwnCause = active is { Cause: null } or { IsNotChecked: true };
+            var held = outageEnded && !hasOwnCause ? null : active;
             var listed = held?.GetFacts<ServiceCheckFacts>();
             var problems = checks
-                .Where(check => !(outageEnded && check.State.IsFromOutage))
-                .Select(check => FindProblem(rule, check, listed, now))
+                .Select(check =>
+                    isOff || (outageEnded && check.State.IsFromOutage)
+                        ? FindListed(check, listed)
+                        : FindProblem(rule, check, listed, now)
+                )
                 .OfType<ServiceCheckProblem>()
                 .OrderBy(problem => problem.Name, StringComparer.Ordinal)
                 .ToList();
@@ -79,6 +79,7 @@ internal static class ServiceCheckConditions
                 continue;
             }
 
+            var isMeasured = checks.Any(check => rule.Evaluate(check.Settings, check.State, now).Problem is not null);
             var name = guest.DisplayName;
             var summary = $"{rule.Title} on {name}: {string.Join(", ", problems.Select(problem => problem.Name))}.";
             var evidence = problems.ConvertAll(problem => new Evidence(
@@ -89,6 +90,12 @@ internal static class ServiceCheckConditions
             yield return new(rule.Kind, target, guest.Node, name, rule.Severity, summary, evidence)
             {
                 Parent = outage is null ? null : (outage.Kind, outage.Target),
+                Measurement = (isOff || (outage is not null && hasOwnCause), isMeasured) switch
+                {
+                    (true, _) => Measurement.Missing,
+                    (_, true) => Measurement.Current,
+                    _ => Measurement.Pending,
+                },
                 Facts = AlertFacts.Write(new ServiceCheckFacts(problems)),
             };
         }
@@ -107,9 +114,12 @@ internal static class ServiceCheckConditions
         {
             { Problem: { } problem } => new(check.Settings.Name, problem, state.CheckedAt),
             { IsHealthy: true } => null,
-            _ => listed?.Checks.FirstOrDefault(entry => entry.Name == check.Settings.Name),
+            _ => FindListed(check, listed),
         };
     }
+
+    private static ServiceCheckProblem? FindListed(TrackedCheck check, ServiceCheckFacts? listed) =>
+        listed?.Checks.FirstOrDefault(entry => entry.Name == check.Settings.Name);
 
     private static Verdict EvaluateFailures(
         ServiceCheckSettings settings,

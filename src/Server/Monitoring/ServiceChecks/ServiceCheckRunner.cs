@@ -37,7 +37,10 @@ internal sealed class ServiceCheckRunner(
             (await GetEnabledAsync(cluster, vmid, cancellationToken)).Select(async check =>
             {
                 var result = await RunCheckAsync(check, probeIfStopped: true, cancellationToken);
-                return new ServiceCheckRun(check.Definition.Id, check.Settings.Name, result.Status, result.Message);
+                return new ServiceCheckRun(check.Definition.Id, check.Settings.Name, result.Status, result.Message)
+                {
+                    Settings = check.Settings,
+                };
             })
         );
 

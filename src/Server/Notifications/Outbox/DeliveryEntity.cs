@@ -29,6 +29,21 @@ internal sealed class DeliveryEntity
     public List<long> GetFallbackChannels() =>
         [.. FallbackChannels.Split(',', StringSplitOptions.RemoveEmptyEntries).Select(long.Parse)];
 
+    /// <summary>Moves on to the next fallback channel. Without one, the delivery is dropped for this reason.</summary>
+    public void SkipChannel(DateTimeOffset now, string reason)
+    {
+        if (GetFallbackChannels() is [var next, .. var rest])
+        {
+            Channel = next;
+            FallbackChannels = string.Join(',', rest);
+            State = DeliveryState.Waiting;
+        }
+        else
+        {
+            Drop(now, reason);
+        }
+    }
+
     public void Drop(DateTimeOffset now, string reason)
     {
         State = DeliveryState.Dropped;

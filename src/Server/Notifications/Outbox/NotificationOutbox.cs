@@ -248,16 +248,21 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
             {
                 foreach (var row in Waiting(context).Where(e => e.Channel == channel).ToList())
                 {
-                    if (row.GetFallbackChannels() is [var next, .. var rest])
-                    {
-                        row.Channel = next;
-                        row.FallbackChannels = string.Join(',', rest);
-                    }
-                    else
-                    {
-                        row.Drop(Now, "Its channel was removed.");
-                    }
+                    row.SkipChannel(Now, "Its channel was removed.");
+                    context.Save(row);
+                }
+            },
+            cancellationToken
+        );
 
+    /// <summary>Moves a delivery that its channel's user may not see to the next fallback channel, or drops it.</summary>
+    public Task WithholdAsync(Delivery delivery, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+            {
+                if (context.Find<DeliveryEntity>(delivery.Id) is { } row)
+                {
+                    row.SkipChannel(Now, "It is outside the role or scope of the chat's user.");
                     context.Save(row);
                 }
             },

@@ -11,6 +11,7 @@ internal sealed partial class OutboxDispatcher(
     NotificationOutbox outbox,
     ChannelStore store,
     ChannelSender sender,
+    IEnumerable<IRecipientPolicy> recipientPolicies,
     TimeProvider time,
     ILogger<OutboxDispatcher> log,
     WorkerSupervisor supervisor
@@ -159,7 +160,7 @@ internal sealed partial class OutboxDispatcher(
                 return;
             }
 
-            var batch = await outbox.MarkSendingAsync(candidates, CancellationToken.None);
+            var batch = await FilterAsync(channel, await outbox.MarkSendingAsync(candidates, CancellationToken.None));
             if (batch.Count == 0)
             {
                 continue;
@@ -199,6 +200,35 @@ internal sealed partial class OutboxDispatcher(
                 return;
             }
         }
+    }
+
+    /// <summary>The recipient's access is read just before sending, because a message can wait for hours.</summary>
+    private async Task<IReadOnlyList<Delivery>> FilterAsync(StoredChannel channel, IReadOnlyList<Delivery> deliveries)
+    {
+        foreach (var policy in recipientPolicies)
+        {
+            if (await policy.FindFilterAsync(channel, CancellationToken.None) is not { } filter)
+            {
+                continue;
+            }
+
+            List<Delivery> allowed = [];
+            foreach (var delivery in deliveries)
+            {
+                if (filter(delivery.Notification, delivery.PreviousMessageId is not null) is { } visible)
+                {
+                    allowed.Add(delivery with { Notification = visible });
+                }
+                else
+                {
+                    await outbox.WithholdAsync(delivery, CancellationToken.None);
+                }
+            }
+
+            deliveries = allowed;
+        }
+
+        return deliveries;
     }
 
     private static OutboundMessage CreateMessage(Delivery delivery, Uri? address) =>

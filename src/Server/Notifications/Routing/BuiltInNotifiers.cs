@@ -20,7 +20,10 @@ internal sealed class DigestNotifier() : EventNotifier("digest")
 internal sealed class ReminderNotifier() : EventNotifier("reminder")
 {
     public override Notification? Create(EventRow row) =>
-        CreateSingle(row, NotificationKind.Message, DashboardLinks.Overview);
+        CreateSingle(row, NotificationKind.Message, DashboardLinks.Overview) with
+        {
+            Owner = row.Event.Actor,
+        };
 }
 
 /// <summary>Reports problems of the event log itself.</summary>

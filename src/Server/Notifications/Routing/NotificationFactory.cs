@@ -12,7 +12,14 @@ internal static class NotificationFactory
         .ToDictionary(notifier => notifier.Family, StringComparer.Ordinal)
         .ToFrozenDictionary(StringComparer.Ordinal);
 
+    private static readonly EventAudience Operators = new(null, IsOperator: true, IsAdmin: false);
+
     /// <summary>Returns null if the event needs no notification.</summary>
     public static Notification? FromEvent(EventRow row) =>
-        Notifiers.GetValueOrDefault(row.Event.Type.Split('.')[0])?.Create(row);
+        Notifiers.GetValueOrDefault(row.Event.Type.Split('.')[0])?.Create(row) is { } notification
+            ? notification with
+            {
+                IsForAdmins = Operators.Filter(row) is null,
+            }
+            : null;
 }

@@ -6,7 +6,7 @@ using Jarvis.Server.Operations.Provisioning;
 namespace Jarvis.Server.Operations.Hardware;
 
 /// <summary>Sends a change of a guest's devices to Proxmox, and reads it back.</summary>
-internal sealed class DeviceChangeRunner(TargetResolver resolver, ProxmoxTaskRunner taskRunner)
+internal sealed class DeviceChangeRunner(TargetResolver resolver, ConfigEditRunner edits)
 {
     public Task<EditedGuest> ReadAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
         EditedGuest.ReadAsync(resolver.GetGuest(guest, cluster), cancellationToken);
@@ -82,10 +82,10 @@ internal sealed class DeviceChangeRunner(TargetResolver resolver, ProxmoxTaskRun
             parameters["digest"] = digest;
         }
 
-        return taskRunner.RunAsync(
-            handle.Cluster,
-            handle.Client,
+        return edits.RunAsync(
+            handle,
             operation,
+            ConfigEditRunner.ListKeys(settings),
             token => handle.Client.ConfigureGuestAsync(guest.Node, handle.Type, handle.Vmid, parameters, token),
             run,
             cancellationToken

@@ -2,18 +2,22 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 using MoveDiskRequest = Jarvis.Proxmox.MoveDiskRequest;
 
 namespace Jarvis.Server.Operations.Hardware;
 
 /// <summary>The tool that moves a disk to another storage.</summary>
-internal sealed class MoveDiskTools(DeviceChangeRunner runner, ProxmoxTaskRunner taskRunner)
+internal sealed class MoveDiskTools(
+    DeviceChangeRunner runner,
+    ProxmoxTaskRunner taskRunner,
+    SharedVolumeCheck sharedVolumes
+)
 {
     private const int SixHours = 21_600;
 
@@ -37,7 +41,7 @@ internal sealed class MoveDiskTools(DeviceChangeRunner runner, ProxmoxTaskRunner
     )]
     [ReadBack("the disk's storage")]
     [Phrase("move {disk} of {guest} to {storage}")]
-    [Traits(ToolTraits.PublicPlan)]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesVolumes)]
     [SucceedsOnce("the disk stays on the target storage")]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
@@ -102,6 +106,7 @@ internal sealed class MoveDiskTools(DeviceChangeRunner runner, ProxmoxTaskRunner
             );
         }
 
+        var unreadWarning = deleteSource ? await RequireUnsharedAsync(edited, volume, cancellationToken) : null;
         var snapshots = await FindSnapshotsAsync(edited.Handle, volume, cancellationToken);
         if (deleteSource && snapshots.Count > 0)
         {
@@ -119,7 +124,8 @@ internal sealed class MoveDiskTools(DeviceChangeRunner runner, ProxmoxTaskRunner
                 : PlanWarning.Note(
                     $"The source stays on {volume.Storage} as an unused disk, which takes up space and migrates with the guest."
                 ),
-            .. NodeStorages.WarnOfLowSpace(target, (int)Math.Ceiling(Sizes.ParseGib(volume.Size) ?? 0)),
+            StorageSpace.DescribeDisks(target, StorageSpace.GetSize([volume])),
+            .. unreadWarning is null ? [] : (PlanWarning[])[PlanWarning.DataLoss(unreadWarning)],
             .. await WarnOfTargetAsync(edited, volume, target, cancellationToken),
         ];
         if (snapshots.Count > 0)
@@ -136,6 +142,22 @@ internal sealed class MoveDiskTools(DeviceChangeRunner runner, ProxmoxTaskRunner
             Binds = [$"{disk}: {volume.Source}"],
         };
     }
+
+    private Task<string?> RequireUnsharedAsync(
+        EditedGuest guest,
+        GuestVolume volume,
+        CancellationToken cancellationToken
+    ) =>
+        sharedVolumes.RequireUnsharedAsync(
+            guest.Handle,
+            [volume.Source],
+            uses =>
+                new(
+                    $"Cannot delete the source of {volume.Slot} of {guest.Name}: {uses}. Keep the source.",
+                    "delete_source"
+                ),
+            cancellationToken
+        );
 
     /// <exception cref="WrongStateException">Proxmox would refuse the move.</exception>
     private static async Task<(GuestVolume Volume, StorageView Target)> CheckAsync(

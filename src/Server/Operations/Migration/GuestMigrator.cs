@@ -1,4 +1,3 @@
-using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
@@ -137,19 +136,9 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
             }
         }
 
-        foreach (var disks in local.GroupBy(d => chosenStorage?.Name ?? d.Storage.Name, StringComparer.Ordinal))
-        {
-            var targetStorage = NodeStorages.Find(handle.Cluster, target, disks.Key);
-            var size = disks.Sum(d => Sizes.ParseGib(d.Volume.Options["size"]) ?? 0);
-            if ((targetStorage?.Total - targetStorage?.Used) / (double)(1L << 30) < size)
-            {
-                warnings.Add(
-                    $"{disks.Key} on {target} has {Sizes.FormatGib(targetStorage!.Total - targetStorage.Used)} free; "
-                        + $"the disks may take {size.ToString("0.#", CultureInfo.InvariantCulture)} GiB."
-                );
-            }
-        }
-
+        warnings.AddRange(
+            NodeStorages.DescribeSpace(handle.Cluster, target, local.Select(disk => disk.Volume), chosenStorage?.Name)
+        );
         if (isRunning && handle.Type is GuestType.Lxc)
         {
             warnings.Add(

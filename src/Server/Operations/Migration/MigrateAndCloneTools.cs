@@ -44,7 +44,7 @@ internal sealed class MigrateAndCloneTools(
     [Phrase(
         "migrate {guest} to {target_node}[, with its disks on {target_storage}][{delete_snapshots=true}, deleting Jarvis's snapshots that block it]"
     )]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.SingleRequest)]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.SingleRequest | ToolTraits.ChangesVolumes)]
     [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     [SucceedsOnce("the guest stays on the target node")]
     [NeedsPrivileges(AclPaths.Guest, "VM.Migrate")]

@@ -1,3 +1,5 @@
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Pickers;
@@ -47,6 +49,36 @@ internal static class ActionPrivileges
             majorVersion
         );
 
+    /// <summary>Returns what one call needs. Without a guest or node, the privilege on any guest or node is enough.</summary>
+    public static ActionRequirements ForCall(string tool, int? vmid, string? node, NodeView? nodeView) =>
+        Create(
+            tool,
+            path =>
+                path switch
+                {
+                    AclPaths.Guest => vmid is { } id ? $"/vms/{PlanText.FormatNumber(id)}" : AclPaths.AnyGuest,
+                    AclPaths.Node => $"/nodes/{node ?? "*"}",
+                    _ => path,
+                },
+            GetMajorVersion(nodeView)
+        );
+
+    /// <summary>Returns null for an unknown version. Only what every version needs is then required.</summary>
+    private static int? GetMajorVersion(NodeView? node) => PrivilegeCatalog.ParseMajorVersion(node?.Version);
+
+    private static ActionRequirements Create(string tool, Func<string, string> resolvePath, int? majorVersion) =>
+        new(
+            tool,
+            [
+                .. ToolFacts
+                    .Get(tool)
+                    .Privileges.Where(needed =>
+                        (majorVersion ?? 0) >= needed.MinVersion && (majorVersion ?? int.MaxValue) <= needed.MaxVersion
+                    )
+                    .SelectMany(needed => Expand(needed, resolvePath)),
+            ]
+        );
+
     private static List<ActionRequirements> List(
         Func<ToolFacts, bool> isInMenu,
         Func<string, string> resolvePath,
@@ -56,16 +88,7 @@ internal static class ActionPrivileges
             .. ToolFacts
                 .All.Where(tool => tool.Value.Privileges.Count > 0 && isInMenu(tool.Value))
                 .OrderBy(tool => tool.Key, StringComparer.Ordinal)
-                .Select(tool => new ActionRequirements(
-                    tool.Key,
-                    [
-                        .. tool
-                            .Value.Privileges.Where(needed =>
-                                majorVersion >= needed.MinVersion && majorVersion <= needed.MaxVersion
-                            )
-                            .SelectMany(needed => Expand(needed, resolvePath)),
-                    ]
-                )),
+                .Select(tool => Create(tool.Key, resolvePath, majorVersion)),
         ];
 
     private static IEnumerable<PrivilegeRequirement> Expand(

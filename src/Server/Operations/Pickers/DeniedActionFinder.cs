@@ -9,13 +9,24 @@ namespace Jarvis.Server.Operations.Pickers;
 /// <summary>Compares the requirements of tools with the permissions of the API token.</summary>
 internal static class DeniedActionFinder
 {
+    private const string StoragePrefix = "/storage/";
+
+    private static readonly string[] StoragePrivileges =
+    [
+        "Datastore.Allocate",
+        "Datastore.AllocateSpace",
+        "Datastore.AllocateTemplate",
+        "Datastore.Audit",
+    ];
+
     public static DeniedActions Find(
         IEnumerable<ActionRequirements> actions,
         Permissions permissions,
         string tokenId
     ) => new([.. actions.Select(action => Check(action, permissions, tokenId)).OfType<DeniedAction>()]);
 
-    private static DeniedAction? Check(ActionRequirements action, Permissions permissions, string tokenId)
+    /// <summary>Returns null if the token has everything that the action needs.</summary>
+    public static DeniedAction? Check(ActionRequirements action, Permissions permissions, string tokenId)
     {
         var missing = action
             .All.Where(requirement => !IsMet(requirement, permissions))
@@ -36,15 +47,35 @@ internal static class DeniedActionFinder
             .Select(PrivilegeCatalog.FindOptionalRole)
             .OfType<OptionalRole>()
             .ToList();
+        var commands = missing switch
+        {
+            [var only]
+                when only.Path.StartsWith(StoragePrefix, StringComparison.Ordinal)
+                    && PveumCommands.IsOwnUser(tokenId) => GrantOnStorage(only, permissions, tokenId),
+            [_] when riskyRoles is [var role] => role.GetRepairCommands(tokenId),
+            _ => PveumCommands.RepairRole($"Jarvis-{action.Tool}", privileges, tokenId),
+        };
         return new(
             action.Tool,
             missing,
             $"The API token {tokenId} lacks {string.Join("; ", lacks)}."
                 + string.Concat(riskyRoles.Select(role => $" {role.Risk}")),
-            privileges.Count == 1 && riskyRoles is [var only]
-                ? only.GetRepairCommands(tokenId)
-                : PveumCommands.RepairRole($"Jarvis-{action.Tool}", privileges, tokenId)
+            commands
         );
+    }
+
+    /// <summary>A role on the storage replaces the inherited ones there, so it repeats what the token has now.</summary>
+    private static IReadOnlyList<string> GrantOnStorage(
+        MissingPrivilege missing,
+        Permissions permissions,
+        string tokenId
+    )
+    {
+        var privileges = StoragePrivileges.Where(privilege =>
+            privilege == missing.Privilege || PermissionEvaluator.HasPrivilege(permissions, missing.Path, privilege)
+        );
+        var role = $"JarvisStorage-{missing.Path[StoragePrefix.Length..]}";
+        return PveumCommands.RepairRole(role, [.. privileges], tokenId, missing.Path);
     }
 
     private static bool IsMet(PrivilegeRequirement requirement, Permissions permissions) =>

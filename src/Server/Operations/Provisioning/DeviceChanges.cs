@@ -74,7 +74,7 @@ internal static partial class DeviceChanges
                                 $"With a disk on {storage.Name} ({storage.Type}), {handle.Guest.DisplayName} can no longer have snapshots.",
                             ]
                         : [],
-                    .. NodeStorages.WarnOfLowSpace(storage, request.SizeGib),
+                    StorageSpace.DescribeDisks(storage, StorageSpace.FromGib(request.SizeGib)),
                 ],
                 Undo = $"detach {slot}, and remove the unused disk in Proxmox",
                 Binds = [$"{slot}: {value}"],

@@ -4,7 +4,6 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Migration;
-using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 using StorageView = Jarvis.Server.Clusters.State.StorageView;
@@ -128,13 +127,7 @@ internal static class GuestCloner
         var disks = GuestVolume
             .From(config)
             .Where(v => v.IsDisk)
-            .Select(v =>
-                (
-                    Key: v.Slot,
-                    Gib: Sizes.ParseGib(v.Options["size"]),
-                    Storage: NodeStorages.Find(handle.Cluster, handle.Guest.Node, v.Storage ?? "")
-                )
-            )
+            .Select(v => (Key: v.Slot, Storage: NodeStorages.Find(handle.Cluster, handle.Guest.Node, v.Storage ?? "")))
             .ToList();
         if (targetNode?.Value is { } otherNode && otherNode != handle.Guest.Node)
         {
@@ -160,16 +153,8 @@ internal static class GuestCloner
         var snapshotWarnings = targetStorage is null
             ? []
             : await NewDisks.WarnOfNoSnapshotsAsync(handle.Client, handle.Type, targetStorage, cancellationToken);
-        var lowSpaceStorages = isFullClone
-            ? disks
-                .Select(d => (d.Gib, Storage: targetStorage ?? d.Storage))
-                .Where(d => d.Storage is not null)
-                .GroupBy(d => d.Storage!.Id, StringComparer.Ordinal)
-                .Where(s =>
-                    (s.First().Storage!.Total - s.First().Storage!.Used) / (double)(1L << 30) < s.Sum(d => d.Gib)
-                )
-                .Select(s => s.Key)
-            : [];
+        var copied = GuestVolume.From(config).Where(volume => isFullClone && volume.IsDisk);
+        var space = NodeStorages.DescribeSpace(handle.Cluster, handle.Guest.Node, copied, targetStorage?.Name);
         var vmid = newVmid?.Value ?? await handle.Client.GetNextIdAsync(cancellationToken);
         return new()
         {
@@ -199,7 +184,7 @@ internal static class GuestCloner
                     : [],
                 .. GuestCopyWarnings.Create(config),
                 .. snapshotWarnings,
-                .. lowSpaceStorages.Select(s => $"{s} may not have enough free space for the clone."),
+                .. space,
             ],
             Undo = "delete the clone",
         };

@@ -14,7 +14,7 @@ using GuestType = Jarvis.Proxmox.GuestType;
 namespace Jarvis.Server.Operations.Provisioning;
 
 /// <summary>Tools that change a fixed set of guest settings and resize disks.</summary>
-internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner)
+internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner, ConfigEditRunner edits)
 {
     private const int TenMinutes = 600;
     private const string FileSystemError = "Failed to update the container's filesystem";
@@ -121,10 +121,10 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         );
         var settings = new SettingChanges(handle, config, change, system, unset ?? []);
         change = change with { Other = settings.SystemValues, Delete = settings.DeletedKeys, Digest = config.Digest };
-        await taskRunner.RunAsync(
-            handle.Cluster,
-            handle.Client,
+        await edits.RunAsync(
+            handle,
             $"Updating {handle.DisplayName}",
+            [.. settings.Keys],
             async token =>
             {
                 await handle.Client.ChangeGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, change, token);
@@ -176,7 +176,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
     )]
     [ReadBack("the disk's size")]
     [Phrase("grow {disk} of {guest} by {add_gib} GiB")]
-    [Traits(ToolTraits.PublicPlan)]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesVolumes)]
     [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
@@ -403,7 +403,6 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         Change change = Sizes.ParseGib(sizeText) is { } size
             ? new(disk, size.ToString("0.##", CultureInfo.InvariantCulture), Sizes.FormatExactGib(size + addGib))
             : new(disk, sizeText, $"{sizeText} + {addGib} GiB");
-        var free = storage?.Total - storage?.Used;
         return new()
         {
             Summary = $"Grow {disk} of {handle.DisplayName} by {addGib} GiB.",
@@ -414,9 +413,9 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
                 .. handle.Type is GuestType.Qemu
                     ? (string[])["You will need to grow the partition and the file system inside the guest."]
                     : [],
-                .. free < addGib * (1L << 30)
-                    ? (string[])[$"{storage!.Name} has only {Sizes.FormatGib(free)} free."]
-                    : [],
+                .. storage is null
+                    ? []
+                    : (PlanWarning[])[StorageSpace.DescribeDisks(storage, StorageSpace.FromGib(addGib))],
             ],
         };
     }

@@ -50,7 +50,7 @@ internal static class NewGuestPlanner
         }
 
         warnings.AddRange(GetLoginWarnings(spec));
-        warnings.AddRange(NodeStorages.WarnOfLowSpace(storage, size.DiskGib));
+        warnings.Add(StorageSpace.DescribeDisks(storage, StorageSpace.FromGib(size.DiskGib)));
         warnings.AddRange(await NewDisks.WarnOfNoSnapshotsAsync(client, spec.Type, storage, cancellationToken));
         var memory = size.MemoryMib * (1L << 20);
         var headroom = await MemoryHeadroom.GetAsync(cluster, client, nodeView, memory, cancellationToken);

@@ -91,7 +91,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
     [Destructive]
     [Title("Roll back to snapshot")]
     [Phrase("roll back {guest} to snapshot {name}")]
-    [Traits(ToolTraits.PublicPlan)]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesVolumes)]
     [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Snapshot", Or = "VM.Snapshot.Rollback")]
     public Task<TaskReport> RollbackSnapshotAsync(

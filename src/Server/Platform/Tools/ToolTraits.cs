@@ -53,6 +53,9 @@ internal enum ToolTraits
 
     /// <summary>Changes a cluster, but cannot be a step of a custom runbook.</summary>
     NotInRunbooks = 1 << 13,
+
+    /// <summary>Rewrites, moves or resizes a guest's volumes, so its plan names the other guests that have them.</summary>
+    ChangesVolumes = 1 << 14,
 }
 
 /// <summary>The places that offer only some tools.</summary>

@@ -152,7 +152,7 @@ internal sealed class AppReportWriter(VirtualCluster cluster, VirtualGuest guest
             },
             // With another policy, the engine would have started the container again.
             ["restartPolicy"] = app.Condition is AppCondition.Failed or AppCondition.Finished ? "no" : "unless-stopped",
-            ["networkMode"] = "bridge",
+            ["networkMode"] = spec.Network is null ? "bridge" : $"container:{Hash($"{guest.Sid} {spec.Network}")}",
             ["version"] = spec.Version,
             ["project"] = spec.Project,
             ["service"] = spec.Project is null ? null : spec.Service ?? spec.Name,

@@ -88,6 +88,12 @@ internal sealed class GuestAppUpdates(VirtualCluster cluster, VirtualGuest guest
             return Pull(apps.ConvertAll(app => app.Image!));
         }
 
+        if (arguments.Contains("--dry-run"))
+        {
+            var action = FindFault("app-compose-changed") is null ? "Running" : "Recreate";
+            return (0, "", string.Concat(apps.Select(app => $" Container {app.Name} {action} \n")));
+        }
+
         if (arguments.Contains("up"))
         {
             apps.FindAll(app => guest.AppVersions.MovedTags.Contains(app.Image!)).ForEach(Update);

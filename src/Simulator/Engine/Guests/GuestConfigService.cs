@@ -510,6 +510,17 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
 
         RemoveFromBootOrder(guest, key);
         guest.Config.Revert(key);
+        if (
+            guest.Running
+            && cluster.Faults.OfKind("guest-unplug-fails").Any(f => FaultKind.FindGuest(cluster, f.Target) == guest)
+        )
+        {
+            guest.Config.SetPending(key, null);
+            throw PveException.Failed(
+                $"{key}: hotplug problem - error on hot-unplugging device '{key}' - still busy in guest?"
+            );
+        }
+
         if (AppliesImmediately(guest, key, null))
         {
             guest.Config.Apply(key, null);

@@ -61,6 +61,22 @@ public sealed class ResponseFormatterTests
         Assert.EndsWith("Last passed restore test: none.", answer, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(true, "Temperatures on pve1, highest first: Tctl 42 °C.")]
+    [InlineData(false, "Mainboard inputs on pve1, which are unreliable if they are not connected: AUXTIN1 127 °C.")]
+    public async Task An_input_that_may_be_unconnected_is_not_the_temperature_of_a_node(bool hasCpu, string expected)
+    {
+        Temperature[] sensors = [new("AUXTIN1", 127) { MayBeUnconnected = true }, new("Tctl", 42)];
+
+        Assert.Equal(
+            expected,
+            await FormatMatchAsync(
+                "how hot is pve1?",
+                new NodeTemperature("lab", "pve1", hasCpu ? sensors : sensors[..1])
+            )
+        );
+    }
+
     [Fact]
     public async Task Temperatures_are_listed_by_sensor() =>
         Assert.Equal(

@@ -1,4 +1,5 @@
 using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Automation.GuestUpdates.Comparison;
 using Jarvis.Server.Monitoring.ServiceChecks;
 
@@ -107,24 +108,73 @@ public sealed class GuestComparisonTests
         Assert.Equal("The service web keeps restarting.", result.Message);
     }
 
-    [Theory]
-    [InlineData(Always, ServiceCheckStatus.Passing, "1 container (shop)")]
-    [InlineData("", null, "Updated, but not compared: shop.")]
-    public void An_update_is_verified_only_if_its_containers_are_compared(
-        string policy,
-        ServiceCheckStatus? status,
-        string text
-    )
+    [Fact]
+    public void An_update_is_verified_only_if_its_containers_are_compared()
     {
-        var report = Parse(Enabled + "\n" + Running + policy + "}");
-        var baseline = GuestBaseline.Create(report, report) with { UpdatedContainers = ["shop"] };
-        var comparison = new GuestComparison(baseline, rebooted: true);
+        var report = Parse(Enabled);
+        var comparison = new GuestComparison(
+            GuestBaseline.Create(report, report) with
+            {
+                UpdatedContainers = ["shop"],
+            },
+            rebooted: false
+        );
         comparison.Compare(new(report, null));
 
         var result = comparison.Summarize();
 
-        Assert.Equal(status, result.Status);
-        Assert.Contains(text, result.Detail, StringComparison.Ordinal);
+        Assert.Equal((null, "shop could not be compared"), (result.Status, result.Gap));
+    }
+
+    [Theory]
+    [InlineData(Running + "}", Container + "\"status\":\"exited\",\"exitCode\":0}", "shop")]
+    [InlineData(Running + "}", "", "shop")]
+    [InlineData(Web + "UnitFileState=disabled" + Port, Stopped, "web")]
+    public void What_a_reboot_leaves_stopped_is_never_verified(string before, string after, string name)
+    {
+        const string Other = "unit db.service active running\nunit-details Id=db.service UnitFileState=enabled\n";
+        var report = Parse(Other + before);
+        var comparison = new GuestComparison(GuestBaseline.Create(report, report), rebooted: true);
+        comparison.Compare(new(Parse(Other + after), null));
+
+        var verdict = new UpdateVerdict(new(ServiceCheckStatus.Passing, ""), comparison.Summarize());
+
+        Assert.Empty(comparison.TakeContainersToStart());
+        Assert.Equal((null, $"{name} was running and is now stopped"), (verdict.Status, verdict.Comparison.Gap));
+    }
+
+    [Theory]
+    [InlineData("http://10.0.0.1/", null, true)]
+    [InlineData("https://proxy.example/", null, true)]
+    [InlineData("http://10.0.0.1/", "shop", false)]
+    [InlineData("https://proxy.example/", "shop", false)]
+    public void A_failing_check_points_to_a_Compose_update_only_if_it_is_about_its_containers(
+        string url,
+        string? touched,
+        bool expected
+    )
+    {
+        var report = Parse(Enabled + Port);
+        var baseline = GuestBaseline.Create(report, report) with
+        {
+            TouchedContainers = touched is null ? null : [touched],
+        };
+        var comparison = new GuestComparison(baseline, rebooted: false);
+        comparison.Compare(new(report, null));
+        var failure = new ServiceCheckRun("1", "Web", ServiceCheckStatus.Failing, "")
+        {
+            Settings = new("Web", ServiceCheckKind.Http, url),
+        };
+
+        var verdict = new UpdateVerdict(
+            new(ServiceCheckStatus.Failing, "") { Failures = [failure] },
+            comparison.Summarize() with
+            {
+                IsEvidence = comparison.IsEvidence,
+            }
+        );
+
+        Assert.Equal(expected, verdict.PointsToUpdate);
     }
 
     [Fact]
@@ -133,7 +183,9 @@ public sealed class GuestComparisonTests
         var comparison = new GuestComparison(GuestBaseline.Create(Parse(Enabled), Parse(Enabled)), rebooted: false);
         comparison.Compare(new(Parse(""), null));
 
-        Assert.Equal(new(null, "Ended without an error, or removed: 1 service (web)."), comparison.Summarize());
+        var result = comparison.Summarize();
+
+        Assert.Equal((null, "Ended without an error, or removed: 1 service (web)."), (result.Status, result.Detail));
     }
 
     private static List<ServiceCheckRun> Compare(string before, string after, bool rebooted = false) =>

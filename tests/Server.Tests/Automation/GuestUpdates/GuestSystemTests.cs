@@ -1,5 +1,6 @@
 using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Automation.GuestUpdates.Planning;
+using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 
 namespace Jarvis.Server.Tests.Automation.GuestUpdates;
 
@@ -12,6 +13,31 @@ public sealed class GuestSystemTests
     [InlineData("", false)]
     public void Only_Debian_and_its_derivatives_are_supported(string release, bool expected) =>
         Assert.Equal(expected, GuestSystem.Parse(release).UsesApt);
+
+    [Fact]
+    public void Only_writable_shares_and_foreign_disks_hold_data_that_a_rollback_misses()
+    {
+        const string Mounts = "nas:/a /mnt/media nfs4 ro,vers=4.2 0 0\nnas:/b /mnt/photos nfs4 rw,vers=4.2 0 0\n";
+        const string Disks = """
+            /sys/block/sda/device/model:QEMU HARDDISK
+            /sys/block/sdb/device/model:iSCSI Disk
+            /sys/block/sr0/device/model:DVD-RW
+            """;
+
+        Assert.Equal(
+            ["/mnt/photos (nfs4)", "/dev/sdb (iSCSI or passed through)"],
+            GuestSystem.Parse(Mounts, Disks).ExternalData
+        );
+    }
+
+    [Theory]
+    [InlineData("""[["lxc.mount.entry","/tank/media mnt/media none bind,create=dir 0 0"]]""", true)]
+    [InlineData("""[["lxc.mount.entry","/tank/media mnt/media none bind,ro 0 0"]]""", false)]
+    [InlineData("""[["lxc.mount.entry","/dev/net/tun dev/net/tun none bind,create=file"]]""", false)]
+    [InlineData("""[["lxc.cgroup2.devices.allow","c 10:200 rwm"]]""", false)]
+    [InlineData("not JSON", true)]
+    public void Only_a_writable_folder_in_a_mount_entry_holds_data(string settings, bool expected) =>
+        Assert.Equal(expected, RollbackRisks.HasWritableMountEntry(settings));
 
     [Fact]
     public void Shares_and_devices_outside_the_snapshot_are_listed()

@@ -17,7 +17,8 @@ public sealed class GuestUpdateTests
         here=$(dirname "$0")
         printf '%s\n' "$*" >> "$here/pct.log"
         case "$*" in
-          *os-release*) printf 'ID=debian\nnas:/zones /mnt/zones nfs4 rw 0 0\n';;
+          *os-release*) printf 'ID=debian\nnas:/zones /mnt/zones nfs4 ro 0 0\n';;
+          *"sh -s") cat > /dev/null; printf 'jarvis-apps 1\nsection services ok\nsection ports ok\nsection docker absent\nsection podman absent\nend\n';;
           *--simulate*) echo "Inst unbound [1.0] (1.1 Debian:13.2/stable [amd64])";;
           *systemd-run*) touch "$here/broken";;
           *SubState*) echo SubState=exited;;

@@ -20,15 +20,14 @@ public sealed class VerifiedUpdateTests
     public async Task A_bad_upgrade_is_rolled_back_and_a_good_one_is_kept(string os, string expected)
     {
         await using var rig = await StartAsync();
-        Access(rig, 104, guest => guest.Os = os);
+        rig.AccessGuest(104, guest => guest.Os = os);
         var fault = await rig.FaultAsync("guest-bad-upgrade", "104");
         var args = new { guest = 104, check_timeout_s = 30 };
 
         AssertResult(
             await UpdateAsync(rig, args),
             GuestUpdateState.RolledBack,
-            "The service nginx has failed. The port 80/tcp is closed.",
-            "do not start automatically: 1 container (gitea)",
+            "The service nginx has failed. The container gitea is not running.",
             "After the rollback: Running as before"
         );
         await rig.Cluster.Simulators[0].RemoveFaultAsync(fault, ToolRig.Cancellation);
@@ -44,8 +43,8 @@ public sealed class VerifiedUpdateTests
     public async Task Security_updates_are_selected_by_dnf_and_refused_for_apk()
     {
         await using var rig = await StartAsync();
-        Access(rig, 102, guest => guest.Os = "alpine");
-        Access(rig, 104, guest => guest.Os = "fedora");
+        rig.AccessGuest(102, guest => guest.Os = "alpine");
+        rig.AccessGuest(104, guest => guest.Os = "fedora");
 
         await rig.AssertRefusedAsync(
             Tool,
@@ -158,7 +157,7 @@ public sealed class VerifiedUpdateTests
         var blocked = await UpdateAsync(rig, project);
         AssertResult(blocked, GuestUpdateState.Blocked, "no such host");
         Assert.Null(blocked.Snapshot);
-        Access(rig, 100, guest => Assert.Empty(guest.AppVersions.MovedTags));
+        rig.AccessGuest(100, guest => Assert.Empty(guest.AppVersions.MovedTags));
         await simulator.RemoveFaultAsync(fault, ToolRig.Cancellation);
 
         fault = await rig.FaultAsync("guest-bad-upgrade", "100");
@@ -167,7 +166,7 @@ public sealed class VerifiedUpdateTests
             GuestUpdateState.RolledBack,
             "The container shop is not running."
         );
-        Access(rig, 100, guest => Assert.Empty(guest.AppVersions.MovedTags));
+        rig.AccessGuest(100, guest => Assert.Empty(guest.AppVersions.MovedTags));
         await simulator.RemoveFaultAsync(fault, ToolRig.Cancellation);
 
         AssertResult(
@@ -176,7 +175,7 @@ public sealed class VerifiedUpdateTests
             "Updated cache in the Compose project shop."
         );
         AssertResult(await UpdateAsync(rig, app), GuestUpdateState.UpToDate);
-        Access(rig, 100, guest =>
+        rig.AccessGuest(100, guest =>
             Assert.Equal((PackageState.Outdated, "shop-cache"), (guest.Packages, guest.AppVersions.Updated.Single()))
         );
     }
@@ -191,7 +190,7 @@ public sealed class VerifiedUpdateTests
 
         AssertContainsAll(
             plan,
-            "updates cache, shop of the Compose project shop",
+            "updates cache (redis:8), shop (shop:1.4) of the Compose project shop",
             "Compose project (invalid name): its name"
         );
         Assert.DoesNotContain("$(reboot)", plan, StringComparison.Ordinal);
@@ -207,7 +206,7 @@ public sealed class VerifiedUpdateTests
     {
         await using var rig = await StartAsync();
         var simulator = rig.Cluster.Simulators[0];
-        Access(rig, 104, guest => guest.Apps = [
+        rig.AccessGuest(104, guest => guest.Apps = [
                 new()
                 {
                     Name = "jellyfin",
@@ -242,7 +241,7 @@ public sealed class VerifiedUpdateTests
     )
     {
         await using var rig = await StartAsync();
-        Access(rig, 104, guest => guest.Config["scsi0"] = "nfs:104/vm-104-disk-0.raw,size=1G");
+        rig.AccessGuest(104, guest => guest.Config["scsi0"] = "nfs:104/vm-104-disk-0.raw,size=1G");
         await rig.FaultAsync("guest-bad-upgrade", "104");
         if (!boots)
         {
@@ -253,7 +252,7 @@ public sealed class VerifiedUpdateTests
 
         AssertResult(update, expected, $"backup {update.Backup}", text);
         Assert.Equal(restores, await CountRollbacksAsync(rig, "pve3", "qmrestore"));
-        Access(rig, 104, guest =>
+        rig.AccessGuest(104, guest =>
             Assert.Equal((true, boots), (guest.Running, guest.Packages is PackageState.Outdated))
         );
     }
@@ -274,7 +273,7 @@ public sealed class VerifiedUpdateTests
         var fault = await rig.FaultAsync("backup-fail", "100");
 
         AssertResult(await UpdateAsync(rig, args), GuestUpdateState.Blocked, "The backup to nfs");
-        Access(rig, 100, guest => Assert.Equal(PackageState.Outdated, guest.Packages));
+        rig.AccessGuest(100, guest => Assert.Equal(PackageState.Outdated, guest.Packages));
         await rig.Cluster.Simulators[0].RemoveFaultAsync(fault, ToolRig.Cancellation);
 
         AssertResult(await UpdateAsync(rig, args), GuestUpdateState.Updated, "Deleted backup nfs:backup/");
@@ -285,12 +284,12 @@ public sealed class VerifiedUpdateTests
     public async Task A_guest_that_recovers_during_the_restore_test_is_not_restored()
     {
         await using var rig = await StartAsync();
-        Access(rig, 104, guest => guest.Config["scsi0"] = "nfs:104/vm-104-disk-0.raw,size=1G");
+        rig.AccessGuest(104, guest => guest.Config["scsi0"] = "nfs:104/vm-104-disk-0.raw,size=1G");
         await rig.FaultAsync("guest-bad-upgrade", "104");
         await rig.ApproveAsync(Tool, new { guest = 104, check_timeout_s = 30 });
         await WaitForAsync(rig, update => update.Message is "Testing the backup.");
 
-        Access(rig, 104, guest => guest.Packages = PackageState.Upgraded);
+        rig.AccessGuest(104, guest => guest.Packages = PackageState.Upgraded);
 
         AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.Updated, "Running as before");
         Assert.Equal(1, await CountRollbacksAsync(rig, "pve3", "qmrestore"));
@@ -323,25 +322,18 @@ public sealed class VerifiedUpdateTests
     public async Task Protected_backups_do_not_pile_up()
     {
         await using var rig = await StartAsync();
-        Access(rig, 104, guest => guest.Config["scsi0"] = "nfs:104/vm-104-disk-0.raw,size=1G");
+        rig.AccessGuest(104, guest => guest.Config["scsi0"] = "nfs:104/vm-104-disk-0.raw,size=1G");
         var args = new { guest = 104, reboot = false };
         for (var count = 0; count < GuestUpdateBackups.MaxKeptBackups; count++)
         {
             AssertResult(await UpdateAsync(rig, args), GuestUpdateState.Updated, "is kept");
-            Access(rig, 104, guest => guest.Packages = PackageState.Outdated);
+            rig.AccessGuest(104, guest => guest.Packages = PackageState.Outdated);
         }
 
         var update = await UpdateAsync(rig, args);
 
         AssertResult(update, GuestUpdateState.Blocked, "still has 3 protected backups");
         Assert.Null(update.Backup);
-    }
-
-    private static void Access(ToolRig rig, int vmid, Action<VirtualGuest> action)
-    {
-        var cluster = rig.Cluster.Simulators[0].Cluster;
-        using var scope = cluster.Enter();
-        action(cluster.FindGuest(vmid)!);
     }
 
     private static async Task ScheduleAsync(ToolRig rig, object args)

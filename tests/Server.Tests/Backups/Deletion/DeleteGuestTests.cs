@@ -386,7 +386,8 @@ public sealed class DeleteGuestTests(SharedServers shared) : IClassFixture<Share
         );
         Assert.Equal(
             [
-                "Not in the final backup, and lost for good: scsi1 (excluded from backups), 1 snapshot.",
+                "Not in the final backup, and lost for good: scsi1 (excluded from backups), 1 snapshot. "
+                    + "To keep an excluded disk, include it in backups on the Hardware tab first.",
                 "Proxmox leaves the replicated disks on pve3. Remove them there.",
             ],
             plan.GetProperty("warnings").EnumerateArray().Select(warning => warning.GetString())
@@ -415,6 +416,11 @@ public sealed class DeleteGuestTests(SharedServers shared) : IClassFixture<Share
         var (_, stop) = await rig.CallAsync("stop_vm", new { guest = 102 }, bearer: key, dryRun: true);
         Assert.Equal("NEEDS_HUMAN", stop.GetProperty("verdict").GetString());
         var id = Assert.Single(await rig.ListDeletedAsync()).GetProperty("id");
+        Assert.Contains(
+            "so not restored: scsi1.",
+            await rig.PlanTextAsync("restore_deleted_guest", new { id }),
+            StringComparison.Ordinal
+        );
         var restored = await rig.RunAsync("restore_deleted_guest", new { id }, confirmed: true);
         Assert.Equal(107, restored.GetProperty("result").GetProperty("vmid").GetInt32());
     }

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Tests.Gate;
 using Jarvis.Server.Tests.Operations;
@@ -44,6 +45,29 @@ public sealed class MissingPrivilegeTests
         await rig.RunAsync("start_vm", new { guest = 105 });
 
         Assert.StartsWith("pve3 running", (await rig.GetGuestStatesAsync())[105], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_missing_privilege_is_named_before_the_approval_with_a_grant_on_the_one_storage()
+    {
+        await using var rig = new ToolRig { Cluster = await ClusterRig.StartAsync() };
+        var host = await rig.Cluster.SimulateAsync(1);
+        await rig.Cluster.AddAsync("lab", host, host.RunPveum(DocumentedCommands.Get("manage", "9")));
+        var args = new
+        {
+            storage = "local",
+            schedule = "21:00",
+            guests = (int[])[104],
+        };
+
+        var (status, refusal) = await rig.CallAsync("create_backup_job", args);
+
+        Assert.Equal((HttpStatusCode.Conflict, "missingPrivilege"), (status, refusal.GetProperty("cause").GetString()));
+        var command = refusal.GetProperty("detail").GetString()!.Split('`')[1];
+        Assert.Contains("pveum acl modify /storage/local ", command, StringComparison.Ordinal);
+        Assert.DoesNotContain("pveum acl modify / ", command, StringComparison.Ordinal);
+        host.RunPveum(command);
+        await rig.RunAsync("create_backup_job", args, confirmed: true);
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Temperatures;
 using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Tests.Hosts.Temperatures;
 
@@ -92,7 +93,10 @@ public sealed class NodeSensorTrackerTests
         var earlier = SensorCheck.Create("pve1", [first with { State = SensorState.Stopped }], []).ToList();
 
         Assert.Equal("A fan of pve1 has stopped: nct6798 fan1.", Assert.Single(earlier).Summary);
-        Assert.Equal(earlier, SensorCheck.Create("pve1", [first], earlier));
+        Assert.Equal(
+            [earlier[0] with { Measurement = Measurement.Missing }],
+            SensorCheck.Create("pve1", [first], earlier)
+        );
         Poll(output);
         Assert.Equal(SensorState.Stopped, Poll(output).State);
     }
@@ -199,7 +203,13 @@ public sealed class NodeSensorTrackerTests
         var missing = Poll("");
 
         Assert.Equal((null, SensorState.Unknown), (missing.Value, missing.State));
-        Assert.Same(Assert.Single(alerts), Assert.Single(SensorCheck.Create("pve1", [missing], alerts)));
+        Assert.Equal(
+            Assert.Single(alerts) with
+            {
+                Measurement = Measurement.Missing,
+            },
+            Assert.Single(SensorCheck.Create("pve1", [missing], alerts))
+        );
         Assert.Empty(_tracker.Apply(new([], Ipmi: false), new(), _now.AddMinutes(30)).Sensors);
     }
 

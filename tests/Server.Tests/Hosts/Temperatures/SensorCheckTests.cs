@@ -9,10 +9,12 @@ namespace Jarvis.Server.Tests.Hosts.Temperatures;
 public sealed class SensorCheckTests
 {
     [Theory]
-    [InlineData(NodeStatus.Online, 0)]
-    [InlineData(NodeStatus.Offline, 1)]
-    public async Task Without_readings_only_an_offline_node_keeps_its_alert_beyond_30_minutes(
+    [InlineData(NodeStatus.Online, false, 0)]
+    [InlineData(NodeStatus.Online, true, 1)]
+    [InlineData(NodeStatus.Offline, false, 1)]
+    public async Task Without_readings_an_alert_ends_only_30_minutes_after_the_sensors_were_turned_off(
         NodeStatus status,
+        bool readsFail,
         int remaining
     )
     {
@@ -37,6 +39,11 @@ public sealed class SensorCheckTests
         await EvaluateAsync(minutesLater: 3);
         await EvaluateAsync(minutesLater: 29);
         Assert.Single(conditions);
+
+        if (readsFail)
+        {
+            cluster.Temperatures.Record("pve1", new(null, time.GetUtcNow()));
+        }
 
         await EvaluateAsync(minutesLater: 1);
         Assert.Equal(remaining, conditions.Count);

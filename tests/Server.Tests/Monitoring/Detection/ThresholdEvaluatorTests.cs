@@ -176,22 +176,23 @@ public sealed class ThresholdEvaluatorTests
     }
 
     [Fact]
-    public void A_load_alert_clears_when_the_load_stays_unknown_or_the_node_goes_offline()
+    public void A_load_alert_stays_while_the_load_is_unknown_and_ends_with_a_new_value()
     {
         EvaluateSteady("load node/pve1", 500);
         UpdateNode(n => n with { Load = null });
-        var evaluations = 0;
-        while (Evaluate().Count > 0)
-        {
-            evaluations++;
-        }
+        var measurements = Enumerable
+            .Range(0, 100)
+            .Select(_ => Assert.Single(EvaluateConditions()).Measurement)
+            .ToList();
 
-        Assert.InRange(evaluations * IntervalSeconds / 60, 9, 11);
+        Assert.InRange(measurements.IndexOf(Measurement.Missing) * IntervalSeconds / 60, 9, 11);
 
         EvaluateSteady("load node/pve1", 500);
         UpdateNode(n => n with { Status = NodeStatus.Offline, Load = null });
-        Evaluate();
+        Assert.Equal(Measurement.Missing, Assert.Single(EvaluateConditions()).Measurement);
         UpdateNode(n => n with { Status = NodeStatus.Online });
+        Assert.Equal(Measurement.Pending, Assert.Single(EvaluateConditions()).Measurement);
+        SetValue("load node/pve1", 10);
         Assert.Empty(Evaluate());
     }
 
@@ -347,8 +348,8 @@ public sealed class ThresholdEvaluatorTests
         for (var i = 0; i < 19; i++)
         {
             Assert.Equal(
-                ["processor node/pve1 Critical", "temperature node/pve1 Critical", "stale-lock guest/101 Warning"],
-                Evaluate()
+                ["processor node/pve1 Critical", "stale-lock guest/101 Warning", "temperature node/pve1 Critical"],
+                Evaluate().Order(StringComparer.Ordinal)
             );
         }
 

@@ -22,6 +22,7 @@ export function AppDetailsDialog({ app, onClose }: { readonly app: AppItem; read
           rows={[
             [APP_KINDS[app.kind], app.name],
             ['State', withNote(<AppStatus app={app} />, app.detail)],
+            ...optional('Start error', app.startError),
             ['Health', <AppHealth key="health" app={app} />],
             ['Version', app.version],
             ['Update', withNote(<AppUpdate app={app} />, app.updateNote)],

@@ -7,6 +7,7 @@ import { runTool } from '../actions/runs/runTool.ts'
 import { useHasRole } from '../auth/store.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import { formatAppGuest } from './appDisplay.ts'
+import { useDiscoveredClusters } from './useDiscoveredClusters.ts'
 
 export interface AppDialog {
   readonly kind: 'logs' | 'update'
@@ -39,7 +40,10 @@ function OpenedMenu({ app, onOpen, onRefresh }: Props) {
   const isGuestRunning = useClusterStore(
     ({ clusters }) => clusters[app.cluster]?.guests.get(app.vmid)?.status === 'running',
   )
-  const canAct = useHasRole('operator') && isGuestRunning
+  const isOperator = useHasRole('operator')
+  const [discovery] = useDiscoveredClusters(app.cluster)
+  const canAct = isOperator && isGuestRunning
+  const canReadLogs = isGuestRunning && (isOperator || discovery?.logsForViewers === true)
   const [, setParams] = useQueryParams()
   const disabledReason = useActionsBlocked()
   const canUpdate = canAct && (app.kind === 'script' || app.project !== null)
@@ -47,7 +51,7 @@ function OpenedMenu({ app, onOpen, onRefresh }: Props) {
     <Menu
       label={getLabel(app)}
       items={[
-        isGuestRunning && { label: 'View logs', onSelect: () => onOpen({ kind: 'logs', app }) },
+        canReadLogs && { label: 'View logs', onSelect: () => onOpen({ kind: 'logs', app }) },
         canAct && { label: 'Restart app', disabledReason, onSelect: () => void restart(app) },
         canUpdate && {
           label: 'Update app…',

@@ -7,6 +7,7 @@ import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
 import { Select } from '../../components/forms/Select.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
+import { Badge } from '../../components/status/Badge.tsx'
 import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import type { ClusterAppDiscovery } from '../../contract/rest.gen.ts'
@@ -63,6 +64,7 @@ function ClusterForm({ saved }: { readonly saved: ClusterAppDiscovery }) {
   const [selector, setSelector] = useState(() => toFormValues(SELECTOR_SCHEMA, saved.selector ?? {}))
   const [minutes, setMinutes] = useState(String(saved.intervalMinutes))
   const [checkImages, setCheckImages] = useState(saved.checkImages)
+  const [logsForViewers, setLogsForViewers] = useState(saved.logsForViewers)
   const save = useMutation({
     mutationFn: saveAppSettings,
     onSuccess: (status) => {
@@ -80,6 +82,7 @@ function ClusterForm({ saved }: { readonly saved: ClusterAppDiscovery }) {
             selector: usesSelector ? toToolArguments(SELECTOR_SCHEMA, selector) : null,
             intervalMinutes: Number(minutes),
             checkImages,
+            logsForViewers,
           }
         : { cluster, enabled, selector: saved.selector, intervalMinutes: saved.intervalMinutes, checkImages },
     )
@@ -128,6 +131,17 @@ function ClusterForm({ saved }: { readonly saved: ClusterAppDiscovery }) {
               hint="Sends the name and tag of each container image to its registry, such as Docker Hub, every 6 hours. No image is downloaded."
               checked={checkImages}
               onChange={setCheckImages}
+            />
+            <Checkbox
+              label="Require the operator role for app logs"
+              hint={
+                <>
+                  {saved.logsForViewers && <Badge tone="warn">Recommended</Badge>} Logs can contain passwords
+                  that Jarvis does not recognize.
+                </>
+              }
+              checked={!logsForViewers}
+              onChange={(required) => setLogsForViewers(!required)}
             />
           </>
         )}

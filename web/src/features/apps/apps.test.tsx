@@ -21,6 +21,7 @@ const buildApp = (name: string, changes: Partial<AppItem> = {}): AppItem => ({
   state: 'running',
   health: 'none',
   detail: null,
+  startError: null,
   version: null,
   image: null,
   project: null,

@@ -1,4 +1,5 @@
 import type {
+  DependencyReport,
   GuestAddressList,
   GuestSystemInfo,
   PendingGuestConfig,
@@ -9,6 +10,12 @@ import { api } from '../../lib/api/request.ts'
 
 /** The server forwards these requests to Proxmox. */
 const TIMEOUT_MS = 60_000
+
+export const getGuestDependencies = (cluster: string, vmid: number): Promise<DependencyReport> =>
+  api.get('/api/clusters/{key}/guests/{vmid}/dependencies', {
+    path: { key: cluster, vmid },
+    timeoutMs: TIMEOUT_MS,
+  })
 
 export const getGuestConfig = (cluster: string, vmid: number): Promise<PendingGuestConfig> =>
   api.get('/api/clusters/{key}/guests/{vmid}/pending', {

@@ -13,6 +13,7 @@ import { buildPath } from '../../lib/routing/urlPath.ts'
 import { useHasRole, useHasWholeClusters } from '../auth/store.ts'
 import { RunbookDrafts } from '../custom-runbooks/RunbookDrafts.tsx'
 import { getProblem } from './api.ts'
+import { DependentsPanel } from './DependentsPanel.tsx'
 import { EvidenceList } from './EvidenceList.tsx'
 import { FixButtons } from './FixButtons.tsx'
 import { HistoryPanel } from './HistoryPanel.tsx'
@@ -31,11 +32,12 @@ const STATE_LABELS: Readonly<Record<ProblemFixState, string>> = {
   applied: 'Fix applied',
 }
 
-function getState({ resolvedAt, level, fix }: Problem): { label: string; tone: BadgeTone } {
+function getState({ resolvedAt, level, fix, notChecked }: Problem): { label: string; tone: BadgeTone } {
   if (resolvedAt !== null) {
     return { label: 'Resolved', tone: 'ok' }
   }
-  return { label: STATE_LABELS[fix.state], tone: level === 'critical' ? 'bad' : 'warn' }
+  const label = notChecked ? 'Not checked' : STATE_LABELS[fix.state]
+  return { label, tone: level === 'critical' ? 'bad' : 'warn' }
 }
 
 /** A problem's cause, fix, investigation and history. `id` can also be the ID of one of its alerts or incidents. */
@@ -131,6 +133,7 @@ function Sections({ problem, events }: ProblemHistory) {
           </div>
         </div>
       </Panel>
+      {cluster !== null && resolvedAt === null && <DependentsPanel cluster={cluster} id={problem.id} />}
       {hasIncident && resolvedAt !== null && isAdmin && (
         <RunbookDrafts cluster={cluster} incident={incidentId} />
       )}

@@ -72,6 +72,7 @@ function StatusFacts({ problem }: { readonly problem: Problem }) {
   const isSilenced = useIsSilenced(problem)
   return (
     <>
+      {problem.notChecked && <Fact label="Not checked">{problem.notChecked}</Fact>}
       {acknowledgedBy !== null && (
         <Fact label="Status">
           {withReason(`Acknowledged by ${acknowledgedBy}`, problem.acknowledgeReason)}

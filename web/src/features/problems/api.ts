@@ -2,6 +2,7 @@ import type {
   AlertThreshold,
   AutonomyRequest,
   AutonomyRules,
+  DependencyReport,
   EventPageView,
   Finding,
   FindingPage,
@@ -45,6 +46,9 @@ export const getProblems = ({ cluster, state, target }: ProblemFilter): Promise<
 /** `id` can also be the ID of one of the problem's alerts or incidents. */
 export const getProblem = (id: string): Promise<ProblemHistory> =>
   api.get('/api/problems/{id}', { path: { id } })
+
+export const getProblemDependents = (id: string): Promise<DependencyReport> =>
+  api.get('/api/problems/{id}/dependents', { path: { id } })
 
 export const acknowledgeProblem = (id: string, reason: string | null): Promise<Problem> =>
   api.post('/api/problems/{id}/acknowledge', { path: { id }, body: { reason } })

@@ -17,13 +17,16 @@ internal static class SensorFormatter
 
         // An SSD has several sensors, and the one that has limits is often not its hottest.
         var disks = sensors.Where(sensor => sensor.ReadString("device") is not null).OrderByDescending(IsTooHot);
-        var others = sensors.Where(sensor => sensor.ReadString("device") is null);
+        var others = sensors
+            .Where(sensor => sensor.ReadString("device") is null)
+            .ToLookup(sensor => sensor.ReadBoolean("mayBeUnconnected") is true, DescribeTemperature);
         var unreadDisks = result
             .ReadRows("unreadDisks")
             .ToLookup(disk => disk.ReadString("state") is "idle", disk => disk.ReadString("device") ?? "");
         string?[] sentences =
         [
-            List($"Temperatures on {node}, highest first", others.Select(DescribeTemperature)),
+            List($"Temperatures on {node}, highest first", others[false])
+                ?? List($"Mainboard inputs on {node}, which are unreliable if they are not connected", others[true]),
             List("Disks", disks.DistinctBy(disk => disk.ReadString("device")).Select(DescribeTemperature)),
             List("Idle disks that were not read", unreadDisks[true]),
             List("Disks with an unknown temperature", unreadDisks[false]),

@@ -26,6 +26,9 @@ internal sealed record GuestBaseline(IReadOnlyList<WatchedItem> Items, IReadOnly
     /// <summary>The containers that the update has replaced. The comparison verifies the update only if it covers them.</summary>
     public IReadOnlyList<string> UpdatedContainers { get; init; } = [];
 
+    /// <summary>The containers that the update has created again, if it changed nothing else. Otherwise null.</summary>
+    public IReadOnlyList<string>? TouchedContainers { get; init; }
+
     /// <summary>Keeps what ran in both reports without a restart, which leaves out short jobs and restart loops.</summary>
     public static GuestBaseline Create(GuestReport earlier, GuestReport report)
     {
@@ -61,7 +64,8 @@ internal sealed record GuestBaseline(IReadOnlyList<WatchedItem> Items, IReadOnly
             select new WatchedPort(
                 sockets.Key.Protocol,
                 sockets.Key.Port,
-                wasExposed: sockets.Any(socket => !IPAddress.IsLoopback(socket.Address))
+                wasExposed: sockets.Any(socket => !IPAddress.IsLoopback(socket.Address)),
+                [.. sockets.Select(socket => socket.Owner).OfType<WatchedItem>().Distinct()]
             )
             {
                 StartsAtBoot = sockets.All(socket => socket.Owner?.StartsAtBoot is true),
@@ -136,7 +140,7 @@ internal sealed record GuestBaseline(IReadOnlyList<WatchedItem> Items, IReadOnly
 
     private static WatchedContainer Watch(GuestContainer container, GuestReport report)
     {
-        var restarts = container.RestartPolicy is "always" or "unless-stopped";
+        var restarts = container.RestartPolicy is "always" or "unless-stopped" || container.SwarmSlot is not null;
         if (container.Kind is AppKind.Docker)
         {
             return new WatchedContainer(container)

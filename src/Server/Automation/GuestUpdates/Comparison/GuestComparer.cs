@@ -1,4 +1,7 @@
+using Jarvis.Server.Apps;
+using Jarvis.Server.Apps.Commands;
 using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Monitoring.ServiceChecks;
 
@@ -8,13 +11,31 @@ namespace Jarvis.Server.Automation.GuestUpdates.Comparison;
 internal sealed record GuestSample(GuestInspection Inspection, long Timestamp);
 
 /// <summary>The result of a comparison. <c>Status</c> is null if the comparison can neither verify nor fail the update.</summary>
-internal sealed record ComparisonResult(ServiceCheckStatus? Status, string Detail);
+internal sealed record ComparisonResult(ServiceCheckStatus? Status, string Detail)
+{
+    /// <summary>A clause for the headline: what is stopped or could not be compared.</summary>
+    public string? Gap { get; init; }
+
+    /// <summary>Whether something that ran before is stopped, although that does not show a fault of the update.</summary>
+    public bool HasStoppedItems { get; init; }
+
+    public IReadOnlyList<ServiceCheckRun> Failures { get; init; } = [];
+
+    /// <inheritdoc cref="GuestComparison.IsEvidence"/>
+    public Func<ServiceCheckRun, bool?> IsEvidence { get; init; } = _ => null;
+}
 
 /// <summary>Records what runs in a guest before an update, and compares it afterwards. App discovery need not be on.</summary>
-internal sealed class GuestComparer(GuestInspector inspector, GuestUpdateVerifier verifier, TimeProvider time)
+internal sealed class GuestComparer(
+    GuestInspector inspector,
+    GuestAppShell shell,
+    GuestUpdateVerifier verifier,
+    TimeProvider time
+)
 {
     private const int MaxListedProblems = 6;
     private static readonly TimeSpan MinSampleDistance = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(2);
 
     public async Task<GuestSample> SampleAsync(GuestHandle handle, CancellationToken cancellationToken) =>
         new(await inspector.InspectAsync(handle, cancellationToken), time.GetTimestamp());
@@ -37,6 +58,7 @@ internal sealed class GuestComparer(GuestInspector inspector, GuestUpdateVerifie
         return second.Report is { } report ? GuestBaseline.Create(earlier ?? report, report) : new([], [second.Error!]);
     }
 
+    /// <summary>Also starts the containers that ran before a restart, and that do not start by themselves.</summary>
     public async Task<ComparisonResult> CompareAsync(
         GuestHandle handle,
         GuestBaseline baseline,
@@ -46,21 +68,54 @@ internal sealed class GuestComparer(GuestInspector inspector, GuestUpdateVerifie
     )
     {
         var comparison = new GuestComparison(baseline, rebooted);
-        if (comparison.Expected.Any())
+        if (baseline.Items.Count > 0)
         {
             var result = await verifier.RepeatAsync(
-                async token => comparison.Compare(await inspector.InspectAsync(handle, token)),
+                token => RunRoundAsync(handle, comparison, token),
                 DescribeProblems,
                 timeout,
                 cancellationToken
             );
             if (result.Status is not ServiceCheckStatus.Passing)
             {
-                return new(result.Status, result.Detail);
+                return new(result.Status, result.Detail)
+                {
+                    Failures = result.Failures,
+                    IsEvidence = comparison.IsEvidence,
+                };
             }
         }
 
-        return comparison.Summarize();
+        return comparison.Summarize() with
+        {
+            IsEvidence = comparison.IsEvidence,
+        };
+    }
+
+    private async Task<List<ServiceCheckRun>> RunRoundAsync(
+        GuestHandle handle,
+        GuestComparison comparison,
+        CancellationToken cancellationToken
+    )
+    {
+        var results = comparison.Compare(await inspector.InspectAsync(handle, cancellationToken));
+        var containers = comparison.TakeContainersToStart();
+        foreach (var container in containers)
+        {
+            try
+            {
+                var app = new GuestApp(container.Kind, container.Name) { Container = container };
+                await shell.RunAsync(handle, AppCommands.Restart(app), StartTimeout, cancellationToken);
+            }
+            catch (Exception e) when (GuestAptRunner.IsCommandError(e))
+            {
+                // The next report shows whether it has started.
+            }
+        }
+
+        return containers.Count == 0
+            ? results
+            : comparison.Compare(await inspector.InspectAsync(handle, cancellationToken));
     }
 
     private static string DescribeProblems(IEnumerable<ServiceCheckRun> results)

@@ -15,6 +15,7 @@ internal abstract class WatchedItem(string kind, string name)
     /// <summary>service, container or port.</summary>
     public string Kind => kind;
     public string Name => name;
+    public string Id => $"{kind} {name}";
     public required bool StartsAtBoot { get; init; }
 
     /// <summary>Whether a restart of the Docker daemon ends it for good, because it has no restart policy.</summary>
@@ -27,12 +28,17 @@ internal abstract class WatchedItem(string kind, string name)
     /// <summary>Whether an item that passes its check does so only because it may end.</summary>
     public virtual bool HasEnded(GuestReport report) => false;
 
-    public ServiceCheckRun Pass() => new(Name, Name, ServiceCheckStatus.Passing, "");
+    /// <summary>Whether its failure points to the update, and not to a user or another cause.</summary>
+    /// <param name="report">The report in which it fails.</param>
+    /// <param name="touched">The only containers that the update changed. Null if it changed the system.</param>
+    public virtual bool IsEvidence(GuestReport report, IReadOnlyCollection<string>? touched) => touched is null;
 
-    public ServiceCheckRun Unknown(string reason) => new(Name, Name, ServiceCheckStatus.Unknown, reason);
+    public ServiceCheckRun Pass() => new(Id, Name, ServiceCheckStatus.Passing, "");
+
+    public ServiceCheckRun Unknown(string reason) => new(Id, Name, ServiceCheckStatus.Unknown, reason);
 
     protected ServiceCheckRun Fail(string predicate) =>
-        new(Name, Name, ServiceCheckStatus.Failing, $"The {Kind} {Name} {predicate}.");
+        new(Id, Name, ServiceCheckStatus.Failing, $"The {Kind} {Name} {predicate}.");
 
     /// <summary>An app that crashes every few seconds is running at most moments, but its restart count rises.</summary>
     protected static bool IsLooping(int beforeUpdate, int? previous, int current) =>
@@ -90,12 +96,15 @@ internal sealed partial class WatchedService(GuestService before, bool hasPorts,
 }
 
 internal sealed class WatchedContainer(GuestContainer before)
-    : WatchedItem("container", UpdateText.ShowName(before.Name))
+    : WatchedItem("container", UpdateText.ShowName(before.SwarmSlot ?? before.Name))
 {
+    public GuestContainer Before => before;
+
     /// <summary>Nothing marks it as a server, so it can be a job that ends, and is then removed.</summary>
     private bool MayExit =>
         before.RestartPolicy is not ("always" or "unless-stopped")
         && before.Unit is null
+        && before.SwarmSlot is null
         && before.Ports.Count == 0
         && before.Health is AppHealth.None;
 
@@ -142,9 +151,28 @@ internal sealed class WatchedContainer(GuestContainer before)
 
     public override bool HasEnded(GuestReport report) => Find(report)?.Status is not "running";
 
+    public override bool IsEvidence(GuestReport report, IReadOnlyCollection<string>? touched) =>
+        touched?.Contains(Name) is not false
+        && (
+            Find(report) is { } current
+                ? !AppStateRules.MayBeStoppedByUser(current)
+                // No package removes a container, but "docker compose down" does. systemd removes that of a failed unit.
+                : touched is not null || before.Unit is not null || report.DescribeUnknown(before.Kind) is not null
+        );
+
+    /// <summary>Whether it is a server that has stopped, and that nothing else will start. A job must not run twice.</summary>
+    public bool NeedsStart(GuestReport report) =>
+        !MayExit
+        && before.SwarmSlot is null
+        && AppText.IsSafeName(before.Name)
+        && report.DescribeUnknown(before.Kind) is null
+        && (Find(report) is { } current ? current.Status is not ("running" or "restarting") : before.Unit is not null);
+
     /// <summary>Compose can give the container of a service another name when it creates it again.</summary>
     private GuestContainer? Find(GuestReport report) =>
-        report.Containers.FirstOrDefault(c => c.Kind == before.Kind && c.Name == before.Name)
+        report.Containers.FirstOrDefault(c =>
+            c.Kind == before.Kind && (c.SwarmSlot ?? c.Name) == (before.SwarmSlot ?? before.Name)
+        )
         ?? report.Containers.FirstOrDefault(c =>
             c.Compose is { IsOneOff: false } labels
             && labels.Project == before.Compose?.Project
@@ -155,9 +183,15 @@ internal sealed class WatchedContainer(GuestContainer before)
 /// <param name="protocol">tcp or udp.</param>
 /// <param name="port">The port number.</param>
 /// <param name="wasExposed">Whether it listened on another address than loopback.</param>
-internal sealed class WatchedPort(string protocol, int port, bool wasExposed)
+/// <param name="owners">The services and containers that listened on it, as far as they are known.</param>
+internal sealed class WatchedPort(string protocol, int port, bool wasExposed, IReadOnlyList<WatchedItem> owners)
     : WatchedItem("port", FormattableString.Invariant($"{port}/{protocol}"))
 {
+    public IReadOnlyList<WatchedItem> Owners => owners;
+
+    public override bool IsEvidence(GuestReport report, IReadOnlyCollection<string>? touched) =>
+        owners.Count == 0 ? touched is null : owners.Any(owner => owner.IsEvidence(report, touched));
+
     public override ServiceCheckRun Check(GuestReport report, GuestReport? previous)
     {
         if (!report.Ports.IsKnown)

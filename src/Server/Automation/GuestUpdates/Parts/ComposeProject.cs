@@ -66,6 +66,29 @@ internal sealed partial record ComposeProject(
             Selected = [.. Running.Where(other => other.Image == container.Image)],
         };
 
+    /// <summary>Adds the containers in the network of these, which lose it unless they are created again too.</summary>
+    public List<GuestContainer> AddNetworkUsers(IEnumerable<GuestContainer> containers)
+    {
+        var found = containers.ToList();
+        for (var index = 0; index < found.Count; index++)
+        {
+            found.AddRange([.. Running.Except(found).Where(other => other.UsesNetworkOf(found[index]))]);
+        }
+
+        return found;
+    }
+
+    /// <summary>Groups these containers and the users of their networks, so that each comes after its network's owner.</summary>
+    public IEnumerable<List<GuestContainer>> ListSteps(IEnumerable<GuestContainer> containers)
+    {
+        var remaining = AddNetworkUsers(containers);
+        while (remaining.FindAll(container => !remaining.Exists(container.UsesNetworkOf)) is { Count: > 0 } step)
+        {
+            remaining.RemoveAll(step.Contains);
+            yield return step;
+        }
+    }
+
     /// <summary>Returns a clause that explains why the project cannot be updated, or null.</summary>
     public string? FindObstacle()
     {
@@ -104,6 +127,12 @@ internal sealed partial record ComposeProject(
             .. Resolve(Labels.EnvironmentFiles).SelectMany(file => (string[])["--env-file", file]),
             .. arguments,
         ];
+
+    /// <summary>Replaces only these containers. podman-compose cannot do that, so it gets all of them.</summary>
+    public string[] GetUpArguments(IEnumerable<GuestContainer> containers) =>
+        UsesPodman
+            ? ["up", "--detach", "--no-build", .. GetServices(Running)]
+            : ["up", "--detach", "--no-build", "--no-deps", .. GetServices(containers)];
 
     public string Describe() => $"the Compose project {UpdateText.ShowName(Name)}";
 

@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Apps.Commands;
 using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Automation.GuestUpdates.Planning;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
 
@@ -16,7 +17,8 @@ internal sealed class ComposeUpdate(
     ComposeProject project,
     GuestAppShell shell,
     DetachedGuestRunner detached,
-    GuestInspector inspector
+    GuestInspector inspector,
+    ComposeConfigReader configs
 ) : IUpdatePart
 {
     /// <summary>Prints a fixed word, so that long labels cannot push the answer out of the output.</summary>
@@ -34,6 +36,9 @@ internal sealed class ComposeUpdate(
     private readonly Dictionary<string, string> _newImages = new(StringComparer.Ordinal);
 
     public string Progress => $"Updating {project.Describe()}.";
+
+    private List<GuestContainer> Recreated =>
+        project.UsesPodman ? [.. project.Running] : project.AddNetworkUsers(project.Running.Where(IsOutdated));
 
     public async Task<bool> PrepareAsync(CancellationToken cancellationToken)
     {
@@ -74,12 +79,17 @@ internal sealed class ComposeUpdate(
             job.Omissions.Add($"Built locally or pinned to a digest, so not pulled: {string.Join(", ", pinned)}.");
         }
 
-        return error is null ? _newImages.Count > 0 : throw new ShellFailedException(error);
+        if (error is not null)
+        {
+            throw new ShellFailedException(error);
+        }
+
+        await RequireApprovedConfigAsync(cancellationToken);
+        return _newImages.Count > 0;
     }
 
     public async Task<string?> ApplyAsync(CancellationToken cancellationToken)
     {
-        var changed = ComposeProject.GetServices(project.Running.Where(IsOutdated));
         foreach (var (tag, id) in _newImages)
         {
             if (await TagAsync(id, tag, cancellationToken) is { } error)
@@ -88,16 +98,13 @@ internal sealed class ComposeUpdate(
             }
         }
 
-        // A container in another's network must be created again with it. podman-compose cannot replace a single service.
-        var services = ComposeProject.GetServices(
-            project.Running.Where(container =>
-                project.UsesPodman
-                || project.Selected.Any(s => s.Id == container.Id || container.NetworkMode == $"container:{s.Id}")
-            )
+        var result = await RecreateAsync(cancellationToken);
+        var report = (await inspector.InspectAsync(handle, cancellationToken)).Report;
+        var changes = project.Running.Where(IsOutdated).Select(container => DescribeChange(container, report));
+        job.Changes.Add(
+            $"updated {string.Join(", ", changes.Distinct().Order(StringComparer.Ordinal))} in {project.Describe()}"
         );
-        var command = project.CreateCommand(["up", "--detach", "--no-build", .. services]);
-        var result = await detached.RunAsync(handle, command, Limit, cancellationToken);
-        job.Changes.Add($"updated {string.Join(", ", changed)} in {project.Describe()}");
+        job.RecreatedContainers.AddRange(Recreated.Select(c => UpdateText.ShowName(c.Name)));
         job.UpdatedContainers.AddRange(project.Running.Where(IsOutdated).Select(c => UpdateText.ShowName(c.Name)));
         if (result.DescribeFailure("Compose") is { } failure)
         {
@@ -105,7 +112,6 @@ internal sealed class ComposeUpdate(
         }
 
         // podman-compose can succeed without replacing a container.
-        var report = (await inspector.InspectAsync(handle, cancellationToken)).Report;
         var outdated = report?.Containers.Where(c =>
             c.Status is "running"
             && c.Compose is { IsOneOff: false } labels
@@ -120,6 +126,49 @@ internal sealed class ComposeUpdate(
 
     private static bool Runs(GuestContainer container, string imageId) =>
         ComposeProject.ParseImageId(container.ImageId) == imageId;
+
+    /// <summary>Returns "web (1.2 to 1.3)", or only the service if its images name no different versions.</summary>
+    private static string DescribeChange(GuestContainer before, GuestReport? report)
+    {
+        var service = before.Compose!.Service;
+        var after = report?.Containers.FirstOrDefault(c =>
+            c.Compose?.Project == before.Compose.Project && c.Compose.Service == service
+        );
+        return (before.Version, after?.Version) is ({ } from, { } to) && from != to
+            ? $"{service} ({UpdateText.ShowName(from)} to {UpdateText.ShowName(to)})"
+            : service;
+    }
+
+    /// <summary>Returns the first failure, or the last result. A failure does not stop the later steps, which restore networks.</summary>
+    private async Task<DetachedResult> RecreateAsync(CancellationToken cancellationToken)
+    {
+        DetachedResult? result = null;
+        foreach (var (index, step) in (project.UsesPodman ? [Recreated] : project.ListSteps(Recreated)).Index())
+        {
+            // Compose does not notice that a network which is named as container:NAME has a new owner.
+            var arguments = project.GetUpArguments(step).ToList();
+            arguments.InsertRange(1, index == 0 ? [] : ["--force-recreate"]);
+            var latest = await detached.RunAsync(handle, project.CreateCommand(arguments), Limit, cancellationToken);
+            result = result?.DescribeFailure("Compose") is null ? latest : result;
+        }
+
+        return result!;
+    }
+
+    private async Task RequireApprovedConfigAsync(CancellationToken cancellationToken)
+    {
+        var changed = await configs.FindChangedAsync(handle, project, Recreated, cancellationToken);
+        changed.RemoveAll(container =>
+            job.SeenBindings.Contains(GuestUpdatePlanner.GetReconfigureBinding(handle.Vmid, container))
+        );
+        if (changed.Count > 0)
+        {
+            throw new WrongStateException(
+                $"Cannot update {project.Describe()}: the files or variables of {string.Join(", ", ComposeProject.GetServices(changed))} "
+                    + "differ from what is running, and the approved plan did not include this change. Apply them with docker compose up, or request the update again."
+            );
+        }
+    }
 
     private bool IsOutdated(GuestContainer container) =>
         _newImages.TryGetValue(container.Image, out var id) && !Runs(container, id);

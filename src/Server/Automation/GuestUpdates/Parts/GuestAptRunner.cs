@@ -15,10 +15,15 @@ internal sealed class GuestAptRunner(GuestAppShell shell, AptRunner apt, TimePro
 
     public async Task<GuestSystem> InspectAsync(GuestHandle handle, CancellationToken cancellationToken)
     {
-        var result = await GetHost(handle)
-            .QueryAsync([.. AptCommands.ReadOsRelease, "/proc/mounts"], cancellationToken);
+        var host = GetHost(handle);
+        var result = await host.QueryAsync([.. AptCommands.ReadOsRelease, "/proc/mounts"], cancellationToken);
+        // A container sees the disks of its node.
+        var disks =
+            handle.Type is GuestType.Qemu && result.ExitCode == 0
+                ? await host.QueryAsync(["sh", "-c", "grep -sH ^ /sys/block/*/device/model"], cancellationToken)
+                : null;
         return result.ExitCode == 0
-            ? GuestSystem.Parse(result.Output)
+            ? GuestSystem.Parse(result.Output, disks?.Output ?? "")
             : throw new ShellFailedException($"Reading the operating system failed: {AptOutput.Tail(result)}");
     }
 

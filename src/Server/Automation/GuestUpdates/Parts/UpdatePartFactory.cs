@@ -10,6 +10,7 @@ internal sealed class UpdatePartFactory(
     GuestAppShell shell,
     GuestInspector inspector,
     DetachedGuestRunner detached,
+    ComposeConfigReader configs,
     AptRunner apt,
     AptLimits limits,
     TimeProvider time
@@ -59,7 +60,7 @@ internal sealed class UpdatePartFactory(
 
         foreach (var project in selection.Projects)
         {
-            yield return new ComposeUpdate(job, handle, project, shell, detached, inspector);
+            yield return new ComposeUpdate(job, handle, project, shell, detached, inspector, configs);
         }
 
         if (selection.Script is { } script)

@@ -65,7 +65,7 @@ internal sealed record UpdateSelection(
                 Projects = request.Compose ? projects : [],
                 Script = request.CommunityScript ? script : null,
             };
-        return selection.Refuse(project => project.FindObstacle());
+        return selection.Refuse(project => project.FindObstacle()).LeaveOutSharedNetworks(report);
     }
 
     /// <summary>Leaves out the projects for which the function returns a reason.</summary>
@@ -81,6 +81,43 @@ internal sealed record UpdateSelection(
                 .. from result in results
                 where result.Obstacle is not null
                 select $"Jarvis cannot update {result.Project.Describe()}: {result.Obstacle}.",
+            ],
+        };
+    }
+
+    /// <summary>A container of another project keeps the ID of its network's owner, and could never start again.</summary>
+    private UpdateSelection LeaveOutSharedNetworks(GuestReport report)
+    {
+        var blocked = (
+            from project in Projects
+            from container in project.Pullable
+            let affected = project.AddNetworkUsers(project.Running.Where(other => other.Image == container.Image))
+            let user = report
+                .Containers.Except(project.Running)
+                .FirstOrDefault(other => other.Status is "running" && affected.Exists(other.UsesNetworkOf))
+            where user is not null
+            select (Container: container, User: user)
+        ).ToList();
+        return this with
+        {
+            Projects =
+            [
+                .. Projects
+                    .Select(project =>
+                        project with
+                        {
+                            Selected = [.. project.Selected.Except(blocked.Select(entry => entry.Container))],
+                        }
+                    )
+                    .Where(project => project.Pullable.Any()),
+            ],
+            Refusals =
+            [
+                .. Refusals,
+                .. blocked.Select(entry =>
+                    $"Jarvis cannot update {entry.Container.Compose!.Service}: {UpdateText.ShowName(entry.User.Name)} is not in its "
+                    + "Compose project, and would lose its network. Put both in one project."
+                ),
             ],
         };
     }

@@ -26,8 +26,18 @@ internal sealed class GuestUpdateCandidate(GuestHandle handle)
 
     /// <summary>Why Jarvis would not restore its backup.</summary>
     public string? RestoreObstacle { get; set; }
+
+    /// <summary>A clause from <see cref="RestorePoints.RollbackRisks"/>.</summary>
+    public string? RollbackRisk { get; set; }
+
+    /// <summary>The Compose containers that differ from their files.</summary>
+    public IReadOnlyList<GuestContainer> Reconfigured { get; set; } = [];
+    public bool IsConfigCompared { get; set; }
     public string? ReleaseWarning { get; set; }
     public GuestSystem? System { get; set; }
     public GuestReport? Report { get; set; }
     public UpdateSelection? Selection { get; set; }
+
+    /// <summary>Why Jarvis would not roll it back by itself.</summary>
+    public string? RollbackObstacle => RestoreObstacle ?? RollbackRisk;
 }

@@ -1,4 +1,6 @@
 using Jarvis.Safety;
+using Jarvis.Server.Apps.Catalog;
+using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Automation.GuestUpdates.Comparison;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
@@ -60,14 +62,14 @@ internal static class GuestUpdatePlanText
             yield break;
         }
 
-        if (planned.TrueForAll(c => c.RestoreObstacle is not null))
+        if (planned.TrueForAll(c => c.RollbackObstacle is not null))
         {
             yield break;
         }
 
         var restorePoint = planned.TrueForAll(c => c.BackupStorage is null) ? "snapshot" : "snapshot or backup";
         yield return PlanWarning.DataLoss(
-            "If a service, container, port or service check that worked before keeps failing afterwards, Jarvis "
+            "If a service, container, port or service check that the update touched keeps failing afterwards, Jarvis "
                 + "rolls the guest back without asking again. A rollback stops the guest and discards everything written to "
                 + $"its disks since the {restorePoint}."
         );
@@ -108,13 +110,20 @@ internal static class GuestUpdatePlanText
             )
         )
         {
-            yield return "Compose pulls the images of the running services. If one is newer, it creates the services again "
-                + "from their files, with any edits since, and starts what they depend on. Old images are kept.";
+            yield return "Compose pulls the images of the running services. It creates those with a newer image again, and "
+                + "those that use their network. Old images are kept.";
         }
 
         if (!request.Packages)
         {
             yield break;
+        }
+
+        if (planned.Exists(c => c.Report?.Containers.Any() is not false))
+        {
+            yield return PlanWarning.Note(
+                "After a restart, Jarvis starts the containers that ran before, except jobs."
+            );
         }
 
         foreach (var manager in planned.Select(c => c.System?.OtherManager?.Name).Distinct(StringComparer.Ordinal))
@@ -128,10 +137,9 @@ internal static class GuestUpdatePlanText
     public static IEnumerable<PlanWarning> DescribeGuest(GuestUpdateRequest request, GuestUpdateCandidate candidate)
     {
         var name = candidate.Name;
-        foreach (var project in candidate.Selection?.Projects ?? [])
+        foreach (var warning in DescribeOwnRollback(request, candidate).Concat(DescribeProjects(candidate)))
         {
-            var services = NameList.Format(ComposeProject.GetServices(project.Pullable), MaxListedNames);
-            yield return PlanWarning.Note($"In {name}, Jarvis updates {services} of {project.Describe()}.");
+            yield return warning;
         }
 
         foreach (var refusal in candidate.Selection?.Refusals ?? [])
@@ -194,8 +202,103 @@ internal static class GuestUpdatePlanText
         }
     }
 
+    private static IEnumerable<PlanWarning> DescribeOwnRollback(
+        GuestUpdateRequest request,
+        GuestUpdateCandidate candidate
+    )
+    {
+        var isBackup = candidate.BackupStorage is not null;
+        if (candidate.RollbackObstacle is { } obstacle && (request.Rollback || isBackup))
+        {
+            yield return $"Jarvis never rolls {candidate.Name} back automatically, because {obstacle}. If the update breaks it, "
+                + (
+                    isBackup
+                        ? "the result has the command that restores the backup."
+                        : "Jarvis keeps the snapshot and notifies you."
+                );
+        }
+        else if (isBackup)
+        {
+            yield return PlanWarning.Note(
+                $"A rollback of {candidate.Name} first tests the backup in a temporary guest, and restores it only if it boots."
+            );
+        }
+    }
+
+    private static IEnumerable<PlanWarning> DescribeProjects(GuestUpdateCandidate candidate)
+    {
+        foreach (var project in candidate.Selection?.Projects ?? [])
+        {
+            var services = NameList.Format(
+                [.. project.Pullable.Select(DescribeVersion).Distinct().Order(StringComparer.Ordinal)],
+                MaxListedNames
+            );
+            yield return PlanWarning.Note($"In {candidate.Name}, Jarvis updates {services} of {project.Describe()}.");
+            if (
+                ComposeProject.GetServices(project.AddNetworkUsers(project.Pullable).Except(project.Pullable)) is
+                { Length: > 0 } users
+            )
+            {
+                yield return new(
+                    $"Jarvis also recreates the services that use the network of an updated one: {NameList.Format(users, MaxListedNames)}."
+                )
+                {
+                    Cause = CauseCode.Dependents,
+                };
+            }
+
+            foreach (var warning in project.Pullable.Select(DescribeDatabase).OfType<PlanWarning>().Distinct())
+            {
+                yield return warning;
+            }
+        }
+
+        if (candidate is { Selection.Projects.Count: > 0, IsConfigCompared: false })
+        {
+            yield return PlanWarning.Note(
+                $"The Compose files in {candidate.Name} could not be compared in time. The update stops if they have changed."
+            );
+        }
+
+        if (ComposeProject.GetServices(candidate.Reconfigured) is { Length: > 0 } changed)
+        {
+            yield return PlanWarning.DataLoss(
+                $"In {candidate.Name}, the Compose files or variables of {NameList.Format(changed, MaxListedNames)} differ from "
+                    + "what is running, and the update applies them. If a variable was set only in a shell or a unit, the "
+                    + "app can start on an empty folder. A scheduled run does not apply them."
+            );
+        }
+    }
+
+    /// <summary>Returns "db (postgres:16, version 16.4)".</summary>
+    private static string DescribeVersion(GuestContainer container)
+    {
+        var image = container.Image.Split('/')[^1];
+        var hasOwnVersion =
+            container.Version != ImageReference.Parse(container.Image).Tag && container.Version is not null;
+        var version = hasOwnVersion ? $", version {UpdateText.ShowName(container.Version!)}" : "";
+        return $"{container.Compose!.Service} ({UpdateText.ShowName(image)}{version})";
+    }
+
+    private static PlanWarning? DescribeDatabase(GuestContainer container)
+    {
+        var image = ImageReference.Parse(container.Image);
+        if (!Infrastructure.Contains("database", image.Repository.Split('/')[^1]))
+        {
+            return null;
+        }
+
+        var service = container.Compose!.Service;
+        return image.Tag?.Any(char.IsAsciiDigit) is true
+            ? new PlanWarning($"{service} is a database. Its clients lose their connections while it is replaced.")
+            : PlanWarning.DataLoss(
+                $"{service} is a database, and its tag has no version. The update can install a new major version, which may "
+                    + "not open the data or may convert it permanently. Put the major version in the tag first."
+            );
+    }
+
     private static bool CanRollBack(GuestUpdateRequest request, GuestUpdateCandidate candidate) =>
-        request.Rollback && candidate.RestoreObstacle is null;
+        request.Rollback && candidate.RollbackObstacle is null;
 
     private static PlanWarning DescribeComparison(GuestUpdateCandidate candidate)
     {

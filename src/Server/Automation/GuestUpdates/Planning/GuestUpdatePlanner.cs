@@ -6,6 +6,7 @@ using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.ServiceChecks;
@@ -27,6 +28,8 @@ internal sealed class GuestUpdatePlanner(
     GuestAptRunner apt,
     GuestInspector inspector,
     UpdatePartFactory partFactory,
+    ComposeConfigReader composeConfigs,
+    DependencyMapReader maps,
     ManagedSnapshotService snapshots,
     Lazy<IGuestServiceChecks> checks,
     OutboundTransport transport
@@ -45,6 +48,10 @@ internal sealed class GuestUpdatePlanner(
     /// <summary>Binds the approval to the guests whose app turned out to be a community script.</summary>
     public static string GetScriptBinding(int vmid) => $"may run the script in {PlanText.FormatNumber(vmid)}";
 
+    /// <summary>Binds the approval to a container that will be created with another configuration than it has.</summary>
+    public static string GetReconfigureBinding(int vmid, GuestContainer container) =>
+        $"may reconfigure {container.Name} in {PlanText.FormatNumber(vmid)}";
+
     /// <summary>The storage follows it.</summary>
     public static string GetBackupBindingPrefix(int vmid) => $"back up {PlanText.FormatNumber(vmid)} to ";
 
@@ -58,7 +65,9 @@ internal sealed class GuestUpdatePlanner(
     {
         var candidates = guests.Select(handle => new GuestUpdateCandidate(handle)).ToList();
         await ForEachAsync(candidates, (c, token) => ReadConfigAsync(c, fallback, token), cancellationToken);
-        await OptionalPlanRead.TryAsync(
+        var mapRequest = new MapRequest([.. guests.Select(handle => handle.Guest)], RollbackRisks.Parts);
+        var map = maps.ReadAsync(guests[0].Cluster, mapRequest, cancellationToken);
+        var inspection = OptionalPlanRead.TryAsync(
             async token =>
             {
                 await ForEachAsync(candidates, (c, t) => InspectAsync(c, request, t), token);
@@ -73,6 +82,16 @@ internal sealed class GuestUpdatePlanner(
             transport.TimeoutClock,
             cancellationToken
         );
+        await Task.WhenAll(map, inspection);
+        foreach (var candidate in candidates)
+        {
+            candidate.RollbackRisk = RollbackRisks.Find(
+                candidate.Handle,
+                await map,
+                candidate.System,
+                candidate.Report
+            );
+        }
 
         var planned = candidates.FindAll(c => c.SkipReason is null);
         var skipped = candidates.FindAll(c => c.SkipReason is not null);
@@ -166,9 +185,10 @@ internal sealed class GuestUpdatePlanner(
         return
         [
             candidate.ReleaseWarning,
-            request.Rollback && candidate.RestoreObstacle is null ? GetRollbackBinding(vmid) : null,
+            request.Rollback && candidate.RollbackObstacle is null ? GetRollbackBinding(vmid) : null,
             candidate.BackupStorage is { } storage ? GetBackupBindingPrefix(vmid) + storage : null,
             candidate.Selection?.Script is not null && !request.CommunityScript ? GetScriptBinding(vmid) : null,
+            .. candidate.Reconfigured.Select(container => GetReconfigureBinding(vmid, container)),
         ];
     }
 
@@ -200,14 +220,6 @@ internal sealed class GuestUpdatePlanner(
             $"{name} cannot have a snapshot: {snapshotObstacle}. It is backed up to {storage.Name} instead, "
                 + "and is not updated if the backup fails."
         );
-        warnings.Add(
-            candidate.RestoreObstacle is { } obstacle
-                ? $"Jarvis never rolls {name} back automatically, because {obstacle}. "
-                    + "If the update breaks it, the result has the command that restores the backup."
-                : PlanWarning.Note(
-                    $"A rollback of {name} first tests the backup in a temporary guest, and restores it only if it boots."
-                )
-        );
         if (await BackupPreflight.FindSuspendReasonAsync(handle, cancellationToken) is not null)
         {
             warnings.Add($"{name} is suspended during a part of the backup.");
@@ -218,10 +230,7 @@ internal sealed class GuestUpdatePlanner(
             where volume is { IsHostPath: true, IsBackedUp: true }
             select new PlanWarning($"The backup of {name} includes all of {volume.Source}, which can take hours.")
         );
-        if (BackupPreflight.DescribeLowSpace(storage, handle.Guest.MaxDisk) is { } lowSpace)
-        {
-            warnings.Add(lowSpace);
-        }
+        warnings.Add(StorageSpace.Describe(storage, handle.Guest.MaxDisk));
     }
 
     private async ValueTask ReadConfigAsync(
@@ -333,6 +342,16 @@ internal sealed class GuestUpdatePlanner(
             );
             candidate.Selection = selection;
             candidate.SkipReason = selection.IsEmpty ? selection.SkipReason : null;
+            // A slow guest leaves no time for the comparison, so the result of an earlier one comes first.
+            var containers = selection.Projects.SelectMany(p => p.AddNetworkUsers(p.Pullable)).ToList();
+            candidate.Reconfigured = containers.FindAll(composeConfigs.WasChanged);
+            foreach (var project in selection.Projects)
+            {
+                await composeConfigs.FindChangedAsync(candidate.Handle, project, project.Pullable, cancellationToken);
+            }
+
+            candidate.Reconfigured = containers.FindAll(composeConfigs.WasChanged);
+            candidate.IsConfigCompared = true;
         }
         catch (Exception e) when (GuestAptRunner.IsCommandError(e))
         {

@@ -82,9 +82,19 @@ internal sealed class GuestUpdateRollback(GuestUpdateSteps steps, GuestUpdateBac
             return $"Jarvis cannot restore it: {obstacle}.";
         }
 
+        if (job.RollbackRisk is { } risk)
+        {
+            return $"Jarvis never rolls it back by itself, because {risk}.";
+        }
+
         if (job.NoRollbackReason is { } reason)
         {
             return reason;
+        }
+
+        if (!verdict.PointsToUpdate)
+        {
+            return "The update did not change the failing service or container, or a user may have stopped it.";
         }
 
         return verdict.ChecksFail || job.ActsOnComparison

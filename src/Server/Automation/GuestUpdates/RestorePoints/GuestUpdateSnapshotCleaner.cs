@@ -35,7 +35,7 @@ internal sealed class GuestUpdateSnapshotCleaner(
 
         var name = result.DescribeRestorePoint();
         if (
-            result.State is not GuestUpdateState.Updated
+            result is not { State: GuestUpdateState.Updated, Gap: null }
             || !job.Request.DeleteSnapshot
             || job.RebootPending
             || job.IsResultAdvisory

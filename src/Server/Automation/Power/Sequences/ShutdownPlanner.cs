@@ -111,11 +111,6 @@ internal sealed class ShutdownPlanner(
                     .Select(target => $"{target.Reason} It is shut down only if an administrator includes it."),
                 .. DescribeOtherGuests(survey, remaining),
                 .. ShutdownPlanText.GetShutdownWarnings(cluster, survey, node is null),
-                .. cluster
-                    .Current.View.Tasks.Where(task => task.State is TaskState.Running && nodes.Contains(task.Node))
-                    .Select(task =>
-                        $"This running task will be aborted: {TaskNames.Describe(task.Type, task.Target)}."
-                    ),
             ],
             Duration = ShutdownPlanText.DescribeDuration(survey, hasHa),
             Undo = "click Start on the Power page, which also restores HA and Ceph",

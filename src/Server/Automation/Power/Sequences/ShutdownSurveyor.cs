@@ -3,9 +3,9 @@ using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Platform.Formatting;
@@ -32,7 +32,7 @@ internal sealed record ShutdownSurvey(
 /// <summary>Reads the state that a shutdown must record. A failed read leaves a gap, because a battery does not wait.</summary>
 internal sealed class ShutdownSurveyor(
     TargetResolver resolver,
-    GuestRoleReader roleReader,
+    DependencyMapReader maps,
     CephPowerSteps ceph,
     NodeWaker waker,
     PowerSettingsStore settingsStore,
@@ -56,9 +56,9 @@ internal sealed class ShutdownSurveyor(
         var views = cluster
             .Current.View.Guests.Where(g => !g.Missing && !g.Template && nodes.Contains(g.Node))
             .ToList();
-        ConcurrentDictionary<int, GuestReading> readings = [];
+        ConcurrentDictionary<int, bool> isRunning = [];
 
-        var rolesRead = roleReader.ReadAsync(cluster, client, timeout, cancellationToken);
+        var mapRead = maps.ReadAsync(cluster, new(views, MapParts.Dns) { Timeout = timeout }, cancellationToken);
         var cephRead = OptionalPlanRead.TryAsync(
             token => ceph.ReadAsync(cluster, token),
             timeout,
@@ -69,25 +69,21 @@ internal sealed class ShutdownSurveyor(
             nodes.Select(node => ReadMacAsync(cluster, client, node, timeout, cancellationToken))
         );
         await OptionalPlanRead.TryAsync(
-            token => ReadGuestsAsync(client, views, readings, token),
+            token => ReadStatusesAsync(client, views, isRunning, token),
             timeout,
             client.TimeoutClock,
             cancellationToken
         );
-        var roles = await rolesRead;
+        var map = await mapRead;
         var (cephState, cephError) = await cephRead;
 
         var (ownNode, ownGuest) = FindJarvis(cluster, settings);
         var guests = views.ConvertAll(view =>
-        {
-            var reading = readings.GetValueOrDefault(view.Vmid);
-            var (served, servesDns) = roleReader.Find(cluster.Key, view, reading?.Config, roles);
-            return CreateGuest(view, reading, settings, served) with
+            CreateGuest(view, map, settings, isRunning.GetValueOrDefault(view.Vmid, !view.WasLastSeenOff())) with
             {
-                ServesDns = servesDns,
                 RunsJarvis = view.Vmid == ownGuest,
-            };
-        });
+            }
+        );
         var ownStorages = guests.Find(guest => guest.RunsJarvis)?.Storages ?? [];
         guests = guests.ConvertAll(g =>
             g with
@@ -96,8 +92,8 @@ internal sealed class ShutdownSurveyor(
             }
         );
 
-        var startOrders = readings
-            .Select(reading => (Vmid: reading.Key, Order: GetStartupOption(reading.Value.Config, "order")))
+        var startOrders = views
+            .Select(view => (view.Vmid, Order: GetStartupOption(map.FindConfig(view), "order")))
             .Where(entry => entry.Order is not null)
             .ToDictionary(entry => entry.Vmid, entry => entry.Order!.Value);
         var orderedNodes = nodes
@@ -105,13 +101,13 @@ internal sealed class ShutdownSurveyor(
             .OrderBy(node => node.RunsJarvis)
             .ThenBy(node => cephState?.Status.QuorumNames?.Contains(node.Name) is true);
 
-        var unread = views.Where(view => !readings.ContainsKey(view.Vmid)).Select(view => view.DisplayName).ToList();
+        var unread = map.Gaps.UnreadGuests.Select(view => view.DisplayName).ToList();
         string?[] gaps =
         [
             unread.Count == 0
                 ? null
                 : $"Could not read {NameList.Format(unread, 5)}, so the start order in Proxmox is not considered.",
-            roles is null ? "Could not read the storages, so guests that provide one are not recognized." : null,
+            .. new MapGaps { AreStoragesUnread = map.Gaps.AreStoragesUnread }.Describe(cluster),
             cephError is null ? null : $"Could not read Ceph ({cephError}), so its noout flag is not set.",
         ];
         return new(
@@ -143,13 +139,12 @@ internal sealed class ShutdownSurveyor(
 
     private static SequenceGuest CreateGuest(
         GuestView view,
-        GuestReading? reading,
+        DependencyMap map,
         ShutdownSettings settings,
-        List<string> servedStorages
+        bool isRunning
     )
     {
-        var config = reading?.Config;
-        var volumes = config is null ? [] : GuestVolume.From(config);
+        var config = map.FindConfig(view);
         return new()
         {
             Vmid = view.Vmid,
@@ -157,9 +152,10 @@ internal sealed class ShutdownSurveyor(
             Node = view.Node,
             Type = view.Type,
             Stage = 0,
-            WasRunning = reading?.IsRunning ?? !view.WasLastSeenOff(),
-            ServedStorages = servedStorages,
-            Storages = [.. volumes.Where(v => !v.IsUnused).Select(v => v.Storage).OfType<string>().Distinct()],
+            WasRunning = isRunning,
+            ServesDns = map.ServesDns(view),
+            ServedStorages = [.. map.ListServedStorages(view).Select(storage => storage.Name).Distinct()],
+            Storages = [.. map.ListUsedStorages(view).Select(storage => storage.Name)],
             TimeoutSeconds = GetStartupOption(config, "down") ?? settings.TimeoutSeconds,
             StartDelaySeconds = GetStartupOption(config, "up") ?? 0,
             StartAtBoot = config?.OnBoot,
@@ -177,10 +173,10 @@ internal sealed class ShutdownSurveyor(
             ? value
             : null;
 
-    private static async Task<bool> ReadGuestsAsync(
+    private static async Task<bool> ReadStatusesAsync(
         ProxmoxClient client,
         List<GuestView> guests,
-        ConcurrentDictionary<int, GuestReading> readings,
+        ConcurrentDictionary<int, bool> isRunning,
         CancellationToken cancellationToken
     )
     {
@@ -197,16 +193,15 @@ internal sealed class ShutdownSurveyor(
                 {
                     // The cluster's list of guests can be ten seconds old.
                     var type = LookupService.GetApiGuestType(guest);
-                    var config = await client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, token);
                     var status = await client.GetGuestStatusNowAsync(guest.Node, type, guest.Vmid, token);
 
                     // To back up a stopped VM, Proxmox starts QEMU without letting the guest boot.
                     var isOnlyBackedUp = status is { QmpStatus: "prelaunch", Lock: "backup" };
-                    readings[guest.Vmid] = new(config, status.Status == "running" && !isOnlyBackedUp);
+                    isRunning[guest.Vmid] = status.Status == "running" && !isOnlyBackedUp;
                 }
                 catch (ProxmoxException)
                 {
-                    // The survey reports the guest as unread.
+                    // The cluster's list decides.
                 }
             }
         );
@@ -234,6 +229,4 @@ internal sealed class ShutdownSurveyor(
         );
         return PropertyString.Parse(config?.WakeOnLan ?? "", "mac")["mac"];
     }
-
-    private sealed record GuestReading(GuestConfig Config, bool IsRunning);
 }

@@ -81,5 +81,5 @@
   specificity: 74
   title: Guest did not release the device
   cause: "The VM's operating system did not release the device, because it is in use or hotplug is not supported."
-  nextStep: "Unmount or disable the device in the VM, or shut the VM down to apply the change."
+  nextStep: "Unmount or disable the device in the VM, or shut the VM down. Then try again."
   sample: 'TASK ERROR: error on hot-unplugging device ''scsi1'' - still busy in guest?'

@@ -73,6 +73,36 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
         );
     }
 
+    /// <summary>Reports the addresses of each running guest, and reads those that are due without waiting for a batch.</summary>
+    public Task ReadNowAsync(
+        LiveCluster cluster,
+        IEnumerable<GuestView> guests,
+        Action<GuestView, IReadOnlyList<string>> report,
+        CancellationToken cancellationToken
+    )
+    {
+        if (clients.Find(cluster) is not { } connection)
+        {
+            return Task.CompletedTask;
+        }
+
+        var cache = _caches.GetValue(connection, _ => new(new(clock)));
+        return Parallel.ForEachAsync(
+            guests.OrderBy(cache.IsDue),
+            new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentReads, CancellationToken = cancellationToken },
+            async (guest, token) =>
+            {
+                var entry = cache.Entries.GetValueOrDefault(guest.Vmid);
+                if (entry is null || entry.StartedAt != guest.StartedAt || cache.IsDue(guest))
+                {
+                    entry = await ReadAsync(connection, cache, guest).WaitAsync(token);
+                }
+
+                report(guest, entry.Result.Addresses);
+            }
+        );
+    }
+
     /// <summary>Starts a batch unless one is running or has just started. Returns the latest batch.</summary>
     private Task StartBatch(ClusterConnection connection, ClusterCache cache, List<GuestView> guests)
     {
@@ -99,17 +129,19 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
         await Parallel.ForEachAsync(
             guests,
             new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentReads },
-            async (guest, _) =>
-            {
-                var (addresses, reason) = await reader.ReadAddressesAsync(connection.Client, guest);
-                var isBooting = addresses.Count == 0 && clock.GetUtcNow() - guest.StartedAt < BootTime;
-                cache.Entries[guest.Vmid] = new(
-                    new(guest.Vmid, [.. addresses.Take(MaxAddresses).Select(a => a.Address)], reason),
-                    guest.StartedAt,
-                    Freshness.FromNow(clock),
-                    isBooting ? RetryWhileBooting : CacheDuration
-                );
-            }
+            async (guest, _) => await ReadAsync(connection, cache, guest)
+        );
+    }
+
+    private async Task<Entry> ReadAsync(ClusterConnection connection, ClusterCache cache, GuestView guest)
+    {
+        var (addresses, reason) = await reader.ReadAddressesAsync(connection.Client, guest);
+        var isBooting = addresses.Count == 0 && clock.GetUtcNow() - guest.StartedAt < BootTime;
+        return cache.Entries[guest.Vmid] = new(
+            new(guest.Vmid, [.. addresses.Take(MaxAddresses).Select(a => a.Address)], reason),
+            guest.StartedAt,
+            Freshness.FromNow(clock),
+            isBooting ? RetryWhileBooting : CacheDuration
         );
     }
 

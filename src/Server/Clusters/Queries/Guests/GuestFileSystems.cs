@@ -16,6 +16,9 @@ internal sealed record FileSystemUsage(MountUsage? Fullest)
 {
     /// <summary>The largest file systems, whose usage is kept in the history.</summary>
     public IReadOnlyList<RecordedMount> Recorded { get; init; } = [];
+
+    /// <summary>The last read has failed or was denied. Any values are from before it.</summary>
+    public bool IsStale { get; init; }
 }
 
 internal sealed record MountUsage(string MountPoint, long UsedBytes, long TotalBytes);
@@ -73,7 +76,7 @@ internal sealed class GuestFileSystems(LookupService lookupService, UncheckedIte
     public IEnumerable<HistoryPoint> GetHistoryPoints(LiveCluster cluster) =>
         _entries
             .GetOrCreateValue(cluster)
-            .Where(entry => !entry.Value.IsStale)
+            .Where(entry => entry.Value.Usage is { IsStale: false })
             .SelectMany(entry => entry.Value.Usage?.Recorded ?? [])
             .Take(MaxRecordedPerCluster)
             .Select(mount => new HistoryPoint(mount.Series, Disk: mount.Usage.UsedBytes));
@@ -190,8 +193,17 @@ internal sealed class GuestFileSystems(LookupService lookupService, UncheckedIte
         return result.Error?.Status switch
         {
             null => new(new(null), clock.GetTimestamp(), RetryWithoutAgent),
-            StatusCodes.Status403Forbidden => new(new(null), clock.GetTimestamp(), Interval, IsDenied: true),
-            _ => new(GetUsage(cluster, guest.Vmid), clock.GetTimestamp(), RetryAfterFailure, IsStale: true),
+            StatusCodes.Status403Forbidden => new(
+                new(null) { IsStale = true },
+                clock.GetTimestamp(),
+                Interval,
+                IsDenied: true
+            ),
+            _ => new(
+                GetUsage(cluster, guest.Vmid) is { } last ? last with { IsStale = true } : null,
+                clock.GetTimestamp(),
+                RetryAfterFailure
+            ),
         };
     }
 
@@ -210,11 +222,5 @@ internal sealed class GuestFileSystems(LookupService lookupService, UncheckedIte
 
     private sealed record AgentResponse(IReadOnlyList<GuestFileSystem>? FileSystems);
 
-    private sealed record Entry(
-        FileSystemUsage? Usage,
-        long ReadAt,
-        TimeSpan Wait,
-        bool IsStale = false,
-        bool IsDenied = false
-    );
+    private sealed record Entry(FileSystemUsage? Usage, long ReadAt, TimeSpan Wait, bool IsDenied = false);
 }

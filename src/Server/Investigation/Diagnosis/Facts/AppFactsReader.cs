@@ -3,6 +3,7 @@ using Jarvis.Server.Apps;
 using Jarvis.Server.Apps.Alerts;
 using Jarvis.Server.Apps.Commands;
 using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Apps.Storage;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -24,11 +25,15 @@ internal sealed record AppFacts
 
     /// <summary>The last lines, oldest first. Empty if the log was not read.</summary>
     public IReadOnlyList<string> Log { get; init; } = [];
+
+    /// <summary>Whether the log may only be searched for known errors, because a reader of the result must not see it.</summary>
+    public bool IsLogRestricted { get; init; }
 }
 
 /// <summary>Reads the broken apps of a guest, and their logs.</summary>
 internal sealed class AppFactsReader(
     AppReader apps,
+    AppDiscoveryStore settings,
     OnDemandAppReader onDemand,
     AppLogReader logs,
     GuestInspector inspector,
@@ -43,13 +48,13 @@ internal sealed class AppFactsReader(
     public async Task<IReadOnlyList<AppFacts>> ReadAsync(
         FactReader reader,
         GuestView? guest,
-        Symptom symptom,
+        DiagnosisRequest request,
         CancellationToken cancellationToken
     )
     {
         if (
             guest?.Status is not GuestStatus.Running
-            || symptom is not (Symptom.ServiceDown or Symptom.Unreachable or Symptom.Unspecified)
+            || request.Symptom is not (Symptom.ServiceDown or Symptom.Unreachable or Symptom.Unspecified)
         )
         {
             return [];
@@ -71,9 +76,11 @@ internal sealed class AppFactsReader(
                 .OrderBy(entry => entry.Kind is AlertKinds.AppUnhealthy)
                 .ThenByDescending(entry => entry.App.App.Container?.FinishedAt)
                 .Take(MaxApps);
-            return await Task.WhenAll(
+            var facts = await Task.WhenAll(
                 broken.Select(entry => ReadAsync(reader, entry.App, entry.Kind!, cancellationToken))
             );
+            var isLogRestricted = !settings.Get(reader.Cluster.Key).AllowsLogs(request.ReaderRole);
+            return [.. facts.Select(app => app with { IsLogRestricted = isLogRestricted })];
         }
         catch (DbException e)
         {

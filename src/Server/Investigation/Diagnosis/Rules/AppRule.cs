@@ -20,7 +20,12 @@ internal static class AppRule
             var error = fault.Catalog.ExplainTask(LogScopes.App, [.. app.Log, app.Error ?? ""]);
             if (error is { Cause: { } cause, NextStep: { } nextStep })
             {
-                return new(Causes.KnownError, cause, nextStep, [new($"app {app.Name}", error.Line)]);
+                return new(
+                    Causes.KnownError,
+                    cause,
+                    nextStep,
+                    app.IsLogRestricted ? [] : [new($"app {app.Name}", error.Line)]
+                );
             }
 
             if (app.OutOfMemory)
@@ -48,6 +53,8 @@ internal static class AppRule
         {
             { Problem: AlertKinds.AppEngineDown } => "The Docker daemon has ended without a request to stop it.",
             { Error: { } error } => $"It could not be started: “{PlainText.Shown(error, MaxQuoteLength)}”.",
+            { IsLogRestricted: true, Log: [_, ..] } =>
+                "Its log has no known error. An operator can read it under Apps.",
             { Log: [.., var line] } => $"Its last log line is “{PlainText.Shown(line, MaxQuoteLength)}”.",
             _ => "Its log is empty or could not be read.",
         };
@@ -62,7 +69,7 @@ internal static class AppRule
     public static IEnumerable<DiagnosisEvidence> Quote(Fault fault) =>
         GetApps(fault)
             .SelectMany(app =>
-                app.Log.TakeLast(QuotedLines)
+                app.Log.TakeLast(app.IsLogRestricted ? 0 : QuotedLines)
                     .Reverse()
                     .Select(line => new DiagnosisEvidence($"log of {app.Name}", line))
                     .Prepend(RuleMatch.State(DescribeState(app)))

@@ -34,7 +34,7 @@ internal sealed class TemplateConversionTools(
     )]
     [ReadBack("the guest's configuration")]
     [Phrase("convert {guest} to a template")]
-    [Traits(ToolTraits.PublicPlan)]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesVolumes)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Allocate")]
     public async Task<TaskReport> ConvertToTemplateAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,

@@ -95,12 +95,13 @@ const COLUMNS: readonly Column<DeletedGuest>[] = [
     id: 'backup',
     header: 'Final backup',
     value: ({ backupBytes }) => backupBytes,
-    cell: ({ volume, backupBytes }) =>
+    cell: ({ volume, backupBytes, lostDisks = [] }) =>
       volume === null ? (
         'None'
       ) : (
         <span title={volume}>
           {formatBytes(backupBytes)} on {volume.split(':')[0]}
+          {lostDisks.length > 0 && <span className="text-warn">, without {lostDisks.join(', ')}</span>}
         </span>
       ),
     hideBelow: 'sm',

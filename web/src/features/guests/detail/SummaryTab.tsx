@@ -29,6 +29,7 @@ import {
 import { MetricHistorySection } from '../../history/MetricHistorySection.tsx'
 import { getGuestConfig } from '../api.ts'
 import { GuestTags } from '../GuestTags.tsx'
+import { DependenciesPanel } from './DependenciesPanel.tsx'
 import type { GuestProps } from './guestProps.ts'
 import { isPending } from './hardware.ts'
 import { SystemPanel } from './SystemPanel.tsx'
@@ -57,6 +58,7 @@ export function SummaryTab({ cluster, guest }: GuestProps) {
         <UsagePanel cluster={cluster} guest={guest} />
         <DetailsPanel cluster={cluster} guest={guest} />
         <GuestHaPanel cluster={cluster} guest={guest} />
+        <DependenciesPanel cluster={cluster} guest={guest} />
         <SystemPanel cluster={cluster} guest={guest} />
         {(config.isError || config.data?.notes) && (
           <Panel title="Notes">

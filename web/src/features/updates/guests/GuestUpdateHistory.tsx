@@ -3,6 +3,9 @@ import { Badge, type BadgeTone } from '../../../components/status/Badge.tsx'
 import { type Column, DataTable } from '../../../components/table/DataTable.tsx'
 import type { GuestUpdate, GuestUpdateState } from '../../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../../lib/format.ts'
+import { useActionsBlocked } from '../../actions/permissions/useActionsBlocked.ts'
+import { runTool } from '../../actions/runs/runTool.ts'
+import { useHasRole } from '../../auth/store.ts'
 
 const states: Readonly<Record<GuestUpdateState, { label: string; tone: BadgeTone }>> = {
   pending: { label: 'Pending', tone: 'neutral' },
@@ -18,6 +21,11 @@ const states: Readonly<Record<GuestUpdateState, { label: string; tone: BadgeTone
   interrupted: { label: 'Interrupted', tone: 'bad' },
 }
 
+const UNDOABLE: readonly GuestUpdateState[] = ['failed', 'unknown', 'interrupted', 'notVerified']
+
+const getDisplay = ({ state, gap }: GuestUpdate): (typeof states)[GuestUpdateState] =>
+  state === 'updated' && gap ? { label: 'Partly verified', tone: 'warn' } : states[state]
+
 const columns: readonly Column<GuestUpdate>[] = [
   {
     id: 'guest',
@@ -29,8 +37,8 @@ const columns: readonly Column<GuestUpdate>[] = [
   {
     id: 'state',
     header: 'Result',
-    value: ({ state }) => states[state].label,
-    cell: ({ state }) => <GuestUpdateBadge state={state} />,
+    value: (update) => getDisplay(update).label,
+    cell: (update) => <GuestUpdateBadge update={update} />,
     width: 120,
   },
   {
@@ -48,11 +56,38 @@ const columns: readonly Column<GuestUpdate>[] = [
     width: 150,
     hideBelow: 'md',
   },
-  { id: 'message', header: 'Details', cell: ({ message }) => message, wrap: true },
 ]
 
-export function GuestUpdateBadge({ state }: { readonly state: GuestUpdateState }) {
-  return <Badge tone={states[state].tone}>{states[state].label}</Badge>
+export function GuestUpdateBadge({ update }: { readonly update: GuestUpdate }) {
+  const { tone, label } = getDisplay(update)
+  return <Badge tone={tone}>{label}</Badge>
+}
+
+/** Offered only for a guest's latest update, because an older snapshot would also undo the later ones. */
+function RollBackButton({ update }: { readonly update: GuestUpdate }) {
+  const { cluster, vmid, name, snapshot, state } = update
+  const blockedReason = useActionsBlocked()
+  if (!useHasRole('operator') || !snapshot || !UNDOABLE.includes(state)) {
+    return null
+  }
+  const rollBack = () =>
+    runTool({
+      title: `Roll back ${name} (${vmid}) to ${snapshot}`,
+      confirmLabel: 'Roll back',
+      tool: 'rollback_snapshot',
+      args: { guest: vmid, cluster, name: snapshot },
+    })
+  return (
+    <button
+      type="button"
+      className="btn btn-small"
+      disabled={blockedReason !== null}
+      title={blockedReason ?? undefined}
+      onClick={() => void rollBack()}
+    >
+      Roll back
+    </button>
+  )
 }
 
 interface Props {
@@ -61,9 +96,26 @@ interface Props {
 }
 
 export function GuestUpdateHistory({ title, updates }: Props) {
+  const isLatest = (update: GuestUpdate) =>
+    updates.find(({ vmid, snapshot }) => vmid === update.vmid && snapshot) === update
+  const details: Column<GuestUpdate> = {
+    id: 'message',
+    header: 'Details',
+    cell: (update) => (
+      <>
+        {update.message} {isLatest(update) && <RollBackButton update={update} />}
+      </>
+    ),
+    wrap: true,
+  }
   return (
     <Panel title={title} flush>
-      <DataTable label={title} rows={updates} columns={columns} getRowId={(update) => update.id} />
+      <DataTable
+        label={title}
+        rows={updates}
+        columns={[...columns, details]}
+        getRowId={(update) => update.id}
+      />
     </Panel>
   )
 }

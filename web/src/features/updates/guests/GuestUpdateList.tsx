@@ -98,7 +98,7 @@ function GuestRow(props: RowProps) {
         <PendingState {...props} />
         {lastUpdate && (
           <Link className="dim" to={`${scopedPath(cluster, 'updates')}/history`}>
-            Last update: <GuestUpdateBadge state={lastUpdate.state} />
+            Last update: <GuestUpdateBadge update={lastUpdate} />
           </Link>
         )}
       </div>

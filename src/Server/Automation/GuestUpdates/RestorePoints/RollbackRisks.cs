@@ -1,0 +1,110 @@
+using System.Globalization;
+using System.Net;
+using System.Text.Json;
+using Jarvis.Proxmox;
+using Jarvis.Server.Apps.Catalog;
+using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Dependencies;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Automation.GuestUpdates.RestorePoints;
+
+/// <summary>
+/// Decides whether a guest is a safe target for an automatic rollback: nobody else uses its data, and a rollback restores
+/// all of it. The plan asks, and the run asks again.
+/// </summary>
+internal sealed class RollbackRisks(DependencyMapReader maps)
+{
+    public const MapParts Parts = MapParts.Dependents | MapParts.SharedVolumes;
+    private const int MaxNames = 5;
+    private const string Undetermined = "it could not be determined who uses its data";
+    private static readonly TimeSpan RunTimeout = TimeSpan.FromSeconds(30);
+
+    /// <summary>Returns a clause that follows "because", or null if no risk is known. The null arguments were not read.</summary>
+    public static string? Find(GuestHandle handle, DependencyMap map, GuestSystem? system, GuestReport? report)
+    {
+        if (map.ListServedStorages(handle.Guest) is { Count: > 0 } storages)
+        {
+            return $"it provides the storage {NameList.Format([.. storages.Select(storage => storage.Id)], MaxNames)}";
+        }
+
+        if (map.ListSharedVolumes(handle.Guest) is [var shared, ..])
+        {
+            return $"another guest also has its disk {shared.VolumeId}";
+        }
+
+        if (ListOpenPorts(report).FirstOrDefault(port => Infrastructure.Contains("share", port)) is { } sharePort)
+        {
+            return $"it serves data to other computers on port {sharePort}";
+        }
+
+        var config = map.FindConfig(handle.Guest);
+        List<string> uncovered = [.. config is null ? [] : ListUncovered(config), .. system?.ExternalData ?? []];
+        if (uncovered.Count > 0)
+        {
+            return $"a rollback would not restore {NameList.Format(uncovered, MaxNames)}";
+        }
+
+        return config is null || map.Gaps.AreStoragesUnread ? Undetermined : null;
+    }
+
+    public async Task<string?> FindAsync(
+        GuestHandle handle,
+        GuestSystem system,
+        GuestReport? report,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = new MapRequest([handle.Guest], Parts) { Timeout = RunTimeout };
+        var map = await maps.ReadAsync(handle.Cluster, request, cancellationToken);
+        // Unlike the plan, the run has had the time to read everything.
+        var isIncomplete =
+            report is not { Ports.IsKnown: true }
+            || map.Gaps.UnreadGuests.Any(guest => guest.Node == handle.Guest.Node && guest.MayBeRunning());
+        return Find(handle, map, system, report) ?? (isIncomplete ? Undetermined : null);
+    }
+
+    /// <summary>Proxmox lists the raw settings of a container as pairs. A device or a read-only folder holds no new data.</summary>
+    internal static bool HasWritableMountEntry(string rawSettings)
+    {
+        try
+        {
+            return JsonSerializer
+                .Deserialize<string[][]>(rawSettings)!
+                .Any(setting =>
+                    setting is ["lxc.mount.entry", var entry]
+                    && entry.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                        is [['/', ..] source, _, _, var options, ..]
+                    && source.Split('/')[1] is not ("dev" or "proc" or "sys" or "run")
+                    && !options.Split(',').Contains("ro")
+                );
+        }
+        catch (JsonException)
+        {
+            return true;
+        }
+    }
+
+    private static IEnumerable<string> ListOpenPorts(GuestReport? report) =>
+        from port in (report?.Ports.Items ?? [])
+            .Select(socket => new AppPort(socket.Protocol, socket.Address.ToString(), socket.Port, socket.Port))
+            .Concat(report?.Containers.SelectMany(container => container.Ports) ?? [])
+        where port.Protocol is "tcp" && !IPAddress.IsLoopback(IPAddress.Parse(port.Address))
+        select port.Port.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>A guest with a folder or disk of its node cannot have a snapshot, so only its backup matters.</summary>
+    private static IEnumerable<string> ListUncovered(GuestConfig config) =>
+        GuestVolume
+            .From(config)
+            .Where(volume =>
+                volume is { IsDataDisk: true, IsHostPath: true, IsBackedUp: false } && volume.GetFlag("ro") is not true
+            )
+            .Select(volume => $"{volume.Slot} ({volume.Source})")
+            .Concat(
+                config.Settings.TryGetValue("lxc", out var raw) && HasWritableMountEntry(raw)
+                    ? ["an lxc.mount.entry"]
+                    : []
+            );
+}

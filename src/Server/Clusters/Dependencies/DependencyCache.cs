@@ -1,0 +1,51 @@
+using System.Collections.Concurrent;
+using Jarvis.Server.Clusters.Polling;
+using Jarvis.Server.Clusters.State;
+using GuestConfig = Jarvis.Proxmox.GuestConfig;
+
+namespace Jarvis.Server.Clusters.Dependencies;
+
+/// <summary>What earlier maps of one cluster have read.</summary>
+internal sealed class DependencyCache(TimeProvider time)
+{
+    private static readonly TimeSpan MaxDiskAge = TimeSpan.FromMinutes(10);
+
+    private readonly ConcurrentDictionary<MapResource, (GuestConfig Config, Freshness Age)> _configs = [];
+    private readonly ConcurrentDictionary<MapResource, IReadOnlyList<string>> _addresses = [];
+    private readonly ConcurrentDictionary<string, (ILookup<string, string> Disks, Freshness Age)> _disks = [];
+
+    /// <summary>A NAS that is off reports no address, so its last one is used. Also drops the guests that are gone.</summary>
+    public void RestoreAddresses(DependencyFacts facts)
+    {
+        var existing = facts.View.Guests.Where(guest => !guest.Missing).Select(MapResource.Guest).ToHashSet();
+        foreach (var removed in _configs.Keys.Concat(_addresses.Keys).Where(guest => !existing.Contains(guest)))
+        {
+            _configs.TryRemove(removed, out _);
+            _addresses.TryRemove(removed, out _);
+        }
+
+        foreach (var (guest, addresses) in _addresses)
+        {
+            facts.Addresses[guest.Vmid!.Value] = addresses;
+        }
+    }
+
+    public void SaveAddresses(GuestView guest, IReadOnlyList<string> addresses) =>
+        _addresses[MapResource.Guest(guest)] = addresses;
+
+    public GuestConfig? FindConfig(GuestView guest, TimeSpan maxAge) =>
+        maxAge > TimeSpan.Zero
+        && _configs.TryGetValue(MapResource.Guest(guest), out var entry)
+        && entry.Age.IsWithin(maxAge)
+            ? entry.Config
+            : null;
+
+    public void SaveConfig(GuestView guest, GuestConfig config) =>
+        _configs[MapResource.Guest(guest)] = (config, Freshness.FromNow(time));
+
+    public ILookup<string, string>? FindDisks(string node) =>
+        _disks.TryGetValue(node, out var entry) && entry.Age.IsWithin(MaxDiskAge) ? entry.Disks : null;
+
+    public void SaveDisks(string node, ILookup<string, string> disks) =>
+        _disks[node] = (disks, Freshness.FromNow(time));
+}

@@ -1,0 +1,118 @@
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Http;
+
+namespace Jarvis.Server.Clusters.Dependencies;
+
+/// <summary>A resource in a list of dependencies. The name of an app is untrusted text.</summary>
+/// <param name="Type">The type of the resource.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="Target">Such as <c>guest/100</c>. Null unless it is a guest, a storage or a node.</param>
+public sealed record DependencyItem(MapResourceType Type, string Name, string? Target);
+
+/// <summary>The dependencies of a resource, direct and indirect, within the caller's scope. Each list has at most 200 items.</summary>
+/// <param name="Needs">The resources whose outage affects it.</param>
+/// <param name="NeededBy">The resources that its outage affects, or that share a volume with it.</param>
+/// <param name="Unknown">A sentence for everything that could not be determined.</param>
+public sealed record DependencyReport(
+    IReadOnlyList<DependencyItem> Needs,
+    IReadOnlyList<DependencyItem> NeededBy,
+    IReadOnlyList<string> Unknown
+);
+
+/// <summary>Reads dependencies for pages.</summary>
+internal sealed class DependencyService(DependencyMapReader maps, LookupService lookupService)
+{
+    private const int MaxItems = 200;
+    private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxConfigAge = TimeSpan.FromMinutes(2);
+
+    public Task<ApiResult<DependencyReport>> GetForGuestAsync(
+        LiveCluster cluster,
+        GuestView guest,
+        CancellationToken cancellationToken
+    )
+    {
+        const MapParts Parts =
+            MapParts.Dependents | MapParts.Providers | MapParts.SharedVolumes | MapParts.Hardware | MapParts.Dns;
+        var resource = MapResource.Guest(guest);
+        return QueryAsync(
+            cluster,
+            $"dependencies of {resource.Id}",
+            new([guest], Parts),
+            map =>
+                (
+                    map.ListProviders(resource),
+                    map.ListDependents(resource)
+                        .Where(other => other.Type is not MapResourceType.App || other.Vmid == guest.Vmid)
+                        .Concat(map.ListSharedVolumes(guest).Select(volume => volume.Other))
+                        .Concat(map.ListDnsClients(guest))
+                ),
+            cancellationToken
+        );
+    }
+
+    /// <summary>Returns the storages and guests that fail with any of the resources.</summary>
+    /// <param name="cluster">The cluster.</param>
+    /// <param name="resources">Guests, storages, nodes, pools or disks.</param>
+    /// <param name="node">The node that has them, or null for a shared storage.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    public Task<ApiResult<DependencyReport>> GetDependentsAsync(
+        LiveCluster cluster,
+        IReadOnlyList<MapResource> resources,
+        string? node,
+        CancellationToken cancellationToken
+    )
+    {
+        var guests = cluster
+            .Unfiltered.View.Guests.Where(guest => !guest.Missing && (node is null || guest.Node == node))
+            .Where(guest => resources.Any(resource => resource.Vmid is null || resource.Vmid == guest.Vmid))
+            .ToList();
+        var needsDisks = node is not null && resources.Any(resource => resource.Type is MapResourceType.Disk);
+        var request = new MapRequest(guests, MapParts.Dependents | (needsDisks ? MapParts.Hardware : MapParts.None))
+        {
+            Nodes = needsDisks ? [node!] : [],
+        };
+        return QueryAsync(
+            cluster,
+            $"dependents of {string.Join(' ', resources.Select(resource => $"{resource.Type}/{resource.Id}"))}",
+            request,
+            map => ([], resources.SelectMany(map.ListDependents).Where(other => other.Target is not null)),
+            cancellationToken
+        );
+    }
+
+    private static List<DependencyItem> ToItems(LiveCluster cluster, IEnumerable<MapResource> resources) =>
+        [
+            .. resources
+                .Where(resource => resource.Type is not MapResourceType.Volume && resource.IsVisible(cluster))
+                .Distinct()
+                .Take(MaxItems)
+                .Select(resource => new DependencyItem(resource.Type, resource.Name, resource.Target)),
+        ];
+
+    private Task<ApiResult<DependencyReport>> QueryAsync(
+        LiveCluster cluster,
+        string cacheKey,
+        MapRequest request,
+        Func<DependencyMap, (IEnumerable<MapResource> Needs, IEnumerable<MapResource> NeededBy)> select,
+        CancellationToken cancellationToken
+    ) =>
+        lookupService.QueryAsync(
+            cluster,
+            cacheKey,
+            CacheDuration,
+            1,
+            async _ =>
+            {
+                var map = await maps.ReadAsync(cluster, request with { MaxAge = MaxConfigAge }, CancellationToken.None);
+                var (needs, neededBy) = select(map);
+                return new DependencyReport(
+                    ToItems(cluster, needs),
+                    ToItems(cluster, neededBy),
+                    [.. map.Gaps.Describe(cluster)]
+                );
+            },
+            cancellationToken
+        );
+}

@@ -1,0 +1,78 @@
+using System.Globalization;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Clusters.Rules;
+
+/// <summary>The one rule for what a plan says about the free space after its action.</summary>
+internal static class StorageSpace
+{
+    private const long Gib = 1L << 30;
+
+    /// <summary>The default threshold of the alert for a nearly full storage.</summary>
+    private const double NearlyFull = 0.85;
+
+    /// <summary>Returns the disks' sizes in bytes. A disk without a size counts as empty.</summary>
+    public static long GetSize(IEnumerable<GuestVolume> volumes) =>
+        FromGib(volumes.Sum(volume => Sizes.ParseGib(volume.Size) ?? 0));
+
+    public static long FromGib(double gib) => (long)(gib * Gib);
+
+    /// <summary>Describes new disks, which take their whole size at once only on thick LVM.</summary>
+    /// <exception cref="WrongStateException">Proxmox cannot allocate them.</exception>
+    public static PlanWarning DescribeDisks(StorageView storage, long bytes) =>
+        storage.Type is "lvm" && bytes > storage.Total - storage.Used
+            ? throw new WrongStateException(
+                $"{storage.Id} has only {Sizes.FormatGib(storage.Total - storage.Used)} free, and {Sizes.FormatGib(bytes)} "
+                    + "are needed. Free up space, or choose another storage."
+            )
+            : Describe(storage, bytes);
+
+    /// <summary>Describes data of at most <paramref name="maxBytes"/>. It is only a note if there is enough room.</summary>
+    public static PlanWarning Describe(StorageView storage, long? maxBytes) =>
+        DescribeUsage(storage, maxBytes) with
+        {
+            Cause = CauseCode.FreeSpace,
+            Storage = storage.Id,
+        };
+
+    private static PlanWarning DescribeUsage(StorageView storage, long? maxBytes)
+    {
+        if (storage is not { Total: > 0 and var total, Used: { } used })
+        {
+            return new PlanWarning($"The free space on {storage.Id} is unknown.", WarningSeverity.Note);
+        }
+
+        var free = total - used;
+        if (maxBytes is not > 0)
+        {
+            var severity = used >= NearlyFull * total ? WarningSeverity.Warning : WarningSeverity.Note;
+            return new PlanWarning(
+                $"{storage.Id} has {Sizes.FormatGib(free)} free ({FormatPercent(used, total)} full).",
+                severity
+            );
+        }
+
+        var bytes = maxBytes.Value;
+        if (bytes > free)
+        {
+            return new PlanWarning(
+                $"{storage.Id} has only {Sizes.FormatGib(free)} free, and this can take up to {Sizes.FormatGib(bytes)}.",
+                WarningSeverity.Warning
+            );
+        }
+
+        var remaining = Sizes.FormatGib(free - bytes);
+        return used + bytes >= NearlyFull * total
+            ? new PlanWarning(
+                $"{storage.Id} is {FormatPercent(used, total)} full, and will be up to {FormatPercent(used + bytes, total)} "
+                    + $"full, with {remaining} free.",
+                WarningSeverity.Warning
+            )
+            : new PlanWarning($"{storage.Id} will have at least {remaining} free.", WarningSeverity.Note);
+    }
+
+    private static string FormatPercent(long used, long total) =>
+        string.Create(CultureInfo.InvariantCulture, $"{100.0 * used / total:0}%");
+}

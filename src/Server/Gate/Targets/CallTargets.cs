@@ -1,0 +1,40 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Gate.Targets;
+
+/// <summary>The guests and nodes that a call changes in one cluster.</summary>
+internal sealed record CallTargets(
+    string Tool,
+    LiveCluster Cluster,
+    IReadOnlyList<(GuestView Guest, Effect Effect)> Guests,
+    IReadOnlyList<(string Node, Effect Effect)> Nodes
+)
+{
+    public ToolFacts Facts => ToolFacts.Get(Tool);
+
+    /// <summary>The running guests of the nodes that the call interrupts.</summary>
+    public IEnumerable<GuestView> GuestsOfInterruptedNodes =>
+        Cluster.Unfiltered.View.Guests.Where(guest =>
+            guest.MayBeRunning() && Nodes.Any(node => node.Node == guest.Node && node.Effect >= Effect.Interrupts)
+        );
+
+    public static CallTargets From(Intended call, LiveCluster cluster)
+    {
+        var targets = call
+            .Touched.Where(touched => touched.State.Target.Cluster == cluster.Key && touched.Effect > Effect.Reads)
+            .ToLookup(touched => touched.State.Target.Kind);
+        var guests =
+            from touched in targets[Kind.Guest]
+            let guest = cluster.Unfiltered.FindGuestByVmidText(touched.State.Target.Id)
+            where guest is not null
+            select (guest, touched.Effect);
+        return new(
+            call.Tool,
+            cluster,
+            [.. guests],
+            [.. targets[Kind.Node].Select(touched => (touched.State.Target.Id, touched.Effect))]
+        );
+    }
+}

@@ -1,0 +1,59 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Pickers;
+
+namespace Jarvis.Server.Gate.Targets;
+
+/// <summary>Adds dependents and running work to every plan, and checks the privileges of the API token.</summary>
+internal sealed class PlanSurveyor(
+    LiveClusters clusters,
+    DependentsSurveyor dependents,
+    RunningWorkSurveyor runningWork,
+    PrivilegeCheck privileges
+)
+{
+    /// <exception cref="WrongStateException">The call cannot work.</exception>
+    public async ValueTask<Surroundings> SurveyAsync(Intended call, CancellationToken cancellationToken)
+    {
+        List<PlanWarning> warnings = [];
+        List<Consequence> consequences = [];
+        var keys = call.Touched.Select(touched => touched.State.Target.Cluster).Distinct(StringComparer.Ordinal);
+        foreach (var cluster in keys.Select(clusters.Find).OfType<LiveCluster>().Where(c => !c.Entry.Paused))
+        {
+            var targets = CallTargets.From(call, cluster);
+            var found = dependents.SurveyAsync(targets, call.Plan, cancellationToken);
+            var missing = CheckPrivilegesAsync(targets, call.Tier, cancellationToken);
+            await Task.WhenAll(missing, found);
+            warnings.AddRange([.. await missing, .. runningWork.Describe(targets), .. (await found).Warnings]);
+            consequences.AddRange((await found).Consequences);
+        }
+
+        return new([.. warnings.Distinct()], consequences);
+    }
+
+    /// <summary>A YELLOW call usually runs at once, and programs expect Proxmox's denial as its outcome. It only gets a warning.</summary>
+    private async Task<PlanWarning[]> CheckPrivilegesAsync(
+        CallTargets targets,
+        Tier tier,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await privileges.RequireAsync(targets.Cluster, ListRequirements(targets), cancellationToken);
+            return [];
+        }
+        catch (WrongStateException e) when (tier is Tier.Yellow)
+        {
+            return [new($"This will fail. {e.Message}") { Cause = e.Cause }];
+        }
+    }
+
+    /// <summary>The first guest is the one in the arguments. Guests that only follow it, as in an HA group, need nothing.</summary>
+    private static ActionRequirements ListRequirements(CallTargets targets)
+    {
+        var guest = targets.Facts.HasGuestParameter && targets.Guests is [var first, ..] ? first.Guest : null;
+        var node = targets.Nodes is [var firstNode, ..] ? firstNode.Node : guest?.Node;
+        return ActionPrivileges.ForCall(targets.Tool, guest?.Vmid, node, targets.Cluster.Unfiltered.Node(node ?? ""));
+    }
+}

@@ -1,0 +1,62 @@
+using Jarvis.Safety;
+using Jarvis.Server.Events;
+using Jarvis.Server.Gate;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Notifications.Channels;
+
+namespace Jarvis.Server.Messaging.Links;
+
+/// <summary>Applies the role and scope of a linked user to the notifications that a channel sends to their chat.</summary>
+internal sealed class LinkedChatPolicy(IServiceProvider services, MessengerLinkStore links, EventLog events)
+    : IRecipientPolicy
+{
+    // Resolved on use, because both depend on the notification channels.
+    private MessengerConnection Connection => services.GetRequiredService<MessengerConnection>();
+
+    private SafetyKernel Kernel => services.GetRequiredService<SafetyKernel>();
+
+    public async Task<RecipientFilter?> FindFilterAsync(StoredChannel channel, CancellationToken cancellationToken) =>
+        await FindUserAsync(channel, cancellationToken) is { SeesEverything: false } user
+            ? (notification, hasEarlierMessage) => Filter(user, notification, hasEarlierMessage)
+            : null;
+
+    public async Task<bool> HasScopeAsync(StoredChannel channel, CancellationToken cancellationToken) =>
+        await FindUserAsync(channel, cancellationToken) is { Scope: not null };
+
+    private async Task<LinkedUser?> FindUserAsync(StoredChannel channel, CancellationToken cancellationToken) =>
+        Connection.FindMessenger(channel) is { } messenger && Connection.FindValues(channel) is { } values
+            ? await links.FindRecipientAsync(messenger.GetChatId(values), cancellationToken)
+            : null;
+
+    private Notification? Filter(LinkedUser user, Notification notification, bool hasEarlierMessage)
+    {
+        using var scope = AmbientScope.Enter(user.Scope);
+        // The guest may have been deleted since, and the message must not stay open.
+        var endsEarlierMessage = hasEarlierMessage && notification.IsResolved;
+        if (notification.Kind is NotificationKind.Approval)
+        {
+            var id = notification.Thread[ApprovalNotifier.ThreadPrefix.Length..];
+            var mayDecide = user.Role >= Role.Operator && (user.Scope is null || Kernel.Approvals.Find(id) is not null);
+            return mayDecide || endsEarlierMessage ? notification : null;
+        }
+
+        if (notification.IsForAdmins && user.Role < Role.Admin)
+        {
+            return null;
+        }
+
+        if (user.Scope is null || notification.Owner == user.Name)
+        {
+            return notification;
+        }
+
+        // The details can quote the journal of a node, and name other guests.
+        return endsEarlierMessage || events.Visibility.CanSee(notification.Cluster, notification.Target)
+            ? notification with
+            {
+                Text = "",
+                Document = null,
+            }
+            : null;
+    }
+}

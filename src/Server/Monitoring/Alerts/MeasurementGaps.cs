@@ -1,0 +1,42 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Detection;
+
+namespace Jarvis.Server.Monitoring.Alerts;
+
+/// <summary>Explains why the target of an alert cannot be measured. Such an alert stays open.</summary>
+internal static class MeasurementGaps
+{
+    /// <summary>Returns the node that is needed to measure the alert's target, if it is offline or reports nothing.</summary>
+    public static NodeView? FindSilentNode(Alert alert, ClusterSnapshot? snapshot)
+    {
+        var name = alert.Resource.Vmid is { } vmid ? snapshot?.Guest(vmid)?.Node : alert.Node;
+        return snapshot?.Node(name ?? "") is { Status: not NodeStatus.Online, Missing: false } node ? node : null;
+    }
+
+    /// <summary>Returns a sentence, or null if the alert has a current measurement.</summary>
+    public static string? Describe(Alert alert, ClusterSnapshot? snapshot)
+    {
+        if (!alert.IsOpen || alert.Kind is AlertKinds.ClusterUnreachable)
+        {
+            return null;
+        }
+
+        if (snapshot?.View.Header.UnreachableSince is not null)
+        {
+            return "The cluster is unreachable.";
+        }
+
+        var isAboutOutage = ClusterStateTracker.Kinds.Contains(alert.Kind);
+        if ((alert.IsNotChecked || !isAboutOutage) && FindSilentNode(alert, snapshot) is { } node)
+        {
+            return $"{node.Name} {(node.Status is NodeStatus.Offline ? "is offline" : "does not report its status")}.";
+        }
+
+        return snapshot?.Guest(alert.Resource.Vmid ?? 0) switch
+        {
+            _ when !alert.IsNotChecked => null,
+            { Status: not GuestStatus.Running } guest when !isAboutOutage => $"{guest.DisplayName} is not running.",
+            _ => "There is no new measurement.",
+        };
+    }
+}

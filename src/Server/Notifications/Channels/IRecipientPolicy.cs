@@ -1,0 +1,17 @@
+namespace Jarvis.Server.Notifications.Channels;
+
+/// <summary>Returns what a recipient may see of a notification, or null for nothing.</summary>
+/// <param name="notification">The whole notification.</param>
+/// <param name="hasEarlierMessage">Whether the recipient already has a message about its thread.</param>
+internal delegate Notification? RecipientFilter(Notification notification, bool hasEarlierMessage);
+
+/// <summary>Limits a channel that reaches one user to what that user may see.</summary>
+internal interface IRecipientPolicy
+{
+    /// <summary>Returns null if the channel may get everything.</summary>
+    /// <exception cref="System.Data.Common.DbException">The recipient cannot be determined.</exception>
+    Task<RecipientFilter?> FindFilterAsync(StoredChannel channel, CancellationToken cancellationToken);
+
+    /// <summary>Whether the channel may get only some of the problems.</summary>
+    Task<bool> HasScopeAsync(StoredChannel channel, CancellationToken cancellationToken);
+}

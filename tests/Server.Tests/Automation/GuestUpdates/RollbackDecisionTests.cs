@@ -1,0 +1,167 @@
+using Jarvis.Server.Automation.GuestUpdates;
+using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Server.Tests.Apps;
+using Jarvis.Server.Tests.Operations;
+using Microsoft.Extensions.DependencyInjection;
+using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
+
+namespace Jarvis.Server.Tests.Automation.GuestUpdates;
+
+/// <summary>An automatic rollback needs evidence and a safe target.</summary>
+[Trait(TestLevel.Name, TestLevel.Full)]
+public sealed class RollbackDecisionTests
+{
+    private static readonly object Cache = new
+    {
+        guest = 100,
+        app = "shop-cache",
+        check_timeout_s = 30,
+    };
+
+    [Fact]
+    public async Task A_guest_that_provides_a_storage_keeps_its_snapshot_and_is_not_rolled_back()
+    {
+        await using var rig = await StartAsync();
+        rig.MakeNas(104);
+        await rig.FaultAsync("guest-bad-upgrade", "104");
+        var args = new { guest = 104, check_timeout_s = 30 };
+
+        AssertContainsAll(
+            await rig.PlanTextAsync(Tool, args),
+            "never rolls ci (104) back automatically, because it provides the storage nfs",
+            "to web (100)"
+        );
+        var update = await UpdateAsync(rig, args);
+
+        AssertResult(update, GuestUpdateState.Failed, "because it provides the storage nfs", "Updates → History");
+        Assert.Equal(0, await CountRollbacksAsync(rig, "pve3"));
+        var undo = rig.Cluster.Server.Services.GetRequiredService<IUndoSnapshotSource>();
+        Assert.Equal([(104, update.Snapshot!)], await undo.ListUndoSnapshotsAsync("lab1", ToolRig.Cancellation));
+    }
+
+    [Fact]
+    public async Task A_file_server_that_no_storage_names_is_not_rolled_back_either()
+    {
+        await using var rig = await StartAsync();
+        rig.AccessGuest(104, guest => guest.Apps = [new() { Name = "smbd", Ports = ["445"] }]);
+        await rig.FaultAsync("guest-bad-upgrade", "104");
+
+        var update = await UpdateAsync(rig, new { guest = 104, check_timeout_s = 30 });
+
+        AssertResult(update, GuestUpdateState.Failed, "serves data to other computers on port 445");
+    }
+
+    [Theory]
+    [InlineData("app-stopped", "shop")]
+    [InlineData("app-exit", "shop")]
+    [InlineData("app-exit", "nginx")]
+    [InlineData("app-stopped", "shop-cache")]
+    public async Task What_the_update_did_not_break_causes_no_rollback(string fault, string app)
+    {
+        await using var rig = await StartAsync();
+        await rig.ApproveAsync(Tool, Cache);
+        await WaitForAsync(rig, update => update.Step is GuestUpdateStep.Verify);
+
+        await rig.AddAppFaultAsync(fault, 100, app);
+
+        AssertResult(await WaitForEndAsync(rig, 100), GuestUpdateState.Failed, "did not change the failing", app);
+        Assert.Equal(0, await CountRollbacksAsync(rig, "pve1"));
+    }
+
+    [Fact]
+    public async Task A_container_that_does_not_start_at_boot_is_started_again_and_compared()
+    {
+        await using var rig = await StartAsync();
+        rig.AccessGuest(104, guest => guest.Apps = [guest.Apps[0]]);
+        await rig.ApproveAsync(Tool, new { guest = 104, check_timeout_s = 30 });
+        await WaitForAsync(rig, update => update.Step is GuestUpdateStep.Reboot);
+        await rig.AddAppFaultAsync("app-stopped", 104, "gitea");
+
+        AssertResult(
+            await WaitForEndAsync(rig, 104),
+            GuestUpdateState.Updated,
+            "Started again by Jarvis: 1 container (gitea)"
+        );
+    }
+
+    [Fact]
+    public async Task An_update_that_kills_the_only_app_is_rolled_back()
+    {
+        await using var rig = await StartAsync();
+        rig.AccessGuest(104, guest => guest.Apps = [guest.Apps[0]]);
+        await rig.FaultAsync("guest-bad-upgrade", "104");
+
+        var update = await UpdateAsync(rig, new { guest = 104, check_timeout_s = 30 });
+
+        AssertResult(update, GuestUpdateState.RolledBack, "The container gitea is not running.");
+    }
+
+    [Fact]
+    public async Task A_changed_Compose_file_is_applied_only_if_the_plan_said_so()
+    {
+        await using var rig = await StartAsync();
+        await rig.ApproveAsync(Tool, Cache);
+        await WaitForAsync(rig, update => update.Step is GuestUpdateStep.Check);
+        await rig.FaultAsync("app-compose-changed", "100");
+
+        AssertResult(
+            await WaitForEndAsync(rig, 100),
+            GuestUpdateState.Blocked,
+            "variables of cache differ from what is running"
+        );
+
+        var plan = await rig.PreviewPlanAsync(Tool, Cache);
+        Assert.Equal("dataLoss", plan.GetSeverity("variables of cache differ"));
+        AssertResult(await UpdateAsync(rig, Cache), GuestUpdateState.Updated);
+    }
+
+    [Fact]
+    public async Task The_plan_shows_versions_databases_and_shared_networks()
+    {
+        await using var rig = await StartAsync();
+        rig.AccessGuest(100, guest => guest.Apps = [
+                new()
+                {
+                    Name = "db",
+                    Image = "postgres:latest",
+                    Version = "16.4",
+                    Project = "shop",
+                },
+                new()
+                {
+                    Name = "vpn",
+                    Image = "example/vpn:3",
+                    Project = "shop",
+                },
+                new()
+                {
+                    Name = "client",
+                    Image = "example/client:1",
+                    Project = "shop",
+                    Network = "vpn",
+                },
+                new()
+                {
+                    Name = "proxy",
+                    Image = "example/proxy:1",
+                    Project = "shop",
+                },
+                new()
+                {
+                    Name = "outsider",
+                    Image = "example/tool:1",
+                    Network = "proxy",
+                },
+            ]);
+
+        var plan = await rig.PreviewPlanAsync(Tool, new { guest = 100, app = "shop" });
+
+        Assert.Equal("note", plan.GetSeverity("db (postgres:latest, version 16.4), vpn (vpn:3) of"));
+        Assert.Equal("dataLoss", plan.GetSeverity("db is a database, and its tag has no version"));
+        Assert.Equal("warning", plan.GetSeverity("cannot update proxy: outsider is not in its Compose project"));
+        AssertContainsAll(
+            await rig.PlanTextAsync(Tool, new { guest = 100, app = "vpn" }),
+            "network of an updated one: client."
+        );
+    }
+}

@@ -1,0 +1,69 @@
+using System.Net;
+using Jarvis.Safety;
+using static Jarvis.Server.Tests.Messaging.TelegramRig;
+using AccountRole = Jarvis.Server.Auth.Accounts.Role;
+
+namespace Jarvis.Server.Tests.Messaging;
+
+/// <summary>A channel that sends to a linked user's chat.</summary>
+public sealed class TelegramScopeTests
+{
+    private const long SecondChat = 1003;
+
+    [Fact]
+    public async Task A_chat_gets_only_the_problems_and_requests_in_the_scope_of_its_user()
+    {
+        await using var rig = await StartWithOlgaAsync(AccountRole.Operator, new() { Pools = ["prod"] });
+
+        await RequestAsync(rig, 104);
+        await rig.Lab.FaultAsync("guest-crash", "103");
+        await rig.ReceiveAsync(Admin, "cache (103) stopped unexpectedly");
+        await RequestAsync(rig, 102, (await rig.Server.SignInAsync("olga")).Access);
+        await rig.ReceiveAsync(Olga, "Approval needed: ");
+        await rig.Lab.FaultAsync("guest-crash", "102");
+        await rig.ReceiveAsync(Olga, "db (102) stopped unexpectedly");
+
+        Assert.DoesNotContain(ListTexts(rig), text =>
+            text.Contains("(103)", StringComparison.Ordinal) || text.Contains("(104)", StringComparison.Ordinal)
+        );
+        Assert.DoesNotContain(ListTexts(rig), text => text.Contains("log entry", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_viewer_gets_problems_but_no_requests_and_cannot_lift_that_by_unlinking()
+    {
+        await using var rig = await StartWithOlgaAsync(AccountRole.Viewer, null);
+        await rig.AskAsync(Olga, "/unlink", "nlinked");
+        rig.Api.Send(SecondChat, $"/start {await rig.CreateCodeAsync("olga")}");
+        await rig.ReceiveAsync(SecondChat, "still sends to your earlier one", step: 0.1);
+
+        await RequestAsync(rig, 104);
+        await rig.Lab.FaultAsync("guest-crash", "103");
+        await rig.ReceiveAsync(Olga, "cache (103) stopped unexpectedly");
+
+        Assert.DoesNotContain(ListTexts(rig), text => text.Contains("(104)", StringComparison.Ordinal));
+    }
+
+    private static async Task<TelegramRig> StartWithOlgaAsync(AccountRole role, AccessScope? scope)
+    {
+        var rig = await StartAsync();
+        await rig.AddOlgaAsync();
+        await rig.ChangeOlgaAsync(role, scope);
+        await rig.Lab.SendAsync(
+            HttpMethod.Post,
+            "/api/notifications/channels",
+            CreateChannel(rig.Api.Address, chat: Olga)
+        );
+        return rig;
+    }
+
+    private static async Task RequestAsync(TelegramRig rig, int vmid, string? bearer = null)
+    {
+        var (status, answer) = await rig.Lab.Tools.CallAsync("stop_vm", new { guest = vmid }, bearer: bearer);
+        Assert.True(status is HttpStatusCode.Accepted, answer.ToString());
+        await rig.ReceiveAsync(Admin, "Approval needed: ");
+    }
+
+    private static List<string> ListTexts(TelegramRig rig) =>
+        [.. rig.Api.Messages.Where(message => message.ChatId == Olga).Select(message => message.Text)];
+}
