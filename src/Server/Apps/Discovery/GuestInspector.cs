@@ -23,7 +23,7 @@ internal sealed class GuestInspector(GuestAppShell shell, TargetResolver resolve
         "Jarvis runs one fixed, read-only script as root in each selected guest every few minutes: in a VM through "
         + "the guest agent, and in a container through SSH to its node. The script lists containers, services, "
         + "listening ports and addresses. It installs nothing, and never reads environment variables or command lines. "
-        + "Everyone who can see a guest can then see its apps and read their logs.";
+        + "Everyone who can see a guest can then see its apps.";
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(75);
 

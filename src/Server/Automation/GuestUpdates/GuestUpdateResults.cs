@@ -71,13 +71,25 @@ internal static class GuestUpdateResults
         Finish(
             job,
             GuestUpdateState.Failed,
-            "Something no longer works after the update.",
-            DescribeKept(job),
-            obstacle,
-            job.BackedUpConfig is { } config
-                ? InPlaceRestore.DescribeCommand(handle, config, job.Update.Backup!)
-                : "Repair the guest, or roll it back under Updates → History.",
-            cause
+            [
+                "Something no longer works after the update.",
+                // A notification is shortened, and must still have the command that restores a backup.
+                .. job.BackedUpConfig is { } config
+                    ?
+                    [
+                        DescribeKept(job),
+                        obstacle,
+                        InPlaceRestore.DescribeCommand(handle, config, job.Update.Backup!),
+                        cause,
+                    ]
+                    : (string[])
+                        [
+                            cause,
+                            DescribeKept(job),
+                            obstacle,
+                            "Repair the guest, or roll it back under Updates → History.",
+                        ],
+            ]
         );
 
     public static GuestUpdate RolledBack(GuestUpdateJob job, string cause, UpdateVerdict recovery) =>

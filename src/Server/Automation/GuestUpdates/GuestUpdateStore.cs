@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Snapshots;
@@ -37,6 +38,32 @@ internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs)
         }
 
         return new([.. updates.OrderByDescending(u => u.StartedAt).ThenBy(u => u.Vmid)]);
+    }
+
+    public async Task RecordRollbackAsync(string cluster, int vmid, string snapshot)
+    {
+        try
+        {
+            var updates = await ReadAsync(row => row.Cluster == cluster, CancellationToken.None);
+            if (
+                updates.Find(u =>
+                    u.Vmid == vmid
+                    && u.Snapshot == snapshot
+                    && u.State is not GuestUpdateState.RolledBack
+                    && !u.IsUnfinished()
+                ) is
+                { } update
+            )
+            {
+                var message =
+                    $"Rolled back to snapshot {snapshot} on request. The result of the update was: {update.Message}";
+                await SaveAsync(update.Finish(GuestUpdateState.RolledBack, message) with { Gap = null });
+            }
+        }
+        catch (DbException)
+        {
+            // The rollback has succeeded, and the audit log has it.
+        }
     }
 
     /// <summary>A later verified update shows that the guest works again.</summary>

@@ -69,7 +69,7 @@ internal sealed class DependentsSurveyor(DependencyMapReader maps, ProtectionRea
         return effect < Effect.Changes
             ? [new($"The copy cannot replace the guest: {reason}.") { Cause = CauseCode.Dependents }]
             : throw new WrongStateException(
-                $"Cannot store the disks or the backup of {guest.DisplayName} there: {reason}. Choose another storage."
+                $"Cannot store the data of {guest.DisplayName} there: {reason}. Choose another storage."
             )
             {
                 Cause = CauseCode.Dependents,
@@ -87,13 +87,19 @@ internal sealed class DependentsSurveyor(DependencyMapReader maps, ProtectionRea
         var users = map.ListDependentGuests(MapResource.Storage(storage)).Where(guest => guest != server).ToList();
         var running = users.FindAll(guest => guest.MayBeRunning());
         var stopped = users.Except(running).ToList();
+        var blocksBackups = interrupts && storage.Content.Contains("backup");
         string?[] sentences =
         [
             $"{MapGaps.FormatGuests(cluster, [server])} provides the storage {storage.Id}"
                 + (users.Count == 0 ? "." : $" to {MapGaps.FormatGuests(cluster, [.. running, .. stopped])}."),
             interrupts && running.Count > 0 ? "A running guest that loses its disks can hang or lose data." : null,
-            interrupts && storage.Content.Contains("backup")
-                ? "Its backups are unavailable, and new ones fail, while it is down."
+            blocksBackups
+                ? $"Backups on {storage.Id} are unavailable, and new ones fail, while the storage is down."
+                : null,
+            // Proxmox does not list the storage of a task.
+            blocksBackups
+            && cluster.Current.View.Tasks.Any(task => task is { Type: "vzdump", State: TaskState.Running })
+                ? $"A backup is running, and fails if it writes to {storage.Id}."
                 : null,
         ];
         var severity = (interrupts, running.Count) switch

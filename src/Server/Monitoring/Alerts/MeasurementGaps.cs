@@ -23,7 +23,7 @@ internal static class MeasurementGaps
 
         if (snapshot?.View.Header.UnreachableSince is not null)
         {
-            return "The cluster is unreachable.";
+            return "The cluster is shut down or unreachable.";
         }
 
         var isAboutOutage = ClusterStateTracker.Kinds.Contains(alert.Kind);
@@ -35,7 +35,8 @@ internal static class MeasurementGaps
         return snapshot?.Guest(alert.Resource.Vmid ?? 0) switch
         {
             _ when !alert.IsNotChecked => null,
-            { Status: not GuestStatus.Running } guest when !isAboutOutage => $"{guest.DisplayName} is not running.",
+            _ when isAboutOutage => "Jarvis is shutting its node down, or has just started it.",
+            { Status: not GuestStatus.Running } guest => $"{guest.DisplayName} is not running.",
             _ => "There is no new measurement.",
         };
     }

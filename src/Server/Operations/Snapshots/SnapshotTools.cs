@@ -10,7 +10,11 @@ using Snapshot = Jarvis.Proxmox.Wire.Snapshot;
 namespace Jarvis.Server.Operations.Snapshots;
 
 /// <summary>Tools that create, roll back and delete guest snapshots.</summary>
-internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner)
+internal sealed class SnapshotTools(
+    IUndoSnapshotSource undoSnapshots,
+    TargetResolver resolver,
+    ProxmoxTaskRunner taskRunner
+)
 {
     private const int Hour = 3600;
 
@@ -94,7 +98,7 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
     [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesVolumes)]
     [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Snapshot", Or = "VM.Snapshot.Rollback")]
-    public Task<TaskReport> RollbackSnapshotAsync(
+    public async Task<TaskReport> RollbackSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         SnapshotName name,
         ToolRun run,
@@ -104,7 +108,9 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
     {
         var handle = resolver.GetGuest(guest, cluster);
         var wasRunning = handle.Guest.Status is GuestStatus.Running or GuestStatus.Paused;
-        return taskRunner.RollBackAsync(handle, name.Value, start: wasRunning, run, cancellationToken);
+        var report = await taskRunner.RollBackAsync(handle, name.Value, start: wasRunning, run, cancellationToken);
+        await undoSnapshots.RecordRollbackAsync(handle.Cluster.Key, handle.Vmid, name.Value);
+        return report;
     }
 
     [

@@ -37,6 +37,11 @@ public sealed class RollbackDecisionTests
         Assert.Equal(0, await CountRollbacksAsync(rig, "pve3"));
         var undo = rig.Cluster.Server.Services.GetRequiredService<IUndoSnapshotSource>();
         Assert.Equal([(104, update.Snapshot!)], await undo.ListUndoSnapshotsAsync("lab1", ToolRig.Cancellation));
+
+        await rig.RunAsync("rollback_snapshot", new { guest = 104, name = update.Snapshot }, confirmed: true);
+
+        AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.RolledBack, "on request");
+        Assert.Empty(await undo.ListUndoSnapshotsAsync("lab1", ToolRig.Cancellation));
     }
 
     [Fact]

@@ -9,19 +9,13 @@ export function DependentsPanel({ cluster, id }: { readonly cluster: string; rea
     queryKey: ['problem-dependents', cluster, id],
     queryFn: () => getProblemDependents(id),
   })
-  if (!data || data.neededBy.length + data.unknown.length === 0) {
+  if (!data || data.neededBy.length === 0) {
     return null
   }
   return (
     <Panel title="Dependents">
       <div className="stack">
-        <p>
-          {data.neededBy.length === 0 ? (
-            'Nothing known'
-          ) : (
-            <DependencyLinks cluster={cluster} items={data.neededBy} />
-          )}
-        </p>
+        <DependencyLinks cluster={cluster} items={data.neededBy} />
         <DependencyGaps sentences={data.unknown} />
       </div>
     </Panel>

@@ -1,5 +1,6 @@
 import { Link } from '@tanstack/react-router'
 import { Fragment, type ReactNode } from 'react'
+import { Badge } from '../../components/status/Badge.tsx'
 import type { Problem, ProblemFixState } from '../../contract/rest.gen.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
 import { formatTimestamp } from '../../lib/format.ts'
@@ -35,6 +36,11 @@ export function ProblemFacts({ problem, currentTarget, isComplete = false }: Pro
   const hasDetails = !isSameText(summary, title) && !isSameText(summary, cause ?? '')
   return (
     <dl className="problem-facts" data-complete={isComplete}>
+      {problem.notChecked && (
+        <Fact label="Status">
+          <Badge tone="neutral">Not checked</Badge> {problem.notChecked}
+        </Fact>
+      )}
       {affected.some(({ target }) => target !== currentTarget) && (
         <Fact label="Affected">
           <AffectedLinks problem={problem} limit={isComplete ? affected.length : MAX_AFFECTED_IN_LIST} />
@@ -72,7 +78,6 @@ function StatusFacts({ problem }: { readonly problem: Problem }) {
   const isSilenced = useIsSilenced(problem)
   return (
     <>
-      {problem.notChecked && <Fact label="Not checked">{problem.notChecked}</Fact>}
       {acknowledgedBy !== null && (
         <Fact label="Status">
           {withReason(`Acknowledged by ${acknowledgedBy}`, problem.acknowledgeReason)}
