@@ -44,6 +44,7 @@ const FEATURE_LAYERS = {
     'changes',
     'console',
     'custom-runbooks',
+    'dependencies',
     'history',
     'service-checks',
     'terminal',
