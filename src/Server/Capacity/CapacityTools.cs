@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
@@ -14,6 +15,7 @@ namespace Jarvis.Server.Capacity;
 internal sealed class CapacityTools(
     TargetResolver resolver,
     LookupService lookups,
+    DependencyService dependencies,
     MetricHistory history,
     MetricsReader metricsReader,
     StorageOutlookService storageOutlook,
@@ -169,7 +171,14 @@ internal sealed class CapacityTools(
     {
         var (live, lost) = resolver.GetNode(node, cluster);
         RequireObserved(live);
-        var input = await NodeLossReader.ReadAsync(resolver, live, lost.Name, onlyVmid: null, cancellationToken);
+        var input = await NodeLossReader.ReadAsync(
+            resolver,
+            dependencies,
+            live,
+            lost.Name,
+            onlyVmid: null,
+            cancellationToken
+        );
         Dictionary<string, MemoryHeadroom> memory = [];
         var needed = input.View.Guests.Where(g => input.Configs.ContainsKey(g.Vmid)).Sum(g => g.MaxMemory);
         foreach (var other in input.View.Nodes.Where(n => !n.Missing && n.Name != lost.Name))

@@ -69,6 +69,14 @@ internal sealed class GuestStartChecker(NodeLossInput input)
             );
         }
 
+        if (input.ServedStorages?.FirstOrDefault(served => served.Name == name)?.Server is { } server)
+        {
+            var reason = $"the storage {name} is provided by {server.DisplayName}";
+            return input.Ha.Resources.Any(r => r.Sid == HaScheduler.GetSid(server) && HaScheduler.IsStarted(r))
+                ? new(RecoveryOutcome.Unknown, $"{reason}, which must restart first")
+                : new(RecoveryOutcome.Down, $"{reason}, which stays down with {input.Node}");
+        }
+
         // Proxmox creates a missing cloud-init drive when the VM starts.
         if (storage.Shared || disk.IsCloudInit)
         {

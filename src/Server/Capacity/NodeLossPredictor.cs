@@ -9,6 +9,8 @@ namespace Jarvis.Server.Capacity;
 /// <summary>Predicts the effect of a node failure by following the steps of the HA manager.</summary>
 internal sealed class NodeLossPredictor
 {
+    private const int MaxNames = 5;
+
     private readonly NodeLossInput _input;
     private readonly HaScheduler _scheduler;
     private readonly Dictionary<int, GuestRecovery> _results = [];
@@ -150,6 +152,7 @@ internal sealed class NodeLossPredictor
             _warnings.Add("This assumes that Ceph stays available without the node.");
         }
 
+        _warnings.AddRange(DescribeLostStorages());
         foreach (var node in GetSurvivors())
         {
             var needed = _input
@@ -169,6 +172,15 @@ internal sealed class NodeLossPredictor
             }
         }
     }
+
+    private IEnumerable<string> DescribeLostStorages() =>
+        _input.ServedStorages is null
+            ? [$"Could not check whether a guest on {_input.Node} provides a storage."]
+            : from storage in _input.ServedStorages
+            let users = storage.Users.Where(user => user.Node != _input.Node && user.MayBeRunning()).ToList()
+            where users.Count > 0
+            select $"The storage {storage.Name} stops with {storage.Server.DisplayName}. These guests on other nodes "
+                + $"can hang: {NameList.Format(users.ConvertAll(user => user.DisplayName), MaxNames)}.";
 
     private sealed record StartAttempt(GuestView Guest, HaResource Resource, string Node, List<string> FailedNodes);
 }

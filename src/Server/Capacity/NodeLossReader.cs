@@ -2,6 +2,7 @@ using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
@@ -40,6 +41,9 @@ internal sealed record NodeLossInput(
 {
     /// <summary>The memory of the nodes for which the polled state may understate it.</summary>
     public IReadOnlyDictionary<string, MemoryHeadroom> Memory { get; init; } = new Dictionary<string, MemoryHeadroom>();
+
+    /// <summary>The storages that stop with the node, because one of its guests provides them. Null if unknown.</summary>
+    public IReadOnlyList<ServedStorage>? ServedStorages { get; init; } = [];
 }
 
 /// <summary>Reads the input of a node loss prediction from Proxmox.</summary>
@@ -53,6 +57,7 @@ internal static class NodeLossReader
     /// <exception cref="ReadFailedException">The quorum or the HA configuration cannot be read.</exception>
     public static async Task<NodeLossInput> ReadAsync(
         TargetResolver resolver,
+        DependencyService dependencies,
         LiveCluster cluster,
         string node,
         int? onlyVmid,
@@ -92,7 +97,10 @@ internal static class NodeLossReader
             configs.Count == 0 && onlyVmid is null
                 ? []
                 : await TryAsync(ReadReplicationAsync(resolver, cluster, node, cancellationToken));
-        return new(view, node, votes, ha, configs, replication);
+        var served = view.Storages.Any(storage => storage is { Shared: true, Type: not ("rbd" or "cephfs" or "pbs") })
+            ? (await dependencies.ListServedStoragesAsync(cluster, node, cancellationToken)).Value
+            : [];
+        return new(view, node, votes, ha, configs, replication) { ServedStorages = served };
 
         static async Task<T?> TryAsync<T>(Task<T> query)
             where T : class

@@ -14,7 +14,7 @@ internal static class MessagingSetup
 {
     public static IHostApplicationBuilder AddMessaging(this IHostApplicationBuilder builder)
     {
-        builder.AddPersonalTable<MessengerLinkEntity>().AddPersonalTable<PromptEntity>();
+        builder.AddPersonalTable<PromptEntity>();
         TelegramMessenger.AddHttpClients(builder.Services);
         builder
             .Services.AddSingleton<IMessenger, TelegramMessenger>()
@@ -23,7 +23,7 @@ internal static class MessagingSetup
             .AddSingleton<MessengerSettingsService>()
             .AddSingleton<OutputSignal>()
             .AddSingleton<UpdateDispatcher>()
-            .AddSingleton<MessengerLinkStore>()
+            .AddAccountData<MessengerLinkStore>()
             .AddSingleton<LinkService>()
             .AddSingleton<IFactorResetHandler>(services => services.GetRequiredService<LinkService>())
             .AddSingleton<MessageHandler>()

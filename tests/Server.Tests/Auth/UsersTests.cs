@@ -124,6 +124,13 @@ public sealed class UsersTests(SharedServers shared) : IClassFixture<SharedServe
         await server.SignInAsync();
 
         await server.AddAccountAsync("second", Role.Admin, "some password");
+        using var empty = await server.SendAsync(
+            HttpMethod.Patch,
+            "/api/users/second",
+            new { role = "" },
+            admin.Access
+        );
+        Assert.Equal(HttpStatusCode.BadRequest, empty.StatusCode);
         var responses = await Task.WhenAll(
             server.SendAsync(HttpMethod.Patch, "/api/users/admin", new { role = "viewer" }, admin.Access),
             server.SendAsync(HttpMethod.Delete, "/api/users/second", admin.Access)

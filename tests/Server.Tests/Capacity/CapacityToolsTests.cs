@@ -41,4 +41,18 @@ public sealed class CapacityToolsTests
             StringComparison.Ordinal
         );
     }
+
+    [Theory]
+    [InlineData(101, "pve1", "the storage nfs is provided by dns (101), which stays down with pve1")]
+    [InlineData(104, "pve3", "These guests on other nodes can hang: web (100)")]
+    public async Task A_storage_fails_with_the_guest_that_provides_it(int nas, string node, string expected)
+    {
+        await using var rig = await ToolRig.StartAsync();
+        rig.MakeNas(nas);
+
+        var prediction = await rig.ReadAsync("predict_node_loss", new { node });
+
+        Assert.Contains(expected, prediction.ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain(prediction.ReadRows("guests"), guest => guest.ReadString("outcome") is "restarts");
+    }
 }

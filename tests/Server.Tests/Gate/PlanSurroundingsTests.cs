@@ -146,6 +146,20 @@ public sealed class PlanSurroundingsTests
     }
 
     [Fact]
+    public async Task An_update_of_a_locked_guest_is_refused_before_the_approval()
+    {
+        await using var rig = await GuestUpdateRig.StartAsync();
+        rig.AccessGuest(104, guest => guest.Lock = "backup");
+
+        await rig.AssertRefusedAsync("safe_update_guest", new { guest = 104 }, "ci (104) is locked (backup)");
+        Assert.Contains(
+            "ci (104) is locked (backup) by another operation. It is updated only if",
+            await rig.PlanTextAsync("safe_update_guest", new { selector = new { names = (int[])[103, 104] } }),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task A_plan_states_the_free_space_afterwards()
     {
         await using var rig = await ToolRig.StartAsync();

@@ -1,7 +1,9 @@
 using System.Net;
 using Jarvis.Safety;
+using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Messaging.TelegramRig;
 using AccountRole = Jarvis.Server.Auth.Accounts.Role;
+using AccountStore = Jarvis.Server.Auth.Accounts.AccountStore;
 
 namespace Jarvis.Server.Tests.Messaging;
 
@@ -42,6 +44,25 @@ public sealed class TelegramScopeTests
         await rig.ReceiveAsync(Olga, "cache (103) stopped unexpectedly");
 
         Assert.DoesNotContain(ListTexts(rig), text => text.Contains("(104)", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task The_chat_of_a_deleted_user_gets_nothing_until_it_is_linked_again()
+    {
+        await using var rig = await StartWithOlgaAsync(AccountRole.Viewer, null);
+        Assert.True(
+            await rig
+                .Server.Services.GetRequiredService<AccountStore>()
+                .RemoveAsync("olga", TestContext.Current.CancellationToken)
+        );
+
+        await rig.Lab.FaultAsync("guest-crash", "103");
+        await rig.ReceiveAsync(Admin, "cache (103) stopped unexpectedly");
+        await rig.AddOlgaAsync();
+        await rig.Lab.FaultAsync("guest-crash", "102");
+        await rig.ReceiveAsync(Olga, "db (102) stopped unexpectedly");
+
+        Assert.DoesNotContain(ListTexts(rig), text => text.Contains("(103) stopped", StringComparison.Ordinal));
     }
 
     private static async Task<TelegramRig> StartWithOlgaAsync(AccountRole role, AccessScope? scope)

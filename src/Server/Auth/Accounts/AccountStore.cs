@@ -151,8 +151,8 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
                     return false;
                 }
 
-                context.Set<AccountEntity>().Where(e => e.Name == name).ExecuteDelete();
                 cleaner.DeleteRows(context, name);
+                context.Set<AccountEntity>().Where(e => e.Name == name).ExecuteDelete();
                 return true;
             },
             cancellationToken

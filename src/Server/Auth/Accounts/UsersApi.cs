@@ -83,6 +83,12 @@ internal static class UsersApi
             return ApiError.BadRequest("SCOPE_INVALID", error).ToProblem();
         }
 
+        // A pattern does not apply to an empty value.
+        if (request.Role is "")
+        {
+            return ApiError.BadRequest("ROLE_INVALID", CreateUserRequest.RoleMessage).ToProblem();
+        }
+
         var scope = request.HasScope ? new ScopeChange(request.Scope) : null;
         Role? role = request.Role is { } text ? ParseRole(text) : null;
         if (

@@ -1,5 +1,6 @@
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Tools;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
@@ -7,7 +8,7 @@ using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 namespace Jarvis.Server.Capacity.HighAvailability;
 
 /// <summary>Reads the HA and replication state. The page and each guest get it from the same evaluators.</summary>
-internal sealed class HaStateReader(TargetResolver resolver, TimeProvider time)
+internal sealed class HaStateReader(TargetResolver resolver, DependencyService dependencies, TimeProvider time)
 {
     public async Task<HaOverview> ReadClusterAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
@@ -74,7 +75,7 @@ internal sealed class HaStateReader(TargetResolver resolver, TimeProvider time)
         }
 
         var (input, _) = await TryAsync(() =>
-            NodeLossReader.ReadAsync(resolver, cluster, guest.Node, guest.Vmid, cancellationToken)
+            NodeLossReader.ReadAsync(resolver, dependencies, cluster, guest.Node, guest.Vmid, cancellationToken)
         );
         return input is null ? null : NodeLossPredictor.Predict(input).Guests.FirstOrDefault(g => g.Vmid == guest.Vmid);
     }

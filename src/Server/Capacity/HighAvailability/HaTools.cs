@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Platform.Tools;
@@ -16,7 +17,7 @@ public sealed record HaResourceReport(string Cluster, [Unit(UnitKind.GuestId)] i
 
 /// <summary>Tools that add guests to HA and remove them. Neither changes a guest's power state or node.</summary>
 [RequiresIntegration(Integration.Ha)]
-internal sealed class HaTools(TargetResolver resolver, TargetRefresher refresher)
+internal sealed class HaTools(TargetResolver resolver, DependencyService dependencies, TargetRefresher refresher)
 {
     private const string Started = "started";
     private const string Stopped = "stopped";
@@ -232,6 +233,7 @@ internal sealed class HaTools(TargetResolver resolver, TargetRefresher refresher
         {
             return await NodeLossReader.ReadAsync(
                 resolver,
+                dependencies,
                 handle.Cluster,
                 handle.Guest.Node,
                 handle.Vmid,

@@ -20,6 +20,9 @@ public sealed record DependencyReport(
     IReadOnlyList<string> Unknown
 );
 
+/// <summary>A network storage, the guest that provides it, and the other guests that need it.</summary>
+internal sealed record ServedStorage(string Name, GuestView Server, IReadOnlyList<GuestView> Users);
+
 /// <summary>Reads dependencies for pages.</summary>
 internal sealed class DependencyService(DependencyMapReader maps, LookupService lookupService)
 {
@@ -81,6 +84,32 @@ internal sealed class DependencyService(DependencyMapReader maps, LookupService 
             cancellationToken
         );
     }
+
+    /// <summary>Returns the storages that the node's running guests provide, whatever the caller's scope.</summary>
+    public Task<ApiResult<List<ServedStorage>>> ListServedStoragesAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    ) =>
+        lookupService.QueryAsync(
+            cluster,
+            $"storages served on {node}",
+            MaxConfigAge,
+            1,
+            async _ =>
+            {
+                var guests = cluster.Unfiltered.View.Guests.Where(g => g.Node == node && g.MayBeRunning()).ToList();
+                var request = new MapRequest(guests, MapParts.Dependents) { MaxAge = MaxConfigAge };
+                var map = await maps.ReadAsync(cluster, request, CancellationToken.None);
+                var served =
+                    from guest in guests
+                    from storage in map.ListServedStorages(guest)
+                    let users = map.ListDependentGuests(MapResource.Storage(storage)).Where(user => user != guest)
+                    select new ServedStorage(storage.Name, guest, [.. users]);
+                return served.ToList();
+            },
+            cancellationToken
+        );
 
     private static List<DependencyItem> ToItems(LiveCluster cluster, IEnumerable<MapResource> resources) =>
         [

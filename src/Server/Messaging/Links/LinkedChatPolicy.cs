@@ -15,17 +15,31 @@ internal sealed class LinkedChatPolicy(IServiceProvider services, MessengerLinkS
 
     private SafetyKernel Kernel => services.GetRequiredService<SafetyKernel>();
 
-    public async Task<RecipientFilter?> FindFilterAsync(StoredChannel channel, CancellationToken cancellationToken) =>
-        await FindUserAsync(channel, cancellationToken) is { SeesEverything: false } user
-            ? (notification, hasEarlierMessage) => Filter(user, notification, hasEarlierMessage)
-            : null;
+    public async Task<RecipientFilter?> FindFilterAsync(StoredChannel channel, CancellationToken cancellationToken)
+    {
+        if (FindChatId(channel) is not { } chatId)
+        {
+            return null;
+        }
+
+        if (await links.FindRecipientAsync(chatId, cancellationToken) is { SeesEverything: false } user)
+        {
+            return (notification, hasEarlierMessage) => Filter(user, notification, hasEarlierMessage);
+        }
+
+        return await links.IsOwnerDeletedAsync(chatId, cancellationToken) ? (_, _) => null : null;
+    }
 
     public async Task<bool> HasScopeAsync(StoredChannel channel, CancellationToken cancellationToken) =>
-        await FindUserAsync(channel, cancellationToken) is { Scope: not null };
+        FindChatId(channel) is { } chatId
+        && (
+            await links.FindRecipientAsync(chatId, cancellationToken) is { Scope: not null }
+            || await links.IsOwnerDeletedAsync(chatId, cancellationToken)
+        );
 
-    private async Task<LinkedUser?> FindUserAsync(StoredChannel channel, CancellationToken cancellationToken) =>
+    private string? FindChatId(StoredChannel channel) =>
         Connection.FindMessenger(channel) is { } messenger && Connection.FindValues(channel) is { } values
-            ? await links.FindRecipientAsync(messenger.GetChatId(values), cancellationToken)
+            ? messenger.GetChatId(values)
             : null;
 
     private Notification? Filter(LinkedUser user, Notification notification, bool hasEarlierMessage)

@@ -8,8 +8,11 @@ using AccessScope = Jarvis.Safety.AccessScope;
 namespace Jarvis.Server.Messaging.Links;
 
 /// <summary>Stores the links of accounts. Only valid links give access.</summary>
-internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollment)
+internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollment) : IAccountData
 {
+    /// <summary>Precedes the chat's ID in the row that a deleted account leaves. No account can have such a name.</summary>
+    private const string DeletedPrefix = "deleted:";
+
     public async Task<IReadOnlyList<LinkedUser>> ListAsync(CancellationToken cancellationToken)
     {
         var stored = await db.ReadAsync(
@@ -48,6 +51,36 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
                     : null,
             cancellationToken
         );
+
+    /// <summary>Whether the chat belonged to a deleted account that could not see everything.</summary>
+    public Task<bool> IsOwnerDeletedAsync(string chatId, CancellationToken cancellationToken) =>
+        db.ReadAsync(
+            context => context.Find<MessengerLinkEntity>(DeletedPrefix + chatId) is not null,
+            cancellationToken
+        );
+
+    /// <summary>Keeps the ID of a limited user's chat. Otherwise their channel would get everything from now on.</summary>
+    void IAccountData.DeleteRows(AppDbContext context, string userName)
+    {
+        if (context.Find<MessengerLinkEntity>(userName) is not { } link)
+        {
+            return;
+        }
+
+        context.Set<MessengerLinkEntity>().Where(e => e.UserName == userName).ExecuteDelete();
+        if (context.Find<AccountEntity>(userName) is { } account && !ToUser(link, account).SeesEverything)
+        {
+            context.Insert(
+                new MessengerLinkEntity
+                {
+                    UserName = DeletedPrefix + link.ChatId,
+                    ChatId = link.ChatId,
+                    ChatName = "",
+                    LinkedAt = DateTimeOffset.UnixEpoch,
+                }
+            );
+        }
+    }
 
     /// <summary>Replaces the earlier links of the account and the chat. Returns false if the account cannot be linked.</summary>
     public Task<bool> AddAsync(MessengerLinkEntity link, Guid? accountId, CancellationToken cancellationToken) =>

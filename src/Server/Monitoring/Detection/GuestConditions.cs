@@ -102,10 +102,11 @@ internal static class GuestConditions
                         ? detector.StopInfo?.StartsOnBoot is true
                         : detector.InterruptedBy is not null
                 );
+            var crashedDuringTask = detector is { StopInfo.Cause: GuestStopCause.Crashed, IsAfterNodeBoot: false };
             return CreateCondition(
                 AlertKinds.GuestCrashed,
                 isConfirmed ? AlertSeverity.Critical : AlertSeverity.Warning,
-                detector.InterruptedBy is { } interruption
+                detector.InterruptedBy is { } interruption && !crashedDuringTask
                     ? $"{name} did not restart after {interruption}."
                     : $"{name} stopped unexpectedly.",
                 GetStopEvidence(detector),

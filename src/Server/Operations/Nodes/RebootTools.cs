@@ -317,7 +317,7 @@ internal sealed class RebootTools(
         return await qdevice.AddToPlanAsync(plan, liveCluster, cancellationToken);
     }
 
-    /// <summary>Plans what a reboot does to the node's guests and tasks, without the Ceph and QDevice checks.</summary>
+    /// <summary>Plans what a reboot does to the node's guests, without the Ceph and QDevice checks.</summary>
     internal async Task<Plan> PlanGuestsAsync(
         NodeName node,
         int delayS,
@@ -333,12 +333,6 @@ internal sealed class RebootTools(
             GetRunningGuests(liveCluster, node),
             cancellationToken
         );
-        var runningTasks = (
-            await client.GetNodeTasksAsync(node.Value, new() { IncludeRunning = true, Limit = 100 }, cancellationToken)
-        )
-            .Where(t => t.IsRunning)
-            .Select(t => TaskNames.Describe(t.Type ?? "task", t.Id ?? ""))
-            .ToList();
         var impact =
             running.Count == 0
                 ? "No guests are running on it"
@@ -353,18 +347,14 @@ internal sealed class RebootTools(
                     Vmid = g.Key.Vmid,
                 }),
             ],
-            WarningDetails =
-            [
-                .. runningTasks.Select(t => $"This running task will be aborted: {t}."),
-                .. running.Any(g => g.Value is BootBehavior.HaManaged)
-                    ? new[]
-                    {
-                        PlanWarning.Note(
-                            "The HA shutdown policy decides where HA guests run during the reboot. By default they wait for the node."
-                        ),
-                    }
-                    : [],
-            ],
+            WarningDetails = running.Any(g => g.Value is BootBehavior.HaManaged)
+                ?
+                [
+                    PlanWarning.Note(
+                        "The HA shutdown policy decides where HA guests run during the reboot. By default they wait for the node."
+                    ),
+                ]
+                : [],
             Duration = "a few minutes",
         };
     }

@@ -16,7 +16,7 @@ public interface IUserOwned
 /// </remarks>
 internal interface IAccountData
 {
-    /// <summary>Deletes or disowns the rows in <c>jarvis.db</c>, in the transaction of the deletion.</summary>
+    /// <summary>Deletes or disowns the rows in <c>jarvis.db</c>, in the transaction of the deletion and before the account.</summary>
     void DeleteRows(AppDbContext context, string userName) { }
 
     /// <summary>Deletes or disowns other state, after the deletion is committed and the sessions have ended.</summary>

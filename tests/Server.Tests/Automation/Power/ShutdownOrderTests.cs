@@ -1,5 +1,6 @@
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Automation.Power;
 
@@ -43,6 +44,21 @@ public sealed class ShutdownOrderTests
 
         Assert.Equal("100 | 102 | 101 | 103 | 104 | 105", Format(ordered));
         Assert.Empty(ShutdownOrder.FindConflicts(ordered));
+    }
+
+    [Fact]
+    public async Task The_plan_of_a_start_names_the_guests_whose_storage_stays_off()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var cluster = rig.Cluster.Clusters.Only!;
+        var sequence = PowerSequenceRunner.CreateEmpty(cluster.Key, null, DateTimeOffset.UnixEpoch) with
+        {
+            Guests = [.. Guests.Select(guest => guest with { WasRunning = guest.Vmid != 105 })],
+        };
+
+        var warning = Assert.Single(ShutdownPlanText.CreateStartPlan(cluster, sequence, []).WarningDetails);
+
+        Assert.Matches(@"^g105 \(105\) was off .* storage nas, g100 \(100\).* g104 \(104\) cannot start", warning.Text);
     }
 
     [Fact]

@@ -26,6 +26,26 @@ public sealed class ClusterStateTrackerTests
     }
 
     [Theory]
+    [InlineData(GuestStopCause.Crashed, "guest-101 (101) stopped unexpectedly.")]
+    [InlineData(GuestStopCause.Unknown, "guest-101 (101) did not restart after Backup of 101")]
+    public void A_backup_is_not_blamed_for_a_proven_crash(GuestStopCause cause, string summary)
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        var task = harness.BeginTask("vzdump", "101");
+        harness.Set(101, GuestStatus.Stopped);
+        harness.Evaluate();
+        harness.EndTask(task);
+        harness.Evaluate();
+        harness.Evaluate(50);
+        harness.Evaluate(60);
+
+        harness.Tracker.CompleteProbe(101, new GuestStopAnalysis(cause, "kvm[1]: segfault", true));
+
+        Assert.StartsWith(summary, Assert.Single(harness.EvaluateConditions()).Summary, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public void A_crash_is_not_resolved_by_an_outage_of_the_node(bool restartsDuringOutage)

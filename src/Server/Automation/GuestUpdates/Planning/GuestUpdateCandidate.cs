@@ -10,6 +10,8 @@ internal sealed class GuestUpdateCandidate(GuestHandle handle)
 {
     public GuestHandle Handle => handle;
     public string Name => handle.Guest.DisplayName;
+    public string? Lock { get; set; }
+
     public string? SkipReason { get; set; }
 
     public CauseCode? SkipCause { get; set; }

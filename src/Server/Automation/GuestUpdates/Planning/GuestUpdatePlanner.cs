@@ -105,6 +105,14 @@ internal sealed class GuestUpdatePlanner(
             };
         }
 
+        if (planned.TrueForAll(c => c.Lock is not null))
+        {
+            throw new WrongStateException(string.Join(' ', planned.Take(20).Select(DescribeLock)))
+            {
+                Cause = CauseCode.GuestLocked,
+            };
+        }
+
         var retention = await snapshots.DescribeRetentionAsync(guests[0].Cluster.Key, cancellationToken);
         var undo = planned.TrueForAll(c => c.BackupStorage is null)
             ? "roll back to the snapshot (jarvis-…)"
@@ -130,6 +138,9 @@ internal sealed class GuestUpdatePlanner(
             WarningDetails =
             [
                 .. planned.Select(c => c.ReleaseWarning).OfType<string>(),
+                .. from candidate in planned
+                where candidate.Lock is not null
+                select $"{DescribeLock(candidate)} It is updated only if the lock has ended by its turn.",
                 .. GuestUpdatePlanText.DescribeRollback(request, planned),
                 .. GuestUpdatePlanText.DescribePrograms(request, planned),
                 .. request.Packages ? request.Options.Describe() : [],
@@ -178,6 +189,9 @@ internal sealed class GuestUpdatePlanner(
 
         return null;
     }
+
+    private static string DescribeLock(GuestUpdateCandidate candidate) =>
+        $"{candidate.Handle.DisplayName} is locked ({candidate.Lock}) by another operation.";
 
     private static string?[] GetBindings(GuestUpdateCandidate candidate, GuestUpdateRequest request)
     {
@@ -260,6 +274,7 @@ internal sealed class GuestUpdatePlanner(
                 return;
             }
 
+            candidate.Lock = config.Lock;
             if (SnapshotRules.FindObstacle(handle, config) is not { } snapshotObstacle)
             {
                 candidate.RestorePointWarnings.AddRange(MigrationRules.WarnOfSnapshot(handle, config));

@@ -131,13 +131,34 @@ internal static class ShutdownPlanText
                 .. restored.OfType<Change>(),
             ],
             WarningDetails =
-                hasHa && nodes.Count > 0
-                    ? ["If a node is not back after 10 minutes, its guests stay off, and HA does not move them."]
+            [
+                .. DescribeStoppedServers(sequence, guests),
+                .. hasHa && nodes.Count > 0
+                    ? (PlanWarning[])
+                        ["If a node is not back after 10 minutes, its guests stay off, and HA does not move them."]
                     : [],
+            ],
             Duration = $"about {Durations.FormatMinutes(seconds)}, depending on how long the nodes take to boot",
             Binds = [.. nodes.Select(node => node.Name), .. guests.Select(guest => PlanText.FormatNumber(guest.Vmid))],
         };
     }
+
+    private static IEnumerable<PlanWarning> DescribeStoppedServers(
+        PowerSequence sequence,
+        List<SequenceGuest> starting
+    ) =>
+        from server in sequence.Guests
+        where !server.WasRunning
+        from storage in server.ServedStorages
+        let users = starting.FindAll(guest => guest.Storages.Contains(storage))
+        where users.Count > 0
+        select new PlanWarning(
+            $"{server.GetDisplayName()} was off before the shutdown, and is not started. "
+                + $"Without its storage {storage}, {FormatGuests(users)} cannot start."
+        )
+        {
+            Cause = CauseCode.Dependents,
+        };
 
     private static string FormatGuests(List<SequenceGuest> guests) =>
         NameList.Format(guests.ConvertAll(guest => guest.GetDisplayName()), MaxNames);
