@@ -151,9 +151,9 @@ public sealed class PlanSurroundingsTests
         await using var rig = await GuestUpdateRig.StartAsync();
         rig.AccessGuest(104, guest => guest.Lock = "backup");
 
-        await rig.AssertRefusedAsync("safe_update_guest", new { guest = 104 }, "ci (104) is locked (backup)");
+        await rig.AssertRefusedAsync("safe_update_guest", new { guest = 104 }, "ci (104) on pve3 is locked (backup)");
         Assert.Contains(
-            "ci (104) is locked (backup) by another operation. It is updated only if",
+            "ci (104) on pve3 is locked (backup) by another operation. It is updated only if",
             await rig.PlanTextAsync("safe_update_guest", new { selector = new { names = (int[])[103, 104] } }),
             StringComparison.Ordinal
         );

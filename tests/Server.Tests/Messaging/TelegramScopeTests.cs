@@ -58,11 +58,12 @@ public sealed class TelegramScopeTests
 
         await rig.Lab.FaultAsync("guest-crash", "103");
         await rig.ReceiveAsync(Admin, "cache (103) stopped unexpectedly");
+        await rig.Lab.AdvanceAsync(TimeSpan.FromMinutes(1));
+        Assert.DoesNotContain(ListTexts(rig), text => text.Contains("(103)", StringComparison.Ordinal));
+
         await rig.AddOlgaAsync();
         await rig.Lab.FaultAsync("guest-crash", "102");
         await rig.ReceiveAsync(Olga, "db (102) stopped unexpectedly");
-
-        Assert.DoesNotContain(ListTexts(rig), text => text.Contains("(103) stopped", StringComparison.Ordinal));
     }
 
     private static async Task<TelegramRig> StartWithOlgaAsync(AccountRole role, AccessScope? scope)

@@ -135,6 +135,6 @@ test('shows a viewer with a scope only the apps in it, without actions', async (
   await signIn(page, server.url, '/c/lab/guests', { user: 'pat', password })
   await mainNavigation(page).getByRole('link', { name: 'Apps' }).click()
   await menuButton(page, 'shop').click()
-  await expect(page.getByRole('menuitem')).toHaveText(['View logs', 'View details'])
+  await expect(page.getByRole('menuitem')).toHaveText(['View details'])
   await expect(page.getByRole('main')).not.toContainText(/gitea|ci \(104\)|dns \(101\)/i)
 })

@@ -51,7 +51,7 @@ public sealed class RealGuestUpdateTests
         AssertResult(
             await UpdateAsync(rig.Tools, args),
             GuestUpdateState.Updated,
-            "Updated web in",
+            "Updated web (1 to 2) in",
             "1 container (web)"
         );
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Jarvis.Server.Tests.Gate;
 using Jarvis.Server.Tests.Operations;
 
@@ -388,9 +389,12 @@ public sealed class DeleteGuestTests(SharedServers shared) : IClassFixture<Share
             [
                 "Not in the final backup, and lost for good: scsi1 (excluded from backups), 1 snapshot. "
                     + "To keep an excluded disk, include it in backups on the Hardware tab first.",
+                "nfs will have at least N GiB free.",
                 "Proxmox leaves the replicated disks on pve3. Remove them there.",
             ],
-            plan.GetProperty("warnings").EnumerateArray().Select(warning => warning.GetString())
+            plan.GetProperty("warnings")
+                .EnumerateArray()
+                .Select(warning => Regex.Replace(warning.GetString()!, @"[\d.]+ GiB free", "N GiB free"))
         );
 
         await rig.WaitForSuccessAsync(await rig.FinishAsync(await rig.ApproveAsync(approval)));

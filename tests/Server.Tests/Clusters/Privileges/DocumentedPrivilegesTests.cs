@@ -107,6 +107,8 @@ public sealed class DocumentedPrivilegesTests
         await rig.SetKeywordAsync();
         var volume = (await ListBackupsAsync(rig))[0];
         var agent = version[0] == '9' ? "VM.GuestAgent.Unrestricted" : "VM.Monitor";
+        const string Creation =
+            "VM.Allocate, VM.Config.CPU, VM.Config.Disk, VM.Config.Memory, VM.Config.Network, VM.Config.Options";
         (string Tool, string Args, string Missing)[] writes =
         [
             ("start_vm", """{"guest":105}""", "VM.PowerMgmt on /vms/105"),
@@ -122,7 +124,11 @@ public sealed class DocumentedPrivilegesTests
             ("create_snapshot", """{"guest":104,"name":"one"}""", "VM.Snapshot on /vms/104"),
             ("delete_snapshot", """{"guest":102,"name":"before-upgrade"}""", "VM.Snapshot on /vms/102"),
             ("rollback_snapshot", """{"guest":102,"name":"before-upgrade"}""", "VM.Snapshot on /vms/102"),
-            ("update_guest", """{"guest":104,"cores":3}""", "VM.Config.* on /vms/104"),
+            (
+                "update_guest",
+                """{"guest":104,"cores":3}""",
+                "VM.Config.CPU, VM.Config.Memory, VM.Config.Options on /vms/104"
+            ),
             ("resize_disk", """{"guest":103,"disk":"rootfs","add_gib":1}""", "VM.Config.Disk on /vms/103"),
             ("migrate_guest", """{"guest":104,"target_node":"pve2"}""", "VM.Migrate on /vms/104"),
             ("migrate_guest", """{"guest":101,"target_node":"pve2"}""", "VM.Migrate on /vms/101"),
@@ -133,12 +139,12 @@ public sealed class DocumentedPrivilegesTests
             (
                 "create_container",
                 """{"node":"pve2","name":"notes","template":"local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst"}""",
-                "VM.Allocate on /vms"
+                $"{Creation} on /vms"
             ),
             (
                 "create_vm",
                 """{"node":"pve3","name":"desk","iso":"local:iso/debian-13.2.0-amd64-netinst.iso"}""",
-                "VM.Allocate on /vms"
+                $"{Creation}, VM.Config.HWType on /vms"
             ),
             ("backup_guest", """{"guest":103,"storage":"nfs"}""", "VM.Backup on /vms/103"),
             ("restore_backup", $$"""{"volume":"{{volume}}","node":"pve1"}""", "VM.Backup on /vms"),
@@ -146,7 +152,7 @@ public sealed class DocumentedPrivilegesTests
             (
                 "delete_install_media",
                 """{"storage":"local","node":"pve1","file":"debian-13.2.0-amd64-netinst.iso"}""",
-                "Datastore.Allocate on /storage/local"
+                "Datastore.Allocate on /storage."
             ),
             ("execute_in_guest", """{"guest":104,"command":"uptime"}""", $"{agent} on /vms/104"),
             ("refresh_updates", """{"node":"pve2"}""", "Sys.Modify on /nodes/pve2"),

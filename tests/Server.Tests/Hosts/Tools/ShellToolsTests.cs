@@ -129,7 +129,7 @@ public sealed class ShellToolsTests
             .GetProperty("sensors")
             .EnumerateArray();
         Assert.Equal(
-            ["coretemp Package id 0 61", "acpitz 27.8", "nvme -4.85"],
+            ["coretemp Package id 0 61", "nvme -4.85", "acpitz 27.8"],
             sensors.Select(s => $"{s.GetProperty("sensor").GetString()} {s.GetProperty("celsius")}")
         );
 
