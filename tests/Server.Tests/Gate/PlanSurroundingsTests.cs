@@ -154,7 +154,7 @@ public sealed class PlanSurroundingsTests
         await rig.AssertRefusedAsync("safe_update_guest", new { guest = 104 }, "ci (104) on pve3 is locked (backup)");
         Assert.Contains(
             "ci (104) on pve3 is locked (backup) by another operation. It is updated only if",
-            await rig.PlanTextAsync("safe_update_guest", new { selector = new { names = (int[])[103, 104] } }),
+            await rig.PlanTextAsync("safe_update_guest", new { selector = new { names = (int[])[102, 104] } }),
             StringComparison.Ordinal
         );
     }
