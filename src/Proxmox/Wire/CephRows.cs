@@ -29,6 +29,9 @@ public sealed record CephCheck
 
     public CephCheckSummary? Summary { get; init; }
 
+    /// <summary>One message for each OSD, monitor or pool that the check is about.</summary>
+    public IReadOnlyList<CephCheckSummary>? Detail { get; init; }
+
     public bool? Muted { get; init; }
 }
 

@@ -236,16 +236,7 @@ internal sealed partial class HealthDataReader(
             async client =>
                 await ceph.FindAsync(cluster, client, CancellationToken.None)
                     is { Status.Health: { Status: { } status } health }
-                    ? new ComponentHealth(
-                        string.Join(
-                            "; ",
-                            (health.Checks ?? new Dictionary<string, CephCheck>())
-                                .Where(c => c.Value.Muted is not true)
-                                .Select(c => c.Value.Summary?.Message ?? c.Key)
-                        ),
-                        status,
-                        status is not "HEALTH_OK"
-                    )
+                    ? CephHealthChecks.Evaluate(status, health.Checks)
                     : new ComponentHealth("", "none", false),
             cancellationToken
         );

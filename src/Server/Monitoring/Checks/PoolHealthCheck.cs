@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -7,7 +8,8 @@ namespace Jarvis.Server.Monitoring.Checks;
 
 /// <summary>Reports unhealthy ZFS pools, and Ceph's health.</summary>
 [AlertKind(AlertKinds.PoolHealth, "has an unhealthy storage pool")]
-internal sealed class PoolHealthCheck(HealthDataReader healthData, TimeProvider time) : NodeAlertCheck(time)
+internal sealed class PoolHealthCheck(HealthDataReader healthData, ErrorCatalog catalog, TimeProvider time)
+    : NodeAlertCheck(time)
 {
     public override TimeSpan Interval => PeriodicChecks.RoutineInterval;
 
@@ -35,7 +37,7 @@ internal sealed class PoolHealthCheck(HealthDataReader healthData, TimeProvider 
             ? ComponentConditions.Create(AlertKinds.PoolHealth, node, "ZFS pool", pools, context.Previous)
             : null;
 
-    private static AlertCondition CreateCephCondition(LiveCluster cluster, ComponentHealth ceph) =>
+    private AlertCondition CreateCephCondition(LiveCluster cluster, ComponentHealth ceph) =>
         new(
             AlertKinds.PoolHealth,
             ResourceRef.Cluster,
@@ -43,6 +45,11 @@ internal sealed class PoolHealthCheck(HealthDataReader healthData, TimeProvider 
             cluster.Entry.Name,
             ceph.State is "HEALTH_ERR" ? AlertSeverity.Critical : AlertSeverity.Warning,
             $"Ceph is unhealthy: {ceph.Name}",
-            [Evidence.ForMismatch("health", ceph.State, "HEALTH_OK")]
+            [Evidence.ForMismatch("health", ceph.State, "HEALTH_OK"), .. Explain(ceph)]
         );
+
+    private Evidence[] Explain(ComponentHealth ceph) =>
+        Evidence.FromExplanation(catalog.ExplainTask(LogScopes.Storage, ceph.Messages)) is [_, ..] known
+            ? known
+            : [Evidence.ForAdvice("Run \"ceph health detail\" on a node, which explains each check that fails.")];
 }

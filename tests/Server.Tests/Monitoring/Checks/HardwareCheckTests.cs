@@ -118,6 +118,19 @@ public sealed class HardwareCheckTests
         Assert.Equal(1, report.GetProperty("pools").GetArrayLength());
     }
 
+    [Theory]
+    [InlineData("OSD_NEARFULL", "Delete unneeded data or add OSDs.")]
+    [InlineData("TOO_MANY_PGS", "Run \"ceph health detail\" on a node")]
+    public async Task The_advice_for_ceph_fits_the_check_that_fails(string check, string advice)
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        await lab.FaultAsync("ceph-warn", "cluster", ("check", check));
+
+        var alert = Assert.Single(await lab.RunRoutineAsync());
+
+        Assert.StartsWith(advice, Evidence.Find(alert.Evidence, EvidenceKind.Advice), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_disabled_replication_job_is_not_a_failure()
     {

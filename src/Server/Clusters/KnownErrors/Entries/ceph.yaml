@@ -74,7 +74,7 @@
 
 - id: ceph-full
   pattern: 'OSD_FULL|POOL_FULL|\d+ full osd\(s\)|FULL or reached pool quota'
-  appliesTo: [task, journal]
+  appliesTo: [task, storage, journal]
   specificity: 84
   title: Ceph is full
   cause: "A Ceph OSD or pool is full, which blocks writes."
@@ -101,8 +101,8 @@
   sample: 'ceph-osd[1401]: osd.2 412 heartbeat_check: no reply from 10.10.10.2:6802 osd.4 since back 2026-01-10'
 
 - id: ceph-clock-skew
-  pattern: 'clock skew [\d.]+s > max|MON_CLOCK_SKEW\)'
-  appliesTo: [journal]
+  pattern: 'clock skew [\d.]+s > max|MON_CLOCK_SKEW[):]'
+  appliesTo: [storage, journal]
   specificity: 62
   title: Clocks of the Ceph monitors differ
   cause: "The clocks of the Ceph monitors differ too much."

@@ -12,6 +12,9 @@ internal sealed record ComponentHealth(string Name, string State, bool HasProble
     /// <summary>What exactly is wrong, in whole sentences. Null if the state says it all.</summary>
     public string? Cause { get; init; }
 
+    /// <summary>The component's own messages, for a lookup among the known errors.</summary>
+    public IReadOnlyList<string> Messages { get; init; } = [];
+
     public IReadOnlyList<RepairStep> Steps { get; init; } = [];
 
     /// <summary>The names by which logs refer to the disks that have the problem.</summary>
