@@ -14,10 +14,10 @@ internal static class DiskLossQuery
     public static async Task<Dictionary<string, string>> ReadAsync(
         ProxmoxClient client,
         string node,
+        StorageLayout layout,
         ClusterSnapshot snapshot
     )
     {
-        var layout = await StorageLayout.ReadAsync(client, node, CancellationToken.None);
         var configs = await client.GetStorageConfigAsync(CancellationToken.None);
         Dictionary<string, string> losses = new(StringComparer.Ordinal);
         foreach (var disk in layout.Disks)

@@ -261,7 +261,10 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
     private static async Task<IReadOnlyList<DiskInfo>> ReadDisksAsync(ProxmoxClient client, FanOutTarget target)
     {
         var disks = await client.GetDisksAsync(target.Node, withSmart: true, CancellationToken.None);
-        var losses = await TryReadAsync(() => DiskLossQuery.ReadAsync(client, target.Node, target.Cluster.Current));
+        var layout = await TryReadAsync(() => StorageLayout.ReadAsync(client, target.Node, CancellationToken.None));
+        var losses = layout is null
+            ? null
+            : await TryReadAsync(() => DiskLossQuery.ReadAsync(client, target.Node, layout, target.Cluster.Current));
         List<DiskInfo> rows = [];
         foreach (var batch in disks.OrderBy(d => d.DevPath, StringComparer.Ordinal).Chunk(MaxConcurrentSmartReads))
         {
@@ -274,6 +277,7 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
             new(target.Key, target.Node, d.DevPath, d.Type, d.Model, d.Serial, d.Size, d.Used, d.Health, d.Wearout)
             {
                 SmartWarnings = await ReadSmartWarningsAsync(client, target.Node, d),
+                PoolWarnings = layout?.ListFaults(d),
                 IfLost = losses?.GetValueOrDefault(d.DevPath),
             };
     }
@@ -339,6 +343,9 @@ public sealed record DiskInfo(
 {
     /// <summary>Media errors such as "8 pending sectors". Null if the SMART attributes could not be read.</summary>
     public IReadOnlyList<string>? SmartWarnings { get; init; }
+
+    /// <summary>Faults such as "FAULTED in ZFS pool tank". Null if the pools could not be read.</summary>
+    public IReadOnlyList<string>? PoolWarnings { get; init; }
 
     /// <summary>What the loss of the disk would mean for its pools, storages and guests. Null if that could not be read.</summary>
     public string? IfLost { get; init; }

@@ -130,6 +130,17 @@ public sealed class StorageFaultTests
     }
 
     [Fact]
+    public async Task A_disk_that_passes_smart_but_has_errors_in_its_pool_is_not_called_healthy()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        await lab.FaultAsync("zfs-errors", "pve1", ("pool", "tank"));
+
+        var answer = await lab.ChatAsync("is a disk of pve1 dying?");
+
+        Assert.Matches(@"/dev/sd[ab] has a fault \(0 read, 0 write, \d+ checksum errors in ZFS pool tank\)", answer);
+    }
+
+    [Fact]
     public async Task A_snapshot_on_a_nearly_full_pool_is_planned_with_a_warning()
     {
         await using var lab = await CheckHarness.StartAsync();

@@ -22,6 +22,8 @@ export interface DiskInfo {
   readonly lifeLeftPercent?: number | null
   /** Null if the SMART attributes could not be read. */
   readonly smartWarnings?: readonly string[] | null
+  /** The faults that pools report for the disk. Null if the pools could not be read. */
+  readonly poolWarnings?: readonly string[] | null
   /** What the loss of the disk would mean. Null if that could not be read. */
   readonly ifLost?: string | null
 }

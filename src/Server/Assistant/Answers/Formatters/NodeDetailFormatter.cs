@@ -118,6 +118,7 @@ internal static class NodeDetailFormatter
                     && !DiskHealth.IsUnknown(health)
                 || r.ReadNumber("lifeLeftPercent") is < 10
                 || r.ReadRows("smartWarnings").Count > 0
+                || r.ReadRows("poolWarnings").Count > 0
             )
             .ToList();
         var unknown = rows.Where(r =>
@@ -156,12 +157,15 @@ internal static class NodeDetailFormatter
     {
         var health = disk.ReadString("smartHealth");
         var details = disk.ReadRows("smartWarnings").Select(warning => warning.GetString() ?? "").ToList();
+        var inPools = disk.ReadRows("poolWarnings").Select(warning => warning.GetString() ?? "").ToList();
         var state = health switch
         {
-            "PASSED" or "OK" when details.Count > 0 => "has a SMART warning",
-            "PASSED" or "OK" => "is nearly worn out",
-            _ => $"is {health}",
+            not ("PASSED" or "OK") when !DiskHealth.IsUnknown(health) => $"is {health}",
+            _ when details.Count > 0 => "has a SMART warning",
+            _ when inPools.Count > 0 => "has a fault",
+            _ => "is nearly worn out",
         };
+        details.AddRange(inPools);
         if (disk.ReadNumber("lifeLeftPercent") is { } lifeLeft and < 10)
         {
             details.Add(string.Create(CultureInfo.InvariantCulture, $"{lifeLeft:0}% of its life left"));

@@ -68,5 +68,7 @@ public sealed record PoolDevice(string Name)
 
     internal bool HasErrors => ReadErrors + WriteErrors + ChecksumErrors > 0;
 
+    internal string ErrorCounts => $"{ReadErrors} read, {WriteErrors} write, {ChecksumErrors} checksum errors";
+
     internal string Label => Disk is null && Serial is null ? Path : DiskNames.Describe(Disk, Model, Serial);
 }

@@ -102,6 +102,15 @@ internal sealed record StorageLayout(IReadOnlyList<DiskRow> Disks, IReadOnlyList
         };
     }
 
+    /// <summary>Returns the faults that the pools report for a disk, which can pass SMART all the same.</summary>
+    public List<string> ListFaults(DiskRow disk) =>
+        [
+            .. from pool in Pools
+            from device in pool.Devices
+            where device.Disk == disk.DevPath && (!device.IsWorking || device.HasErrors)
+            select $"{(device.IsWorking ? device.ErrorCounts : device.State)} in {pool.Label}",
+        ];
+
     /// <summary>Returns the steps that take a failing disk out of its ZFS pool. Empty if it is in none.</summary>
     public List<RepairStep> ListReplacementSteps(DiskRow disk) =>
         (

@@ -77,10 +77,7 @@ internal static class ZfsHealth
     private static List<PoolDevice> ListFailedDevices(IEnumerable<PoolGroup> groups) =>
         [.. groups.SelectMany(g => g.Devices).Where(d => !d.IsWorking || d.HasErrors).OrderBy(d => d.IsWorking)];
 
-    private static string Describe(PoolDevice device) => $"{device.Label}: {device.State}, {DescribeErrors(device)}";
-
-    private static string DescribeErrors(PoolDevice device) =>
-        $"{device.ReadErrors} read, {device.WriteErrors} write, {device.ChecksumErrors} checksum errors";
+    private static string Describe(PoolDevice device) => $"{device.Label}: {device.State}, {device.ErrorCounts}";
 
     private static string DescribeFault(PoolDevice device) =>
         device.State switch
@@ -90,7 +87,7 @@ internal static class ZfsHealth
             "OFFLINE" => "was taken offline",
             "FAULTED" => "has failed",
             "DEGRADED" => "has too many errors",
-            _ => $"has {DescribeErrors(device)}",
+            _ => $"has {device.ErrorCounts}",
         };
 
     /// <summary>In steps of ten, because each new text is stored.</summary>

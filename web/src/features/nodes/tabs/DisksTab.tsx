@@ -27,13 +27,16 @@ const columns: readonly Column<DiskInfo>[] = [
   { id: 'device', header: 'Device', rowHeader: true, value: (disk) => disk.device },
   {
     id: 'smart',
-    header: 'SMART',
+    header: 'Health',
     wrap: true,
     value: (disk) => getDiskHealth(disk).label,
     cell: (disk) => (
       <>
         <HealthBadge health={getDiskHealth(disk)} />{' '}
         {disk.smartWarnings?.join('; ') ?? <span className="dim">Attributes unavailable</span>}
+        {disk.poolWarnings?.map((warning) => (
+          <p key={warning}>{warning}</p>
+        ))}
         <IfLost disk={disk} />
       </>
     ),

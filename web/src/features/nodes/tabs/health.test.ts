@@ -13,6 +13,11 @@ it.each([
   expect(getDiskHealth({ device: '/dev/sda', smartHealth, smartWarnings }).tone).toBe(tone)
 })
 
+it('warns about a disk that passes SMART but has a fault in its pool', () => {
+  const disk = { device: '/dev/sda', smartHealth: 'PASSED', poolWarnings: ['FAULTED in ZFS pool tank'] }
+  expect(getDiskHealth(disk).tone).toBe('warn')
+})
+
 it('converts remaining life to wear', () => {
   expect(getDiskWear({ device: '/dev/sda', lifeLeftPercent: 95 })).toBe(0.05)
   expect(getDiskWear({ device: '/dev/sda', lifeLeftPercent: 0 })).toBe(1)

@@ -14,13 +14,13 @@ export const toRowTone = ({ tone }: Health) => (tone === 'bad' || tone === 'warn
 export const percentToFraction = (percent: number | null | undefined): number | null =>
   percent == null ? null : percent / 100
 
-export function getDiskHealth({ smartHealth, smartWarnings }: DiskInfo): Health {
+export function getDiskHealth({ smartHealth, smartWarnings, poolWarnings }: DiskInfo): Health {
   const result = smartHealth?.toUpperCase() ?? 'UNKNOWN'
   const hasPassed = result === 'PASSED' || result === 'OK'
   if (!hasPassed && result !== 'UNKNOWN') {
     return { label: 'Failed', tone: 'bad' }
   }
-  if (smartWarnings?.length) {
+  if (smartWarnings?.length || poolWarnings?.length) {
     return { label: 'Warning', tone: 'warn' }
   }
   return hasPassed ? { label: 'Passed', tone: 'ok' } : UNKNOWN_HEALTH
