@@ -49,6 +49,13 @@ public sealed class DiagnosisQueryTests
     [InlineData("why did the last task on pve2 fail?", "task_failed")]
     [InlineData("why is the storage local-zfs offline?", "storage_error")]
     [InlineData("why is local-zfs down?", "storage_error")]
+    [InlineData(
+        "After the reboot local-zfs has a question mark and web does not start. What is wrong?",
+        "start_failed"
+    )]
+    [InlineData("After a power cut no guest on pve1 starts. What do I do?", "unspecified")]
+    [InlineData("pve1 logs EXT4-fs errors on dm-7. Is my disk dying?", "storage_error")]
+    [InlineData("One of the NVMe disks of pve1 has disappeared. Is local-zfs still OK?", "storage_error")]
     [InlineData("did the backup of nas fail?", null)]
     [InlineData("failed tasks on pve2", null)]
     [InlineData("plex hangs, restart it", null)]
@@ -56,6 +63,12 @@ public sealed class DiagnosisQueryTests
     [InlineData("is nas running?", null)]
     public void A_why_question_selects_the_symptom(string question, string? symptom) =>
         Assert.Equal(symptom, Resolve(question).Symptom);
+
+    [Theory]
+    [InlineData("why is local-zfs full?")]
+    [InlineData("Why is local-zfs full? My guests hold hardly any data.")]
+    public void A_question_about_a_full_storage_lists_what_uses_it(string question) =>
+        Assert.Equal("get_storage_usage", Assert.Single(Resolve(question).Requests).Tool);
 
     [Fact]
     public void Every_symptom_of_the_lexicon_is_one_that_the_tool_accepts() =>

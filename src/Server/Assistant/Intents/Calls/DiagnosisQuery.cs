@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Jarvis.Server.Assistant.Intents.Calls.Matchers;
 using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Clusters.State;
@@ -41,10 +42,15 @@ internal static class DiagnosisQuery
         var asksForCause = lexicon.Matches("diagnosis.question", tokens);
         // "Can't reach nas" starts like a question, but reports a fault.
         var isNegatedReport = !message.Tokenized.HasQuestionMark && message.Tokenized.Words is [not "do", "not", ..];
-        var isOtherQuestion = lexicon
+        var otherQuestions = lexicon
             .Find("diagnosis.other-question", tokens)
-            .Exists(match => match.Start > 0 || !isNegatedReport);
-        var reportsFault = lexicon.Matches("diagnosis.report", tokens) && !isOtherQuestion;
+            .FindAll(match => match.Start > 0 || !isNegatedReport);
+        // In "web does not start. What do I do?", the report stands by itself, and no lookup answers the question.
+        var reportsFault = lexicon
+            .Find("diagnosis.report", tokens)
+            .Exists(report =>
+                otherQuestions.TrueForAll(other => read is null && IsInLaterSentence(tokens, other, report))
+            );
         if (
             !(asksForCause || reportsFault)
             || lexicon.Matches("not:diagnosis", tokens)
@@ -67,10 +73,16 @@ internal static class DiagnosisQuery
             return intent;
         }
 
-        return (read is { Target: not null } ? read : CreateStatusLookup(target, message.Clusters)) with
+        var lookup = (read, target.Storage) switch
         {
-            Symptom = symptom,
+            (not { Topic: Topic.Content }, { } storage) when symptom is StorageFull => CreateUsageLookup(
+                target,
+                storage
+            ),
+            ({ Target: not null }, _) => read,
+            _ => CreateStatusLookup(target, message.Clusters),
         };
+        return lookup with { Symptom = symptom };
     }
 
     /// <summary>Returns the diagnosis that completes an answer, or null if the question needs none.</summary>
@@ -139,6 +151,12 @@ internal static class DiagnosisQuery
 
         return mentions.FirstOrDefault(m => m.Node is not null || m.Storage is not null);
     }
+
+    private static bool IsInLaterSentence(IReadOnlyList<Token> tokens, WordMatch match, WordMatch earlier) =>
+        tokens.Take(match.Start + 1).Skip(earlier.End).Any(token => token.Break is not (' ' or ','));
+
+    private static Intent.ToolCalls CreateUsageLookup(Mention target, StorageView storage) =>
+        QueryContext.BuildRead("get_storage_usage", Topic.Content, target, new() { ["storage"] = storage.Name });
 
     private static Intent.ToolCalls CreateStatusLookup(Mention target, IReadOnlyList<ClusterView> clusters)
     {
