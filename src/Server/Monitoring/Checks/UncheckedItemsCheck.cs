@@ -42,6 +42,9 @@ internal sealed class UncheckedItemsCheck(UncheckedItems uncheckedItems) : IAler
             AlertSeverity.Warning,
             $"Cannot check {string.Join(", ", items.Select(item => item.Check))} on {name}.",
             [.. items.Select(item => new Evidence(item.Check, item.Reason, At: item.Since))]
-        );
+        )
+        {
+            Parent = items.Key.StorageId is null ? null : (AlertKinds.StorageOffline, items.Key.ToString()),
+        };
     }
 }

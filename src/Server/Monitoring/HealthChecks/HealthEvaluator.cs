@@ -145,7 +145,10 @@ internal static class HealthEvaluator
         foreach (var (kind, target, level) in FindSnapshotProblems(inputs.Snapshot).Concat(failedChecks))
         {
             var isExpected = inputs.IsExpected(kind, target) || IsPartOfShutdown(inputs, kind, target);
-            if (!isExpected && subjects.Add(ProblemGroup.GetSubject(kind, target)))
+            var isExplained =
+                kind is AlertKinds.CheckFailed
+                && subjects.Contains(ProblemGroup.GetSubject(AlertKinds.StorageOffline, target));
+            if (!isExpected && !isExplained && subjects.Add(ProblemGroup.GetSubject(kind, target)))
             {
                 problems.Add(ProblemFactory.CreateFault(inputs.Snapshot, kind, target, level));
             }

@@ -243,6 +243,20 @@ public sealed class HealthEvaluatorTests
         }
     }
 
+    [Fact]
+    public void A_storage_that_is_not_available_is_not_also_reported_as_unchecked()
+    {
+        var inputs = Inputs(Healthy with { Storages = [UnknownStorage("nas", null), UnknownStorage("iso", null)] }) with
+        {
+            Alerts = [CreateAlert(AlertKinds.StorageOffline, "storage/nas")],
+        };
+
+        Assert.Equal(
+            ["Storage iso could not be checked completely", "Storage nas is not available"],
+            HealthEvaluator.FindProblems(inputs).Select(problem => problem.Title)
+        );
+    }
+
     private static HealthInputs Inputs(ClusterView view) =>
         new(new ClusterSnapshot(1, view)) { FirstChecksFinished = true };
 

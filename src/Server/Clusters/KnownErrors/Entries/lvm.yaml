@@ -80,8 +80,8 @@
   appliesTo: [task, storage, journal]
   specificity: 73
   title: Thin pool is missing
-  cause: "The LVM volume {pool} is missing on this node. The storage may be defined for a node that does not have it, or its disk is gone."
-  nextStep: "Compare `lvs` with the storage's settings. Restrict the storage to the nodes that have the pool, or reconnect the disk."
+  cause: "The LVM volume {pool} is missing on this node. It was renamed or removed, its disk is gone, or the storage is defined for a node that does not have it."
+  nextStep: "Compare `lvs` with the storage's settings. Correct the pool's name, reconnect the disk, or restrict the storage to the nodes that have the pool."
   sample: 'pvestatd[1611]: no such logical volume pve/data'
 
 - id: volume-group-missing

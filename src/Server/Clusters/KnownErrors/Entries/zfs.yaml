@@ -11,12 +11,13 @@
   sample: 'could not activate storage ''tank'', zfs error: cannot import ''tank'': no such pool available'
 
 - id: zfs-pool-foreign
-  pattern: 'pool was previously in use from another system|pool may be in use from other system'
+  pattern: 'pool was previously in use from another system|pool may be in use from other system|use ''zpool import -f'' to import the pool'
   appliesTo: [task, storage, journal]
   specificity: 85
   title: ZFS pool was used by another system
   cause: "The ZFS pool was not imported, because it was last used by another system or installation."
   nextStep: "Make sure that no other machine or VM uses its disks, then import it once with `zpool import -f`."
+  coveredBy: [storage-offline]
   sample: 'zpool[701]: cannot import ''tank'': pool was previously in use from another system.'
 
 - id: zfs-pool-unimportable
