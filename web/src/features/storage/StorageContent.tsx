@@ -143,7 +143,12 @@ const createVolumeColumns = (cluster: string, node: string | undefined): readonl
 function VolumeTable({ cluster, storage: { node }, page }: Props & { readonly page: VolumePage }) {
   const [kind, setKind] = useState('')
   const [search, setSearch] = useState('')
-  const columns = useMemo(() => createVolumeColumns(cluster, node ?? undefined), [cluster, node])
+  // An empty column of buttons would leave a phone no room for the names.
+  const hasActions = page.items.some((row) => row.kind !== 'images' && row.kind !== 'rootdir')
+  const columns = useMemo(
+    () => createVolumeColumns(cluster, node ?? undefined).filter(({ id }) => hasActions || id !== 'actions'),
+    [cluster, node, hasActions],
+  )
   const kinds = useMemo(() => [...new Set(page.items.map((row) => row.kind))].sort(), [page])
   const rows = useMemo(() => {
     const text = search.trim().toLowerCase()
