@@ -7,26 +7,26 @@ namespace Jarvis.Server.Tests.Clusters.KnownErrors;
 
 public sealed class CephHealthEntryTests
 {
-    [Theory]
-    [InlineData(false, "The Ceph OSD osd.2 on pve3 is down.")]
-    [InlineData(true, "The Ceph flag noout is set, which is usual during maintenance.")]
-    public void The_cause_is_the_most_specific_check_that_is_not_muted(bool isMuted, string cause)
-    {
-        var health = JsonSerializer.Deserialize<CephHealth>(
-            $$"""
-            { "status": "HEALTH_WARN", "checks": {
-              "OSDMAP_FLAGS": { "summary": { "message": "noout flag(s) set" }, "detail": [] },
-              "OSD_DOWN": {
-                "summary": { "message": "1 osds down" },
-                "detail": [{ "message": "osd.2 (root=default,host=pve3) is down" }],
-                "muted": {{(isMuted ? "true" : "false")}}
-              }
-            } }
-            """,
-            JsonSerializerOptions.Web
-        )!;
+    private const string Flags = "'OSDMAP_FLAGS':{'summary':{'message':'noout,norebalance flag(s) set'},'detail':[]}";
+    private const string Down = "'OSD_DOWN':{'detail':[{'message':'osd.2 (root=default,host=pve3) is down'}]";
 
-        var messages = CephHealthChecks.Evaluate(health.Status!, health.Checks).Messages;
+    [Theory]
+    [InlineData(Flags + "," + Down + "}", "The Ceph OSD osd.2 on pve3 is down.")]
+    [InlineData(
+        Flags + "," + Down + ",'muted':true}",
+        "Ceph has noout,norebalance set, which is usual during maintenance."
+    )]
+    [InlineData(Down + "},'OSD_FULL':{'severity':'HEALTH_ERR'}", "A Ceph OSD or pool is full, which blocks writes.")]
+    [InlineData(Flags + ",'MDS_ALL_DOWN':{'severity':'HEALTH_ERR'}", null)]
+    [InlineData("'OSDMAP_FLAGS':{'summary':{'message':'pauserd,pausewr,noout flag(s) set'}}", null)]
+    public void The_cause_is_the_worst_and_most_specific_check_that_is_not_muted(string json, string? cause)
+    {
+        var checks = JsonSerializer.Deserialize<Dictionary<string, CephCheck>>(
+            $"{{{json.Replace('\'', '"')}}}",
+            JsonSerializerOptions.Web
+        );
+
+        var messages = CephHealthChecks.Evaluate("HEALTH_WARN", checks).Messages;
 
         Assert.Equal(cause, new ErrorCatalog().ExplainTask(LogScopes.Storage, messages)?.Cause);
     }

@@ -64,10 +64,10 @@
   sample: 'RECENT_CRASH: 1 daemons have recently crashed'
 
 - id: ceph-health-flag
-  pattern: '^OSDMAP_FLAGS: (?:[\w-]+,)*(?<flag>[\w-]+) flag'
+  pattern: '^OSDMAP_FLAGS: (?<flags>no[\w,-]+) flag'
   appliesTo: [storage]
   specificity: 40
   title: A Ceph flag is set
-  cause: "The Ceph flag {flag} is set, which is usual during maintenance."
-  nextStep: "When the maintenance is over, run `ceph osd unset {flag}` on a node."
+  cause: "Ceph has {flags} set, which is usual during maintenance."
+  nextStep: "When the maintenance is over, clear {flags} with `ceph osd unset`, one flag at a time."
   sample: 'OSDMAP_FLAGS: noout flag(s) set'
