@@ -65,10 +65,15 @@ public sealed class DiagnosisQueryTests
         Assert.Equal(symptom, Resolve(question).Symptom);
 
     [Theory]
-    [InlineData("why is local-zfs full?")]
-    [InlineData("Why is local-zfs full? My guests hold hardly any data.")]
-    public void A_question_about_a_full_storage_lists_what_uses_it(string question) =>
-        Assert.Equal("get_storage_usage", Assert.Single(Resolve(question).Requests).Tool);
+    [InlineData("why is local-zfs full?", null)]
+    [InlineData("why is local-zfs on pve2 full?", "pve2")]
+    [InlineData("Why is local-zfs full? My guests hold hardly any data.", null)]
+    public void A_question_about_a_full_storage_lists_what_uses_it(string question, string? node)
+    {
+        var call = Assert.Single(Resolve(question).Requests);
+
+        Assert.Equal(("get_storage_usage", node), (call.Tool, call.Arguments["node"]?.ToString()));
+    }
 
     [Fact]
     public void Every_symptom_of_the_lexicon_is_one_that_the_tool_accepts() =>

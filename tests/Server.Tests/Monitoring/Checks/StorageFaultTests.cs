@@ -140,6 +140,18 @@ public sealed class StorageFaultTests
         Assert.Matches(@"/dev/sd[ab] has a fault \(0 read, 0 write, \d+ checksum errors in ZFS pool tank\)", answer);
     }
 
+    [Theory]
+    [InlineData("why is local-lvm full?")]
+    [InlineData("why is local-lvm on pve1 full?")]
+    public async Task The_chat_names_what_fills_a_storage_that_each_node_has(string question)
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        await lab.FaultAsync("disk-fill", "local-lvm", OnPve1, ("to-percent", "97"));
+        await lab.AdvanceAsync(CheckHarness.ListCycle);
+
+        Assert.Contains("dns (101)", await lab.ChatAsync(question), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_snapshot_on_a_nearly_full_pool_is_planned_with_a_warning()
     {

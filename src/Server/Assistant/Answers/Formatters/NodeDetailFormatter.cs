@@ -127,8 +127,13 @@ internal static class NodeDetailFormatter
             )
             .Select(r => r.ReadString("device") ?? "")
             .ToList();
-        var noneFailing =
-            unknown.Count == 0 ? "all of them healthy" : $"with no SMART status for {DisplayFormat.List(unknown)}";
+        var hasPools = rows.All(r => r.ReadElement("poolWarnings") is { ValueKind: JsonValueKind.Array });
+        var noneFailing = (unknown.Count, hasPools) switch
+        {
+            (0, true) => "all of them healthy",
+            (0, false) => "which pass SMART, but whose pools could not be read",
+            _ => $"with no SMART status for {DisplayFormat.List(unknown)}",
+        };
         var verb = rows.DistinctBy(r => r.ReadString("node")).Count() == 1 ? "has" : "have";
         return $"{DescribeNodeScope(rows)} {verb} {DisplayFormat.Pluralize(rows.Count, "disk")}, "
             + $"{(failing.Count == 0 ? noneFailing : $"and {DisplayFormat.List(failing.Select(DescribeDiskProblem))}")}: "

@@ -77,7 +77,8 @@ internal static class DiagnosisQuery
         {
             (not { Topic: Topic.Content }, { } storage) when symptom is StorageFull => CreateUsageLookup(
                 target,
-                storage
+                storage,
+                mentions
             ),
             ({ Target: not null }, _) => read,
             _ => CreateStatusLookup(target, message.Clusters),
@@ -155,8 +156,22 @@ internal static class DiagnosisQuery
     private static bool IsInLaterSentence(IReadOnlyList<Token> tokens, WordMatch match, WordMatch earlier) =>
         tokens.Take(match.Start + 1).Skip(earlier.End).Any(token => token.Break is not (' ' or ','));
 
-    private static Intent.ToolCalls CreateUsageLookup(Mention target, StorageView storage) =>
-        QueryContext.BuildRead("get_storage_usage", Topic.Content, target, new() { ["storage"] = storage.Name });
+    /// <summary>Without a node, each storage of that name is listed.</summary>
+    private static Intent.ToolCalls CreateUsageLookup(
+        Mention target,
+        StorageView storage,
+        IReadOnlyList<Mention> mentions
+    )
+    {
+        var arguments = new JsonObject { ["storage"] = storage.Name };
+        if (mentions.FirstOrDefault(m => m is { Node: not null, Exact: true }) is { Node: { } node } place)
+        {
+            arguments["node"] = node.Name;
+            arguments["cluster"] = place.Cluster;
+        }
+
+        return QueryContext.BuildRead("get_storage_usage", Topic.Content, target, arguments);
+    }
 
     private static Intent.ToolCalls CreateStatusLookup(Mention target, IReadOnlyList<ClusterView> clusters)
     {
