@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net.Sockets;
 using System.Threading.RateLimiting;
 using Jarvis.Proxmox;
@@ -70,15 +69,12 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
 
         using var work = ExternalWork.Begin();
         var address = await ResolveAsync(parsed, cancellationToken);
-        var startedAt = Stopwatch.GetTimestamp();
+        using var timeout = new TimeoutSource(TestTimeout, TimeProvider.System, cancellationToken);
         try
         {
             var certificate = await ProxmoxClient.ProbeAsync(address, TestTimeout, cancellationToken);
-            var remaining = TestTimeout - Stopwatch.GetElapsedTime(startedAt);
-            if (
-                remaining <= TimeSpan.Zero
-                || !await ProxmoxClient.IsProxmoxAsync(address, certificate.Fingerprint, remaining, cancellationToken)
-            )
+            // The check's own timeout must not end first, because it answers "no" for a server that is only slow.
+            if (!await ProxmoxClient.IsProxmoxAsync(address, certificate.Fingerprint, 2 * TestTimeout, timeout.Token))
             {
                 return NotProxmox(address, "it does not respond like the Proxmox API");
             }
@@ -113,6 +109,10 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
         catch (ProxmoxException failure)
         {
             return Unreachable(address, DescribeFailure(failure));
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return TimedOut(address);
         }
     }
 
@@ -174,7 +174,7 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return Unreachable(address, $"the test timed out after {Durations.FormatSeconds(TestTimeout)}");
+            return TimedOut(address);
         }
     }
 
@@ -317,6 +317,9 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
             ),
             _ => NotProxmox(address, DescribeFailure(failure)),
         };
+
+    private ApiError TimedOut(Uri address) =>
+        Unreachable(address, $"the test timed out after {Durations.FormatSeconds(TestTimeout)}");
 
     private static ApiError Unreachable(Uri address, string reason) =>
         ApiError.Unprocessable(

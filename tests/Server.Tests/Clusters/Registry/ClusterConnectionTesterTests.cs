@@ -2,6 +2,8 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text.Json;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Tests.LanguageModels.Providers;
 using Jarvis.Simulator;
 
 namespace Jarvis.Server.Tests.Clusters.Registry;
@@ -42,6 +44,17 @@ public sealed class ClusterConnectionTesterTests(SharedServers shared) : IClassF
 
         var problem = await Problem.AssertAsync(HttpStatusCode.BadRequest, "ADDRESS", response);
         Assert.Contains("HOST:PORT", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_server_that_does_not_answer_in_time_is_not_said_to_be_something_other_than_Proxmox()
+    {
+        await using var server = await SelfSignedServer.StartAsync(responds: false);
+        using var tester = new ClusterConnectionTester(TimeProvider.System) { TestTimeout = TimeSpan.FromSeconds(2) };
+
+        var result = await tester.ProbeAsync(server.Address.Authority, Cancellation);
+
+        Assert.Equal("UNREACHABLE", result.Error?.Code);
     }
 
     [Fact]

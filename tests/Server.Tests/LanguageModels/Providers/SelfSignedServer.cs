@@ -12,7 +12,7 @@ internal sealed class SelfSignedServer : IAsyncDisposable
     private readonly WebApplication _app;
     private int _requests;
 
-    private SelfSignedServer()
+    private SelfSignedServer(bool responds)
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
@@ -25,10 +25,12 @@ internal sealed class SelfSignedServer : IAsyncDisposable
             .WebHost.UseKestrelHttpsConfiguration()
             .ConfigureKestrel(k => k.Listen(System.Net.IPAddress.Loopback, 0, l => l.UseHttps(certificate)));
         _app = builder.Build();
-        _app.Run(_ =>
+        _app.Run(context =>
         {
             Interlocked.Increment(ref _requests);
-            return Task.CompletedTask;
+            return responds
+                ? Task.CompletedTask
+                : Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, context.RequestAborted);
         });
     }
 
@@ -36,9 +38,9 @@ internal sealed class SelfSignedServer : IAsyncDisposable
 
     public Uri Address => new(_app.Urls.Single());
 
-    public static async Task<SelfSignedServer> StartAsync()
+    public static async Task<SelfSignedServer> StartAsync(bool responds = true)
     {
-        var server = new SelfSignedServer();
+        var server = new SelfSignedServer(responds);
         await server._app.StartAsync(TestContext.Current.CancellationToken);
         return server;
     }
