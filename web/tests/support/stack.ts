@@ -30,6 +30,9 @@ export const loopbackOnly: Readonly<Record<string, string>> = {
   Jarvis__Wake__Nodes__0__Address: '127.0.0.1',
 }
 
+/** Planning is not under test, and its usual timeout of 10 s depends on how busy the machine is. */
+const planTimeout = { Jarvis__Safety__PlanSeconds: '120' }
+
 export const admin = { user: 'admin', password: 'correct horse battery staple' }
 
 /**
@@ -251,7 +254,7 @@ export class Server {
   async run(): Promise<void> {
     const child = spawn('dotnet', [getAssemblyPath('Server')], {
       cwd: this.folder,
-      env: { ...process.env, ...runtime, ...loopbackOnly, ...this.environment },
+      env: { ...process.env, ...runtime, ...loopbackOnly, ...planTimeout, ...this.environment },
       stdio: ['ignore', 'pipe', process.env.JARVIS_E2E_LOG ? 'inherit' : 'ignore'],
     })
     this.child = killOnExit(child)
