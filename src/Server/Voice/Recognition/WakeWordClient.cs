@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Voice.Audio;
 
 namespace Jarvis.Server.Voice.Recognition;
@@ -28,6 +29,7 @@ internal sealed class WakeWordClient(Uri address)
     /// <exception cref="InvalidDataException">The server does not use the Wyoming protocol.</exception>
     public async Task<bool> DetectAsync(ReadOnlyMemory<short> speech, CancellationToken cancellationToken)
     {
+        using var work = ExternalWork.Begin();
         using var client = new TcpClient { NoDelay = true };
         await client.ConnectAsync(address.Host, address.Port, cancellationToken);
         await using var stream = new BufferedStream(client.GetStream());
