@@ -42,6 +42,23 @@ public sealed record HostDelegates
     public Func<UnfinishedRun, CancellationToken, ValueTask<Reconciled>> Reconcile { get; init; } =
         static (_, _) => ValueTask.FromResult(new Reconciled(RunState.Unknown, "the outcome cannot be determined"));
 
+    /// <summary>Returns a VMID that is free in the cluster and is none of the given ones, for a step of a job.</summary>
+    public Func<string, IReadOnlySet<int>, CancellationToken, ValueTask<int>> FindFreeVmid { get; init; } =
+        static (_, _, _) => throw new NotSupportedException("Specify the VMID of the new guest.");
+
+    /// <summary>Returns a sentence for a step of a job that has no plan, from its tool, arguments and targets.</summary>
+    public Func<string, string, IReadOnlyList<NamedTarget>, string> Describe { get; init; } =
+        static (tool, _, _) => $"Run {tool}.";
+
+    /// <summary>Whether an interrupted call of the named tool has had its effect if its task has completed.</summary>
+    public Func<string, bool> EndsWithTask { get; init; } = static _ => false;
+
+    /// <summary>
+    /// Returns the failure that the output of a completed call reports, such as a command's exit code,
+    /// or null. Such a step stops its job.
+    /// </summary>
+    public Func<ToolOutput, string?> FindFailure { get; init; } = static _ => null;
+
     /// <summary>Receives notices for the web UI and notification channels. Must not block or throw.</summary>
     public Action<Notice> Tell { get; init; } = static _ => { };
 
@@ -67,6 +84,9 @@ public sealed record UnfinishedRun(
 {
     /// <summary>Whether the process exited during the run, so that the tool never reported how far it got.</summary>
     public bool Unseen { get; init; }
+
+    /// <summary>Whether this is a whole job. Its current step is a run of its own.</summary>
+    public bool IsJob { get; init; }
 }
 
 public sealed record Reconciled(RunState State, string Text);

@@ -28,7 +28,10 @@ internal sealed class KernelContext
         };
         KillSwitch = new KillSwitchState(Store);
         var schedules = new ScheduleRequestPreparer(catalog, Host, ContainsSecret);
-        Preparer = new ToolCallPreparer(catalog, Host, schedules, options.PlanWithin, time);
+        var jobs = new JobPreparer(catalog, Host, ContainsSecret, options.PlanWithin, time);
+        Preparer = new ToolCallPreparer(catalog, Host, schedules, jobs, options.PlanWithin, time);
+        JobStarter = new JobStarter(this);
+        JobSteps = new JobStepRunner(this);
         Executor = new ToolExecutor(this);
         RequestLimit = new RequestLimit(this);
     }
@@ -43,6 +46,8 @@ internal sealed class KernelContext
     public SafetyStore Store { get; }
     public KillSwitchState KillSwitch { get; }
     public ToolCallPreparer Preparer { get; }
+    public JobStarter JobStarter { get; }
+    public JobStepRunner JobSteps { get; }
     public ToolExecutor Executor { get; }
     public RequestLimit RequestLimit { get; }
     public Action<FaultPoint> InjectFault { get; set; } = static _ => { };

@@ -14,5 +14,6 @@ namespace Jarvis.Safety;
 [JsonSerializable(typeof(List<TargetRule>))]
 [JsonSerializable(typeof(List<UntrustedSource>))]
 [JsonSerializable(typeof(Policy))]
+[JsonSerializable(typeof(StoredJob))]
 [JsonSerializable(typeof(Verification))]
 internal sealed partial class SafetyJson : JsonSerializerContext;

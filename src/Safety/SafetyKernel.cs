@@ -43,6 +43,7 @@ public sealed class SafetyKernel : IDisposable
         Audit = new AuditTrail(_context);
         Policy = new PolicyDesk(_context);
         KeyTurns = new KeyTurns(_context);
+        Jobs = new Jobs(_context);
         MarkInterruptedRuns();
     }
 
@@ -52,6 +53,7 @@ public sealed class SafetyKernel : IDisposable
     public KillSwitch KillSwitch { get; }
     public ApprovalKeyword Keyword { get; }
     public AuditTrail Audit { get; }
+    public Jobs Jobs { get; }
 
     /// <summary>The active break-glass sessions, in which RED and ORANGE calls run without approval.</summary>
     public IReadOnlyList<BreakGlass> BreakGlasses => _breakGlassSessions.RemoveAll(g => g.Until <= _context.Clock.Now);
@@ -195,11 +197,12 @@ public sealed class SafetyKernel : IDisposable
     }
 
     /// <summary>
-    /// Asks the host for the outcome of runs whose outcome is unknown, without ever retrying them. Returns the number
-    /// of runs resolved.
+    /// Resumes unfinished jobs, and asks the host for the outcome of runs whose outcome is unknown, without ever retrying
+    /// them. Returns the number of runs resolved. Call it at the start and then regularly.
     /// </summary>
     public async Task<int> ReconcileAsync(CancellationToken cancellationToken)
     {
+        Jobs.Resume();
         MarkInterruptedRuns();
         var resolvedCount = 0;
         foreach (var run in _context.Store.Write(transaction => transaction.Runs.ListByState(RunState.Unknown)))
@@ -242,6 +245,7 @@ public sealed class SafetyKernel : IDisposable
 
     public void Dispose()
     {
+        Jobs.Suspend();
         _context.Executor.StopAll("the server is shutting down");
         _context.Store.Dispose();
     }
@@ -255,7 +259,7 @@ public sealed class SafetyKernel : IDisposable
         {
             foreach (var run in _context.Store.Write(transaction => transaction.Runs.ListByState(RunState.Running)))
             {
-                if (_context.Executor.Find(run.AuditId) is not null)
+                if (Jobs.WillResume(run.AuditId) || _context.Executor.Find(run.AuditId) is not null)
                 {
                     continue;
                 }

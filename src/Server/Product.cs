@@ -6,6 +6,7 @@ using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
 using Jarvis.Server.Automation.GuestUpdates;
+using Jarvis.Server.Automation.Jobs;
 using Jarvis.Server.Automation.Power;
 using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Automation.Schedules;
@@ -117,6 +118,7 @@ internal static class Product
         app.MapSsh();
         app.MapGate();
         app.MapSchedules();
+        app.MapJobs();
         app.MapPickersApi();
         app.MapRestoreDrills();
         app.MapDeletedGuests();
@@ -180,6 +182,7 @@ internal static class Product
         builder.AddPower();
         builder.AddGuestUpdates();
         builder.AddSchedules();
+        builder.AddJobs();
         builder.AddAssistant();
         builder.AddMemory();
         builder.AddSearch();

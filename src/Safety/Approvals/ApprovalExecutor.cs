@@ -144,6 +144,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
                 transaction.Runs.Insert(
                     authorizer.CreateRun(call, caller, turn, id, allowed, approval.Id, context.Time.GetUtcNow())
                 );
+                context.JobStarter.Start(transaction, call, caller, approval, id);
                 var payload = context.AuditEntries.CreatePayload(call, allowed, caller);
                 payload["approvedBy"] = PlainText.Shown(approval.DecidedBy ?? "", 100);
                 if (original.ApprovedVia is { } service)

@@ -79,6 +79,11 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
             return refusal;
         }
 
+        if (CheckStepApprover(approval, by, now) is { } stepRefusal)
+        {
+            return stepRefusal;
+        }
+
         if (!approval.KeywordRequired)
         {
             return null;
@@ -240,7 +245,7 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
             return Outdated("the call now requires the approval passphrase");
         }
 
-        return null;
+        return JobStarter.CheckLimit(transaction, call, caller);
     }
 
     /// <summary>Checks that a user with a scope can access the request. Other requests do not exist for them.</summary>
@@ -250,6 +255,17 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
             && ScopeRules.CanAccess(approval, by.Access)
             ? null
             : new(VerdictCode.DenyReplay, "The approval request was not found.");
+
+    // An edit can add a step to another user's job, so the approver needs the role of each step too.
+    private Verdict? CheckStepApprover(Approval approval, Caller by, DateTimeOffset now) =>
+        (approval.Plan.Steps ?? [])
+            .Select(step => context.Catalogue.Find(step.Tool))
+            .Select(tool =>
+                by.Role < tool?.MinRole
+                    ? new(VerdictCode.DenyRole, $"A step of this job requires the {tool.MinRole} role.")
+                    : UserOnlyRules.CheckUser(tool, by, now)
+            )
+            .FirstOrDefault(refusal => refusal is not null);
 
     // The call runs with the scope that its caller had when it was requested.
     private async Task<Verdict?> CheckScopesAsync(Approval approval, Caller caller, CancellationToken cancellationToken)

@@ -163,12 +163,14 @@ public sealed class Approvals
         });
 
     /// <summary>
-    /// Denies all open requests of a caller whose API key was revoked. Returns the number of requests denied.
+    /// Denies all open requests of a caller whose API key was revoked, and stops its jobs. Returns the number of
+    /// requests denied.
     /// </summary>
     public int Withdraw(string actor, Caller.Operator by)
     {
         var withdrawn = _context.Store.Write(transaction =>
         {
+            transaction.Jobs.StopWhere(job => job.Caller.Actor == actor, "The API key was revoked.");
             var ids = transaction.Approvals.DenyAll(by.User, "the API key was revoked", _context.Clock.Now, actor);
             foreach (var id in ids)
             {
@@ -382,7 +384,7 @@ public sealed class Approvals
         {
             Reason = original.Plan.ModelSays,
             // In a conversation, a call that sends data out can have asked despite that taint.
-            ConfirmsUnrequestedCalls = tool.Sends,
+            ConfirmsUnrequestedCalls = tool.Sends || call.Steps.Any(step => step.Call.Tool.Sends),
         };
         foreach (var source in original.Plan.UntrustedSources)
         {

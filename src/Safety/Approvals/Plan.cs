@@ -32,6 +32,12 @@ public sealed record Plan
     public IReadOnlyList<string> Binds { get; init; } = [];
 
     /// <summary>
+    /// Whether <see cref="Binds"/> only describes the present state, and is not consent to anything. An earlier step of a
+    /// job may then change the values.
+    /// </summary>
+    public bool BindsOnlyState { get; init; }
+
+    /// <summary>
     /// Skips the snapshot that the tool normally takes first, because it would interfere with this operation.
     /// </summary>
     public bool WithoutSnapshot { get; init; }
@@ -113,6 +119,34 @@ public sealed record ShownPlan
 
     /// <summary>The model's own explanation. It is not verified.</summary>
     public required string? ModelSays { get; init; }
+
+    /// <summary>
+    /// The steps of a job, or null for other calls. <see cref="Targets"/> and <see cref="Warnings"/> include those of all steps.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<ShownStep>? Steps { get; init; }
+}
+
+/// <summary>A step of a job as it is shown to the approver.</summary>
+public sealed record ShownStep
+{
+    public required string Tool { get; init; }
+    public required string Arguments { get; init; }
+    public required Tier Tier { get; init; }
+    public required string Summary { get; init; }
+    public required IReadOnlyList<Change> Changes { get; init; }
+    public required IReadOnlyList<ShownTarget> Targets { get; init; }
+    public required IReadOnlyList<ShownWarning> Warnings { get; init; }
+    public required string? Duration { get; init; }
+
+    /// <summary>How to undo the step, or null.</summary>
+    public required string? Undo { get; init; }
+
+    /// <summary>Whether the step changes something and has no known undo.</summary>
+    public required bool IsIrreversible { get; init; }
+
+    /// <summary>Whether the step is planned only when its turn comes. <see cref="Changes"/> then lists its arguments.</summary>
+    public required bool IsDeferred { get; init; }
 }
 
 public sealed record ShownTarget(string Text, Effect Effect, IReadOnlyList<string> Holds)

@@ -21,8 +21,10 @@ internal sealed class PlanRenderer(OutputPolicy output)
 
     public ShownPlan Render(PreparedToolCall call, Caller caller, Turn turn)
     {
+        var steps = call.Steps.Select(step => RenderStep(step, caller, turn)).ToList();
         var warnings = ListWarnings(call)
             .Select(w => new ShownWarning(Sanitize(w.Text)!, w.Severity, w.Cause) { SkippedVmid = w.Skipped?.Vmid })
+            .Concat(steps.SelectMany((step, index) => step.Warnings.Select(w => AddStepNumber(w, index + 1))))
             .ToList();
         var sources = caller is Caller.Operator ? [] : turn.Sources;
         return new()
@@ -53,6 +55,7 @@ internal sealed class PlanRenderer(OutputPolicy output)
             AskedAfterReading = [.. sources.Select(source => source.Text)],
             UntrustedSources = sources,
             ModelSays = Sanitize(turn.Reason),
+            Steps = steps.Count == 0 ? null : steps,
         };
     }
 
@@ -63,6 +66,40 @@ internal sealed class PlanRenderer(OutputPolicy output)
     /// <summary>Returns whether the plan of an ORANGE call cannot show all of this summary.</summary>
     public static bool IsTooLong(string summary) =>
         PlainText.Shown(summary, MaxOrangeSummaryLength).Length > MaxOrangeSummaryLength;
+
+    /// <summary>Returns whether the plan of a job can show the whole command or file content of a step.</summary>
+    public static bool CanShowStep(PreparedStep step)
+    {
+        var arguments = step.ListsArguments ? step.Call.Plan!.Changes : [];
+        return !(step.Call.Tier is Tier.Orange && IsTooLong(GetSummary(step.Call)))
+            && arguments.All(row => PlainText.Shown(row.After!, MaxTextLength).Length <= MaxTextLength);
+    }
+
+    private static ShownWarning AddStepNumber(ShownWarning warning, int number) =>
+        warning with
+        {
+            Text = $"Step {number}: {warning.Text}",
+            Step = number,
+        };
+
+    private ShownStep RenderStep(PreparedStep step, Caller caller, Turn turn)
+    {
+        var plan = Render(step.Call, caller, turn);
+        return new()
+        {
+            Tool = plan.Tool,
+            Arguments = plan.Arguments,
+            Tier = plan.Tier,
+            Summary = plan.Summary,
+            Changes = plan.Changes,
+            Targets = plan.Targets,
+            Warnings = plan.WarningDetails,
+            Duration = plan.Duration,
+            Undo = plan.Undo,
+            IsIrreversible = plan.Undo is null && plan.Tier > Tier.Green && !step.Call.Tool.ChangesNothing,
+            IsDeferred = step.IsDeferred,
+        };
+    }
 
     private static ShownTarget RenderTarget(Touched touched)
     {
@@ -90,7 +127,8 @@ internal sealed class PlanRenderer(OutputPolicy output)
             yield return RedactionNotice;
         }
 
-        foreach (var consequence in call.Consequences)
+        // The steps of a job list their own side effects.
+        foreach (var consequence in call.Tool.RunsJob ? [] : call.Consequences)
         {
             var isDataLoss = consequence.Kind is ConsequenceKind.DeletesNewestBackup;
             yield return new(consequence.Text, isDataLoss ? WarningSeverity.DataLoss : WarningSeverity.Warning)

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Jarvis.Safety;
 
 /// <summary>How much a warning matters for the decision to approve a plan.</summary>
@@ -46,4 +48,8 @@ public sealed record ShownWarning(string Text, WarningSeverity Severity, CauseCo
 {
     /// <summary>The guest that the call selects but the plan leaves out, if the warning is about one.</summary>
     public int? SkippedVmid { get; init; }
+
+    /// <summary>The number of the step that has this warning, in the list of a whole job. The first step is 1.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Step { get; init; }
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Jarvis.Safety;
 
 /// <summary>
@@ -16,6 +18,10 @@ public sealed record ScheduleApproval
 
     /// <summary>The guests that the call named or selected when it was approved.</summary>
     public required IReadOnlyList<PinnedGuest> Guests { get; init; }
+
+    /// <summary>The approval of each step if the call runs a job, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<ScheduleApproval>? Steps { get; init; }
 
     public string ApprovedBy { get; init; } = "";
 

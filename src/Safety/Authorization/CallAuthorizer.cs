@@ -102,7 +102,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                     - transaction.Approvals.CountRequestsSince(RequestLimit.GetActors(caller), now - Minute),
                 transaction.Limits.DeniedUntil(DenialKey(caller.Person, caller.Actor, call.Digest))
             );
-            var verdict = context.Rules.Gate.Evaluate(input);
+            var verdict = JobStarter.CheckLimit(transaction, call, caller) ?? context.Rules.Gate.Evaluate(input);
             context.InjectFault(FaultPoint.Record);
             if (!verdict.Allows && !verdict.Waits)
             {
@@ -144,6 +144,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                 transaction.Runs.Insert(
                     CreateRun(call, caller, turn, id, verdict, approval?.Id, context.Time.GetUtcNow())
                 );
+                context.JobStarter.Start(transaction, call, caller, approval, id);
             }
 
             transaction.Audit.Append(
@@ -214,6 +215,8 @@ internal sealed class CallAuthorizer(KernelContext context)
             IsQuestion = turn.IsQuestion && !(turn.AllowsScheduling && call.Schedule is not null),
             ConfirmsUnrequestedCalls = turn.ConfirmsUnrequestedCalls && caller is Caller.Model,
             ScheduledTool = call.Schedule?.Tool,
+            StepTools = [.. call.Steps.Select(step => step.Call.Tool)],
+            LargestStep = call.Steps.Max(step => (int?)step.Call.Targets.Count),
             ScheduleRefusal = call.ScheduleRefusal,
             IncludedTargets = InclusionRules.Read(call),
             RequiresTwoPersons = RequiresTwoPersons(call),
@@ -265,6 +268,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             Approval = approval,
             Digest = call.Digest,
             At = at,
+            Job = call.Tool.RunsJob ? id : null,
         };
 
     public Approval CreateApproval(
@@ -312,7 +316,7 @@ internal sealed class CallAuthorizer(KernelContext context)
     }
 
     // Interrupting or removing a target also affects its dependents, such as a node's guests.
-    private bool RequiresTwoPersons(PreparedToolCall call) =>
+    public bool RequiresTwoPersons(PreparedToolCall call) =>
         call.Targets.Any(t =>
             context.Rules.Options.TwoPersons.Any(rule =>
                 rule.Fits(t.State) || t.Effect >= Effect.Interrupts && t.State.Holds.Any(rule.Fits)

@@ -17,8 +17,8 @@ public sealed class DeletedAccounts
     public static string FormatName(string user) => $"{user} (deleted)";
 
     /// <summary>
-    /// Withdraws the user's open requests and unused approvals, renames the user in past requests and runs, and deletes
-    /// the user's budgets, denials, idempotency keys and cached results. The audit log is not changed.
+    /// Withdraws the user's open requests and unused approvals, stops their jobs, renames the user in past requests and
+    /// runs, and deletes the user's budgets, denials, idempotency keys and cached results. The audit log is not changed.
     /// </summary>
     /// <exception cref="StoreUnavailableException">The store cannot be written.</exception>
     public void Disown(string user)
@@ -37,6 +37,10 @@ public sealed class DeletedAccounts
         );
         _context.Store.Write(transaction =>
         {
+            transaction.Jobs.StopWhere(
+                job => job.Caller.Person == user || job.ApprovedBy == user,
+                $"The account {PlainText.Shown(user, 100)} was deleted."
+            );
             transaction.Approvals.RenameUser(user, FormatName(user));
             transaction.Limits.DeleteDenials(CallAuthorizer.DenialKey(user, actor: "", digest: ""));
             foreach (var actor in actors)

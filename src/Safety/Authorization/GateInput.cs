@@ -43,6 +43,12 @@ internal sealed record GateInput
     /// <summary>The tool that the call schedules, or null.</summary>
     public Tool? ScheduledTool { get; init; }
 
+    /// <summary>The tools of the steps of a job that the call runs or schedules.</summary>
+    public IReadOnlyList<Tool> StepTools { get; init; } = [];
+
+    /// <summary>The number of targets of a job's largest step, or null.</summary>
+    public int? LargestStep { get; init; }
+
     /// <inheritdoc cref="PreparedToolCall.ScheduleRefusal"/>
     public Verdict? ScheduleRefusal { get; init; } = ScheduleRules.NotVerified;
 
@@ -69,7 +75,7 @@ internal sealed record GateInput
     public required DateTimeOffset? DeniedUntil { get; init; }
     public required DateTimeOffset Now { get; init; }
 
-    public int BudgetUnits => IsRead ? 0 : Math.Max(1, Targets.Count);
+    public int BudgetUnits => IsRead ? 0 : Math.Max(1, LargestStep ?? Targets.Count);
 
     /// <summary>Whether the call counts as a read. One whose arguments escalated its tier does not.</summary>
     public bool IsRead => Tier == Tool.Tier && Tool.OnlyReads;

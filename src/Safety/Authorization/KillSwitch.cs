@@ -81,6 +81,7 @@ public sealed class KillSwitch
             return _context.Store.Write(transaction =>
             {
                 transaction.Settings.SetKillState(active, by.Person!, _context.Time.GetUtcNow());
+                transaction.Jobs.StopWhere(_ => active, "The kill switch was turned on.");
                 var denied = active
                     ? transaction.Approvals.DenyAll(by.Person!, "the kill switch was turned on", _context.Clock.Now)
                     : [];

@@ -10,7 +10,11 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
     {
         try
         {
-            return FindRefusal(call) ?? EvaluateSchedule(call) ?? EvaluateTier(call);
+            return FindRefusal(call)
+                ?? CheckSteps(call)
+                ?? EvaluateSchedule(call)
+                ?? EvaluateJob(call)
+                ?? EvaluateTier(call);
         }
         catch (Exception e)
         {
@@ -207,7 +211,34 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
             ?? EvaluateTier(call with { Caller = WithoutAdvanceApprovals(call.Caller) });
     }
 
-    // A schedule outlasts break-glass and keys, so a user must approve each one.
+    /// <summary>A job has the tier and the targets of all its steps, so only the rules for their tools remain.</summary>
+    private Verdict? CheckSteps(GateInput call)
+    {
+        foreach (var (index, tool) in call.StepTools.Index())
+        {
+            if (
+                (FindRefusal(call with { Tool = tool }) ?? PowerPlanRules.CheckCaller(tool, call.Caller)) is { } refusal
+            )
+            {
+                return refusal with { Why = $"Step {index + 1}: {refusal.Why}" };
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Evaluates the request for a job, which always needs a user's approval. Returns null for other calls.</summary>
+    private static Verdict? EvaluateJob(GateInput call) =>
+        call switch
+        {
+            { Tool.RunsJob: false } => null,
+            { Caller: Caller.Runbook } => new(VerdictCode.DenyRole, "A runbook cannot run a job."),
+            { Tier: > Tier.Yellow } => EvaluateTier(call with { Caller = WithoutAdvanceApprovals(call.Caller) }),
+            { Caller: Caller.Operator { Confirmed: true } } => PreApproved(Consent.Own, "the user confirmed the job"),
+            _ => RequireApproval(call, null),
+        };
+
+    // A schedule or a job outlasts break-glass and keys, so a user must approve each one.
     private static Caller WithoutAdvanceApprovals(Caller caller) =>
         caller switch
         {

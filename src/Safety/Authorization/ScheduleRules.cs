@@ -21,6 +21,11 @@ internal static class ScheduleRules
             return call;
         }
 
+        if (call.Tool.RunsJob)
+        {
+            return call with { ScheduleRefusal = await CheckStepsAsync(call, schedule, host, cancellationToken) };
+        }
+
         var approval = schedule.Approval;
         call = await WithIdentitiesAsync(call, approval, host, cancellationToken);
         return call with
@@ -30,6 +35,43 @@ internal static class ScheduleRules
                 ?? await CheckUserAsync(schedule.Owner, schedule.Role, schedule, host, cancellationToken)
                 ?? await CheckUserAsync(approval.ApprovedBy, Role.Operator, schedule, host, cancellationToken),
         };
+    }
+
+    /// <summary>Returns the schedule of a job as a schedule of one of its steps. Other callers are returned as they are.</summary>
+    public static Caller ForStep(Caller caller, int index) =>
+        caller is Caller.Schedule { Approval: var job } schedule
+            ? schedule with
+            {
+                Approval = job.Steps![index] with
+                {
+                    ApprovedBy = job.ApprovedBy,
+                    ApprovedBySecondPerson = job.ApprovedBySecondPerson,
+                },
+            }
+            : caller;
+
+    private static async Task<Verdict?> CheckStepsAsync(
+        PreparedToolCall job,
+        Caller.Schedule schedule,
+        HostDelegates host,
+        CancellationToken cancellationToken
+    )
+    {
+        if (job.Tool.Name != schedule.Approval.Tool || job.Steps.Count != schedule.Approval.Steps?.Count)
+        {
+            return new(VerdictCode.DenyRole, $"The {schedule.Terms.Noun}'s approval does not cover this job.");
+        }
+
+        foreach (var (index, step) in job.Steps.Index())
+        {
+            var verified = await VerifyAsync(step.Call, ForStep(schedule, index), host, cancellationToken);
+            if (verified.ScheduleRefusal is { } refusal)
+            {
+                return refusal;
+            }
+        }
+
+        return null;
     }
 
     private static Verdict? CheckCall(PreparedToolCall call, ScheduleApproval approval, ScheduleTerms terms)

@@ -57,6 +57,9 @@ public sealed record TargetState
     /// The dependents that stop with this target: a node's running guests, or the guests on a storage.
     /// </summary>
     public IReadOnlyList<TargetState> Holds { get; init; } = [];
+
+    /// <summary>Whether this is a guest that does not exist yet, because a step of a job creates it.</summary>
+    internal bool IsPlanned { get; init; }
 }
 
 /// <summary>A target and the most severe effect that a call has on it.</summary>

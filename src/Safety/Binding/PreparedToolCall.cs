@@ -31,6 +31,8 @@ internal sealed record PreparedToolCall
 
     public CauseCode? StateErrorCause { get; init; }
 
+    public StateErrorKind? StateErrorKind { get; init; }
+
     public string? StateErrorObstacle { get; init; }
 
     public IReadOnlyList<string>? StateErrorCommands { get; init; }
@@ -43,6 +45,9 @@ internal sealed record PreparedToolCall
 
     /// <summary>The call that this call schedules, or null.</summary>
     public PreparedSchedule? Schedule { get; init; }
+
+    /// <summary>The steps of the job that this call runs or schedules. Empty for other calls.</summary>
+    public IReadOnlyList<PreparedStep> Steps { get; init; } = [];
 
     /// <summary>The reason why a schedule may not run this call, or null. Ignored for other callers.</summary>
     public Verdict? ScheduleRefusal { get; init; } = ScheduleRules.NotVerified;

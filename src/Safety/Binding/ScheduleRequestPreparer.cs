@@ -25,13 +25,9 @@ internal sealed class ScheduleRequestPreparer(
     {
         var tool = FindSchedulableTool(scheduled.Tool);
         var call = await PrepareCallAsync(tool, scheduled.Arguments, prepare, cancellationToken);
-        var approval = new ScheduleApproval
-        {
-            Tool = tool.Name,
-            Arguments = WithCluster(call),
-            Tier = call.Tier,
-            Guests = await PinGuestsAsync(call, cancellationToken),
-        };
+        var approval = tool.RunsJob
+            ? await CreateJobApprovalAsync(call, cancellationToken)
+            : await CreateApprovalAsync(call, cancellationToken);
         var plan = MergePlans(request.Plan!, call, approval);
         RequireCompleteSummary(call, plan);
         var tier = call.Tier is Tier.Yellow ? Tier.Red : call.Tier;
@@ -45,6 +41,50 @@ internal sealed class ScheduleRequestPreparer(
                     : call.EscalationReason ?? $"the scheduled action {scheduled.Title ?? tool.Name} has this tier",
             Targets = [.. request.Targets, .. call.Targets],
             Plan = plan,
+            Steps = call.Steps,
+        };
+    }
+
+    private async Task<ScheduleApproval> CreateApprovalAsync(
+        PreparedToolCall call,
+        CancellationToken cancellationToken
+    ) =>
+        new()
+        {
+            Tool = call.Tool.Name,
+            Arguments = WithCluster(call),
+            Tier = call.Tier,
+            Guests = await PinGuestsAsync(call, cancellationToken),
+        };
+
+    private async Task<ScheduleApproval> CreateJobApprovalAsync(
+        PreparedToolCall job,
+        CancellationToken cancellationToken
+    )
+    {
+        List<ScheduleApproval> steps = [];
+        foreach (var step in job.Steps)
+        {
+            if (step.Call.Tool.UserOnly)
+            {
+                throw new InvalidArgumentsException(
+                    $"Step {steps.Count + 1} cannot be scheduled: only a signed-in user can request it."
+                )
+                {
+                    Argument = "args",
+                };
+            }
+
+            steps.Add(await CreateApprovalAsync(step.Call, cancellationToken));
+        }
+
+        return new()
+        {
+            Tool = job.Tool.Name,
+            Arguments = WithCluster(JobPreparer.WithStepArguments(job, steps.Select(step => step.Arguments))),
+            Tier = job.Tier,
+            Guests = [.. steps.SelectMany(step => step.Guests).Distinct()],
+            Steps = steps,
         };
     }
 
@@ -143,9 +183,10 @@ internal sealed class ScheduleRequestPreparer(
         var guests = call
             .Targets.Where(t => !changesNode && t is { State.Target.Kind: Kind.Guest, Effect: > Effect.Reads })
             .Select(t => t.State)
+            .Where(guest => !guest.IsPlanned)
             .ToList();
         var cluster = call.Values.OfType<ClusterKey>().Select(key => key.Value).FirstOrDefault();
-        foreach (var guest in FindGuestReferences(call.Tool.Parameters, call.Values))
+        foreach (var guest in GuestReferences.Find(call))
         {
             var query = new TargetQuery(Kind.Guest, TargetVisitor.ToText(guest), cluster) { Effect = Effect.Changes };
             if (ScopeRules.Filter(await host.Find(query, cancellationToken), AmbientScope.Current) is [var named])
@@ -168,20 +209,6 @@ internal sealed class ScheduleRequestPreparer(
                 )),
         ];
     }
-
-    private static IEnumerable<GuestRef> FindGuestReferences(ParameterType type, object? value) =>
-        (type, value) switch
-        {
-            (_, GuestRef guest) => [guest],
-            (ObjectType fields, object?[] values) => fields.Members.SelectMany(
-                (member, index) => FindGuestReferences(member.ParameterType, values[index])
-            ),
-            (RecordType recordType, not null) => FindGuestReferences(recordType.Fields, recordType.GetValues(value)),
-            (ArrayType arrayType, Array items) => items
-                .Cast<object>()
-                .SelectMany(item => FindGuestReferences(arrayType.Element, item)),
-            _ => [],
-        };
 
     private static Plan MergePlans(Plan request, PreparedToolCall call, ScheduleApproval approval)
     {

@@ -11,6 +11,7 @@ internal sealed class ToolCallPreparer(
     ToolCatalogue catalog,
     HostDelegates host,
     ScheduleRequestPreparer schedules,
+    JobPreparer jobs,
     TimeSpan timeout,
     TimeProvider time
 )
@@ -31,9 +32,9 @@ internal sealed class ToolCallPreparer(
     {
         try
         {
-            var call = await PrepareCoreAsync(tool, json, cancellationToken);
+            var call = await PrepareWithStepsAsync(tool, json, cancellationToken);
             return call.Plan?.Schedules is { } scheduled
-                ? await schedules.PrepareAsync(call, scheduled, PrepareCoreAsync, cancellationToken)
+                ? await schedules.PrepareAsync(call, scheduled, PrepareWithStepsAsync, cancellationToken)
                 : call;
         }
         catch (Exception e) when (Verdict.FromException(e) is { } code)
@@ -60,6 +61,19 @@ internal sealed class ToolCallPreparer(
         };
     }
 
+    /// <summary>Returns a preparer that finds its targets through another host.</summary>
+    public ToolCallPreparer WithHost(HostDelegates other) => new(catalog, other, schedules, jobs, timeout, time);
+
+    private async Task<PreparedToolCall> PrepareWithStepsAsync(
+        Tool tool,
+        ReadOnlyMemory<byte> json,
+        CancellationToken cancellationToken
+    )
+    {
+        var call = await PrepareCoreAsync(tool, json, cancellationToken);
+        return tool.RunsJob ? await jobs.PrepareAsync(call, this, cancellationToken) : call;
+    }
+
     private async Task<PreparedToolCall> PrepareCoreAsync(
         Tool tool,
         ReadOnlyMemory<byte> json,
@@ -84,7 +98,8 @@ internal sealed class ToolCallPreparer(
         var tier = escalation is not null && IsStricter(escalation.Tier, tool.Tier) ? escalation.Tier : tool.Tier;
         // Also plan a call that its arguments escalate to BLACK, because a protected target takes precedence in the
         // verdict.
-        var needsPlan = tier > Tier.Green && tool.Tier < Tier.Black;
+        var canPlan = tool.Tier < Tier.Black && !targets.Exists(t => t.State.IsPlanned);
+        var needsPlan = canPlan && (tier > Tier.Green || tool.Waits is not WaitKind.None);
         Plan? plan = null;
         WrongStateException? stateError = null;
         try
@@ -102,7 +117,7 @@ internal sealed class ToolCallPreparer(
         }
 
         var intended = new Intended(tool.Name, targets) { Plan = plan, Tier = tier };
-        var isEvaluated = needsPlan && tier < Tier.Black;
+        var isEvaluated = needsPlan && tier is > Tier.Green and < Tier.Black;
         var consequences = isEvaluated ? await host.Foresee(intended, linkedSource.Token) : [];
         var surroundings = Surroundings.None;
         // A request for a schedule gets the surroundings of the call that it schedules.
@@ -134,13 +149,17 @@ internal sealed class ToolCallPreparer(
             StateError = stateError?.Message,
             StateErrorArgument = stateError?.Argument,
             StateErrorCause = stateError?.Cause,
+            StateErrorKind = GetKind(stateError),
             StateErrorObstacle = stateError?.Obstacle,
             StateErrorCommands = stateError?.GetFixCommands(),
         };
     }
 
+    private static StateErrorKind? GetKind(WrongStateException? error) =>
+        error?.Cause is CauseCode.MissingPrivilege or CauseCode.SshNotSetUp ? StateErrorKind.Permanent : error?.Kind;
+
     // ORANGE precedes RED in the enum, but needs the passphrase in addition to an approval.
-    private static bool IsStricter(Tier requested, Tier declared) =>
+    public static bool IsStricter(Tier requested, Tier declared) =>
         (requested, declared) switch
         {
             (Tier.Orange, Tier.Red) => true,

@@ -9,6 +9,7 @@ public sealed class Tool
     private readonly ToolMethod _body;
     private readonly ToolMethod? _plan;
     private readonly ToolMethod? _escalate;
+    private readonly ToolMethod? _outline;
     private readonly Lazy<JsonElement?> _resultSchema;
 
     internal Tool(
@@ -21,7 +22,8 @@ public sealed class Tool
         Type resultType,
         ToolMethod body,
         ToolMethod? plan,
-        ToolMethod? escalate
+        ToolMethod? escalate,
+        ToolMethod? outline
     )
     {
         Name = name;
@@ -44,6 +46,9 @@ public sealed class Tool
         _body = body;
         _plan = plan;
         _escalate = escalate;
+        _outline = outline;
+        Waits = attribute.Waits;
+        RunsJob = parameters.Members.Any(m => m.Type == typeof(IReadOnlyList<JobStepCall>));
         Schema = JsonSerializer.SerializeToElement(parameters.Schema(), SafetyJson.Default.JsonObject);
         ResultType = resultType;
         _resultSchema = new(() => OutputPolicy.GetResultSchema(resultType));
@@ -76,6 +81,12 @@ public sealed class Tool
     /// guests. The latter still needs the operator role and a YELLOW ceiling, and the kill switch blocks it.
     /// </summary>
     public bool OnlyReads => Tier is Tier.Green || Tier is Tier.Yellow && InspectsGuests;
+
+    /// <inheritdoc cref="ToolAttribute.Waits"/>
+    public WaitKind Waits { get; }
+
+    /// <summary>Whether the tool takes a list of <see cref="JobStepCall"/>.</summary>
+    public bool RunsJob { get; }
 
     public bool Unrecorded { get; }
     public TimeSpan Timeout { get; }
@@ -141,4 +152,7 @@ public sealed class Tool
 
     internal Raised? GetEscalation(object?[] values) =>
         (Raised?)_escalate?.Invoke(values, null, CancellationToken.None);
+
+    internal StepOutline? GetOutline(object?[] values) =>
+        (StepOutline?)_outline?.Invoke(values, null, CancellationToken.None);
 }

@@ -59,6 +59,16 @@ public sealed class ToolAttribute(Tier tier) : Attribute
     /// returns a <see cref="Raised"/> or null.
     /// </summary>
     public string? Raise { get; set; }
+
+    /// <summary>
+    /// The name of the static method that describes a step of a job that cannot be planned before its turn. It takes the
+    /// tool's parameters, or a subset, and returns a <see cref="StepOutline"/>. Without it, such a step stops its job if
+    /// its plan then warns about data loss.
+    /// </summary>
+    public string? Outline { get; set; }
+
+    /// <summary>What a GREEN tool waits for.</summary>
+    public WaitKind Waits { get; set; }
 }
 
 /// <summary>Declares that the parameter identifies a target of the call.</summary>

@@ -125,6 +125,11 @@ public sealed class ToolCatalogue
             !attribute.CanIncludeProtected || attribute.Tier == Tier.Orange,
             "CanIncludeProtected requires the tier Orange"
         );
+        Require(attribute.Waits is WaitKind.None || attribute.Tier == Tier.Green, "Waits requires the tier Green");
+        Require(
+            attribute.Tier > Tier.Green || FlattenParameters(objectType).All(m => m.Type != typeof(ToolArguments)),
+            "a tool that takes the arguments of another cannot be Green"
+        );
         Require(
             objectType.Members.Count(m => m.Type == typeof(ClusterKey)) <= 1,
             "a tool can take at most one cluster"
@@ -152,6 +157,15 @@ public sealed class ToolCatalogue
             mustBeStatic: true,
             Require
         );
+        var outline = FindCompanionMethod(
+            type,
+            method,
+            attribute.Outline,
+            typeof(StepOutline),
+            objectType,
+            mustBeStatic: true,
+            Require
+        );
         return new Tool(
             name,
             description,
@@ -162,7 +176,8 @@ public sealed class ToolCatalogue
             ToolMethod.GetResultType(method),
             new ToolMethod(toolset, method, objectType.Members),
             plan is null ? null : new ToolMethod(toolset, plan, objectType.Members),
-            raise is null ? null : new ToolMethod(toolset, raise, objectType.Members)
+            raise is null ? null : new ToolMethod(toolset, raise, objectType.Members),
+            outline is null ? null : new ToolMethod(toolset, outline, objectType.Members)
         );
     }
 

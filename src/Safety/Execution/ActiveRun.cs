@@ -42,6 +42,13 @@ internal sealed class ActiveRun(string id, string actor, bool writes) : IDisposa
         Stop($"{actor} cancelled it");
     }
 
+    /// <summary>Stops this run for the same reason as another one.</summary>
+    public void StopLike(ActiveRun other)
+    {
+        CancelledBy ??= other.CancelledBy;
+        Stop(other.StopReason!, other.Cancelled);
+    }
+
     public void Stop(string reason, bool cancels = true)
     {
         StopReason ??= reason;

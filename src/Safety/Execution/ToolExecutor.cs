@@ -160,6 +160,7 @@ internal sealed class ToolExecutor(KernelContext context)
                 .Schedule
                 ?.Approval,
         };
+        run.Job = call.Tool.RunsJob ? new(context, activeRun, run) : null;
         ToolOutcome outcome;
         RunStep? failedStep = null;
         using (var timeoutSource = new CancellationTokenSource(call.Tool.Timeout, context.Time))
@@ -238,7 +239,7 @@ internal sealed class ToolExecutor(KernelContext context)
                 {
                     AuditId = activeRun.Id,
                     Verdict = refusal ?? verdict,
-                    Ending = new((e as IHasCause)?.Cause, null),
+                    Ending = new((e as IHasCause)?.Cause, e is JobStoppedException ? activeRun.CancelledBy : null),
                 };
                 failedStep = (e as IHasStep)?.Step;
                 run.AddFixCommands(e.GetFixCommands());

@@ -219,13 +219,13 @@ public sealed class ToolInvoker
         }
     }
 
-    /// <summary>Lists the running calls above GREEN that the caller may see, oldest first.</summary>
+    /// <summary>Lists the running calls above GREEN that the caller may see, oldest first. A job is one call.</summary>
     /// <exception cref="StoreUnavailableException">The store cannot be read.</exception>
     public IReadOnlyList<RunningCall> Running(Caller by) =>
         [
             .. _context
                 .Store.Write(transaction => transaction.Runs.ListByState(RunState.Running))
-                .Where(r => CanAccess(by, r.Actor))
+                .Where(r => CanAccess(by, r.Actor) && (r.Job ?? r.AuditId) == r.AuditId)
                 .Select(r => new RunningCall(
                     r.AuditId,
                     r.Tool,
@@ -250,7 +250,10 @@ public sealed class ToolInvoker
                     JsonSerializer.Deserialize(r.Targets, SafetyJson.Default.ListTarget)!,
                     r.Upid,
                     r.At
-                )),
+                )
+                {
+                    IsJob = r.Job == r.AuditId,
+                }),
         ];
 
     /// <summary>
@@ -277,7 +280,7 @@ public sealed class ToolInvoker
     private static string FormatTargets(string targets) =>
         string.Join(", ", JsonSerializer.Deserialize(targets, SafetyJson.Default.ListTarget)!);
 
-    private static bool CanAccess(Caller by, string actor) =>
+    internal static bool CanAccess(Caller by, string actor) =>
         actor == by.Actor
         || by is Caller.Operator { Role: >= Role.Operator } user
             && (user.Access is null || actor == $"model:{user.User}");
@@ -493,7 +496,9 @@ public sealed class ToolInvoker
         };
     }
 
-    private ToolOutcome ToOutcome(StoredRun run) =>
+    private ToolOutcome ToOutcome(StoredRun run) => ToOutcome(run, _context.Executor.Find(run.AuditId)?.Progress);
+
+    internal static ToolOutcome ToOutcome(StoredRun run, RunProgress? progress) =>
         run.State switch
         {
             RunState.Completed => new ToolOutcome.Completed(
@@ -523,11 +528,7 @@ public sealed class ToolInvoker
                 IsReconciled = run.IsReconciled,
                 Ending = run.Ending,
             },
-            _ => new ToolOutcome.Running(_context.Executor.Find(run.AuditId)?.Progress)
-            {
-                AuditId = run.AuditId,
-                Verdict = run.Verdict,
-            },
+            _ => new ToolOutcome.Running(progress) { AuditId = run.AuditId, Verdict = run.Verdict },
         };
 
     private ToolOutcome.Refused Refuse(string id, string name, Tool? tool, Caller caller, Turn turn, Verdict verdict)

@@ -56,6 +56,9 @@ public sealed class ToolRun
     /// <summary>The standing approval for the call in <see cref="Jarvis.Safety.Plan.Schedules"/>, or null.</summary>
     public ScheduleApproval? ScheduleApproval { get; internal init; }
 
+    /// <summary>The approved job of a tool that takes a list of <see cref="JobStepCall"/>, or null.</summary>
+    public JobRun? Job { get; internal set; }
+
     /// <summary>Whether a user saw this call's plan and approved it.</summary>
     public bool IsApprovedByUser { get; internal init; }
 
@@ -155,6 +158,21 @@ public sealed class WrongStateException(string message) : Exception(message), IH
 
     /// <summary>The part of the message that another message can quote, such as the cause without the advice.</summary>
     public string? Obstacle { get; init; }
+
+    /// <summary>Tells a job whether to refuse, postpone or skip a step.</summary>
+    public StateErrorKind Kind { get; init; }
+}
+
+public enum StateErrorKind
+{
+    /// <summary>An earlier step of a job may bring the target into the right state.</summary>
+    Changeable,
+
+    /// <summary>The call's result already holds, such as a start of a running guest.</summary>
+    AlreadyDone,
+
+    /// <summary>No step can remove the cause, such as a tool for the other type of guest.</summary>
+    Permanent,
 }
 
 /// <summary>Thrown by a tool that cannot determine whether its request took effect.</summary>

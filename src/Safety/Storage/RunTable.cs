@@ -39,13 +39,16 @@ internal sealed record StoredRun
     public RunEnding? Ending { get; init; }
 
     public bool IsReconciled { get; init; }
+
+    /// <summary>The ID of the job that the run is, or is a step of. Null for other runs.</summary>
+    public string? Job { get; init; }
 }
 
 internal sealed class RunTable(StatementCache sql)
 {
     private const string Columns =
         "audit, state, tool, arguments, targets, kind, actor, channel, tier, verdict, why, approval, digest, "
-        + "at, upid, text, snapshot, json, trusted, verification";
+        + "at, upid, text, snapshot, json, trusted, verification, job";
 
     /// <summary>The audit log records how a run ended.</summary>
     private static readonly string ColumnsWithEnding = FormattableString.Invariant(
@@ -60,7 +63,7 @@ internal sealed class RunTable(StatementCache sql)
 
     public void Insert(StoredRun run) =>
         sql.Execute(
-            $"INSERT INTO runs({Columns}) VALUES ($0, $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, NULL, NULL, NULL, 0, 0, NULL)",
+            $"INSERT INTO runs({Columns}) VALUES ($0, $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, NULL, NULL, NULL, 0, 0, NULL, $14)",
             run.AuditId,
             (int)run.State,
             run.Tool,
@@ -74,7 +77,8 @@ internal sealed class RunTable(StatementCache sql)
             run.Verdict.Why,
             run.Approval,
             run.Digest,
-            ApprovalTable.ToUnixMilliseconds(run.At)
+            ApprovalTable.ToUnixMilliseconds(run.At),
+            run.Job
         );
 
     public void SetUpid(string auditId, string upid) =>
@@ -162,8 +166,9 @@ internal sealed class RunTable(StatementCache sql)
                 : JsonSerializer
                     .Deserialize(row.GetString(19), SafetyJson.Default.Verification)
                     ?.AsStored((RunState)row.GetInt32(1) is RunState.Completed),
-            Ending = ReadEnding(row.IsDBNull(20) ? null : row.GetString(20), row.IsDBNull(15) ? "" : row.GetString(15)),
-            IsReconciled = row.GetInt32(21) != 0,
+            Ending = ReadEnding(row.IsDBNull(21) ? null : row.GetString(21), row.IsDBNull(15) ? "" : row.GetString(15)),
+            IsReconciled = row.GetInt32(22) != 0,
+            Job = row.IsDBNull(20) ? null : row.GetString(20),
         };
 
     // A run whose outcome is unknown can outlive its payload.

@@ -2,7 +2,7 @@ namespace Jarvis.Safety;
 
 internal static class SafetySchema
 {
-    public const int Version = 6;
+    public const int Version = 7;
 
     /// <summary>
     /// Migration n upgrades the database from version n to n + 1. Never edit a migration that has been released.
@@ -17,6 +17,7 @@ internal static class SafetySchema
         "CREATE TABLE taints(key TEXT PRIMARY KEY, sources TEXT NOT NULL, until INTEGER NOT NULL); "
             + "ALTER TABLE runs ADD COLUMN trusted INTEGER NOT NULL DEFAULT 0",
         "ALTER TABLE runs ADD COLUMN verification TEXT",
+        "CREATE TABLE jobs(id TEXT PRIMARY KEY, document TEXT NOT NULL); ALTER TABLE runs ADD COLUMN job TEXT",
     ];
 
     private const string Tables = """

@@ -8,6 +8,7 @@ internal sealed record SafetyTransaction(StatementCache Sql, AuditTable Audit)
 {
     public ApprovalTable Approvals { get; } = new(Sql);
     public RunTable Runs { get; } = new(Sql);
+    public JobTable Jobs { get; } = new(Sql);
     public LimitTables Limits { get; } = new(Sql);
     public TaintTable Taints { get; } = new(Sql);
     public SafetySettingsTable Settings { get; } = new(Sql);
@@ -348,6 +349,7 @@ internal sealed class SafetyStore(string folder, TimeProvider time, MonotonicClo
         IntegrityError = _transaction.Audit.IntegrityError ?? IntegrityError;
         _transaction.Approvals.DeleteBefore(time.GetUtcNow() - Retention);
         _transaction.Runs.DeleteBefore(time.GetUtcNow() - Retention);
+        _transaction.Jobs.DeleteWithoutRun();
         AfterOpen?.Invoke();
         return _transaction;
     }

@@ -27,6 +27,7 @@ internal static class GateSetup
             .AddSingleton<TargetStateProvider>()
             .AddSingleton<ProtectionReader>()
             .AddSingleton<TaskRunReconciler>()
+            .AddSingleton<JobHost>()
             .AddSingleton<Func<SafetyKernel>>(services => services.GetRequiredService<SafetyKernel>)
             .AddClusterData<ClusterApprovalCleanup>()
             .AddGuestData<GuestGrantCleanup>()
@@ -77,6 +78,10 @@ internal static class GateSetup
                         services.GetServices<IRunReconciler>().FirstOrDefault(r => r.Handles(run.Tool)) is { } owner
                             ? owner.ReconcileAsync(run, cancellationToken)
                             : services.GetRequiredService<TaskRunReconciler>().ReconcileAsync(run, cancellationToken),
+                    FindFreeVmid = services.GetRequiredService<JobHost>().FindFreeVmidAsync,
+                    Describe = JobHost.Describe,
+                    EndsWithTask = tool => ToolFacts.Get(tool).Has(ToolTraits.EndsWithTask),
+                    FindFailure = JobHost.FindFailure,
                     Tell = services.GetRequiredService<SafetyEventPublisher>().Publish,
                     BeforeStoreOpen = () => guard.BeforeOpen(DataFiles.Safety),
                     AfterStoreOpen = () => guard.AfterOpen(DataFiles.Safety),

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Gate;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Tools;
@@ -36,6 +37,7 @@ internal static class McpApprovalFormatter
         [
             $"Plan: {plan.Summary}",
             $"Reason: {GetReason(approval)}",
+            .. JobPlanText.ListSteps(plan),
             .. Limit("Target", [.. plan.Targets.Select(FormatTarget)]),
             .. Limit("Change", [.. plan.Changes.Select(FormatChange)]),
             .. plan.Warnings.Select(warning => $"Warning: {warning}"),
@@ -54,7 +56,7 @@ internal static class McpApprovalFormatter
             ["before"] = change.Before,
             ["after"] = change.After,
         });
-        return new()
+        var fields = new JsonObject
         {
             ["id"] = approval.Id,
             ["url"] = GetUrl(approval, baseUrl),
@@ -71,6 +73,12 @@ internal static class McpApprovalFormatter
                 ["undo"] = plan.Undo,
             },
         };
+        if (plan.Steps is { } steps)
+        {
+            fields["plan"]!["steps"] = CreateArray(steps.Select(step => step.Summary));
+        }
+
+        return fields;
     }
 
     private static ShownPlan GetPlan(Approval approval) => ToolTitles.ReplaceToolName(approval.Plan)!;

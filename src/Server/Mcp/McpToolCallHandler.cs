@@ -36,7 +36,7 @@ internal sealed class McpToolCallHandler(
         call.IsHandled = true;
         var client = call.Client
             ?? throw new InvalidOperationException("The request was authenticated without a client.");
-        arguments = QuotedIntegers.Unquote(arguments, Catalog.Find(tool)?.Schema);
+        arguments = QuotedIntegers.Unquote(arguments, Catalog.Find(tool)?.Schema, Catalog);
         var progress = new McpProgressReporter(request);
         var turn = turns.Begin(client.Key, new Turn("mcp", client.Key) { Progress = progress.Report });
         var initialTaintCount = turn.Taints.Count;

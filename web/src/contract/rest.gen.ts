@@ -5271,6 +5271,82 @@ export interface paths {
         };
         readonly trace?: never;
     };
+    readonly "/api/jobs/{id}": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Returns the steps of a job with their results, and the job that undoes them. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly id: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["JobView"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/jobs/{id}/runbook": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Drafts a runbook from the steps of a job. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly id: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["JobRunbookDraft"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/clusters/{key}/guests/{vmid}/migration-targets": {
         readonly parameters: {
             readonly query?: never;
@@ -11312,6 +11388,8 @@ export interface components {
             readonly user: null | string;
             readonly cluster: null | string;
             readonly auditId: null | string;
+            /** @description The ID of the job that the row is about. Null for other rows. */
+            readonly job?: null | string;
             /** @description The UPIDs of the Proxmox tasks. */
             readonly tasks: readonly string[];
             /** @description The row's events on this page, oldest first. */
@@ -13599,6 +13677,46 @@ export interface components {
         readonly InvestigationStepState: "running" | "completed" | "failed" | "refused";
         /** @enum {string} */
         readonly JarvisLocation: "outside" | "onNode" | "inGuest";
+        /** @description A job and the result of each step. Its ID is the audit ID of its run. */
+        readonly JobReport: {
+            readonly id: string;
+            readonly title: string;
+            readonly status: components["schemas"]["JobStatus"];
+            /** Format: date-time */
+            readonly startedAt: string;
+            readonly steps: readonly components["schemas"]["JobStepReport"][];
+            readonly stopReason?: null | string;
+            readonly undo?: null | components["schemas"]["UndoCall"];
+            /** @description The numbers of the steps that changed something, or may have, and that the undo leaves out. */
+            readonly stepsWithoutUndo: readonly number[];
+        };
+        /** @description An unsaved runbook with the steps of a job. Its trigger is still to be chosen. */
+        readonly JobRunbookDraft: {
+            readonly yaml: string;
+        };
+        /** @enum {string} */
+        readonly JobStatus: "running" | "completed" | "stopped";
+        /** @description A step of a job. The first one has the number 1. */
+        readonly JobStepReport: {
+            /** Format: int32 */
+            readonly number: number;
+            readonly tool: string;
+            readonly summary: string;
+            readonly state: components["schemas"]["JobStepState"];
+            /** @description Why the step was skipped or refused, or did not succeed. */
+            readonly error?: null | string;
+            readonly verification?: null | components["schemas"]["Verification"];
+            /** @description The start of the step's result, as text or JSON. */
+            readonly result?: null | string;
+            readonly auditId?: null | string;
+        };
+        /** @enum {string} */
+        readonly JobStepState: "pending" | "running" | "completed" | "skipped" | "refused" | "failed" | "unknown";
+        /** @description A job's report, and the arguments of `run_job` that repeat or schedule it. */
+        readonly JobView: {
+            readonly report: components["schemas"]["JobReport"];
+            readonly args: components["schemas"]["JsonElement"];
+        };
         /** @description A redacted journal line, with its time in the node's time zone. */
         readonly JournalLine: {
             /** @description The line. It is untrusted text. */
@@ -16041,6 +16159,25 @@ export interface components {
             readonly untrustedSources: readonly components["schemas"]["UntrustedSource"][];
             /** @description The model's own explanation. It is not verified. */
             readonly modelSays: null | string;
+            /** @description The steps of a job, or null for other calls. IReadOnlyList&lt;ShownTarget&gt; ShownPlan.Targets and IReadOnlyList&lt;string&gt; ShownPlan.Warnings include those of all steps. */
+            readonly steps?: null | readonly components["schemas"]["ShownStep"][];
+        };
+        /** @description A step of a job as it is shown to the approver. */
+        readonly ShownStep: {
+            readonly tool: string;
+            readonly arguments: string;
+            readonly tier: components["schemas"]["Tier"];
+            readonly summary: string;
+            readonly changes: readonly components["schemas"]["Change"][];
+            readonly targets: readonly components["schemas"]["ShownTarget"][];
+            readonly warnings: readonly components["schemas"]["ShownWarning"][];
+            readonly duration: null | string;
+            /** @description How to undo the step, or null. */
+            readonly undo: null | string;
+            /** @description Whether the step changes something and has no known undo. */
+            readonly isIrreversible: boolean;
+            /** @description Whether the step is planned only when its turn comes. IReadOnlyList&lt;Change&gt; ShownStep.Changes then lists its arguments. */
+            readonly isDeferred: boolean;
         };
         readonly ShownTarget: {
             readonly text: string;
@@ -16060,6 +16197,11 @@ export interface components {
              * @description The guest that the call selects but the plan leaves out, if the warning is about one.
              */
             readonly skippedVmid: null | number;
+            /**
+             * Format: int32
+             * @description The number of the step that has this warning, in the list of a whole job. The first step is 1.
+             */
+            readonly step?: null | number;
         };
         /** @description A cluster's settings for every shutdown. */
         readonly ShutdownSettings: {
@@ -16755,6 +16897,11 @@ export interface components {
         /** @description Everything whose last check failed. */
         readonly UncheckedPage: {
             readonly items: readonly components["schemas"]["UncheckedItem"][];
+        };
+        /** @description The tool call that restores the previous values. It passes the safety gate like any other call. */
+        readonly UndoCall: {
+            readonly tool: string;
+            readonly args: components["schemas"]["JsonElement"];
         };
         /** @description Data that the health check could not read, so the checks that need it did not run. */
         readonly UnreadAuditData: {
@@ -17638,6 +17785,12 @@ export type InvestigationState = components['schemas']['InvestigationState'];
 export type InvestigationStep = components['schemas']['InvestigationStep'];
 export type InvestigationStepState = components['schemas']['InvestigationStepState'];
 export type JarvisLocation = components['schemas']['JarvisLocation'];
+export type JobReport = components['schemas']['JobReport'];
+export type JobRunbookDraft = components['schemas']['JobRunbookDraft'];
+export type JobStatus = components['schemas']['JobStatus'];
+export type JobStepReport = components['schemas']['JobStepReport'];
+export type JobStepState = components['schemas']['JobStepState'];
+export type JobView = components['schemas']['JobView'];
 export type JournalLine = components['schemas']['JournalLine'];
 export type JournalPage = components['schemas']['JournalPage'];
 export type JsonElement = components['schemas']['JsonElement'];
@@ -17853,6 +18006,7 @@ export type SetupStepView = components['schemas']['SetupStepView'];
 export type Severity = components['schemas']['Severity'];
 export type SharedPower = components['schemas']['SharedPower'];
 export type ShownPlan = components['schemas']['ShownPlan'];
+export type ShownStep = components['schemas']['ShownStep'];
 export type ShownTarget = components['schemas']['ShownTarget'];
 export type ShownWarning = components['schemas']['ShownWarning'];
 export type ShutdownSettings = components['schemas']['ShutdownSettings'];
@@ -17923,6 +18077,7 @@ export type TurnEventUsage = components['schemas']['TurnEventUsage'];
 export type UnavailableBackupSource = components['schemas']['UnavailableBackupSource'];
 export type UncheckedItem = components['schemas']['UncheckedItem'];
 export type UncheckedPage = components['schemas']['UncheckedPage'];
+export type UndoCall = components['schemas']['UndoCall'];
 export type UnreadAuditData = components['schemas']['UnreadAuditData'];
 export type UnreadGuest = components['schemas']['UnreadGuest'];
 export type UnreadOption = components['schemas']['UnreadOption'];

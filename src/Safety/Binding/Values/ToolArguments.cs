@@ -2,7 +2,7 @@ namespace Jarvis.Safety;
 
 /// <summary>
 /// The arguments of another tool, as a JSON object. The kernel binds them when a plan names them in
-/// <see cref="Plan.Schedules"/>.
+/// <see cref="Plan.Schedules"/>, or when they belong to a <see cref="JobStepCall"/>.
 /// </summary>
 public sealed class ToolArguments
 {

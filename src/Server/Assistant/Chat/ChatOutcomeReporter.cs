@@ -299,7 +299,7 @@ internal sealed partial class ChatOutcomeReporter(
             call.Name,
             approval?.Tier ?? kernel.Invoker.Catalogue.Find(call.Name)?.Tier
         );
-        var command = ToolCommandResult.FromAnswer(answer);
+        var command = answer.Command;
         await actionHistory.RecordAsync(
             destination.UserName,
             call.Name,

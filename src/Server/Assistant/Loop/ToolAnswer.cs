@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.LanguageModels.ToolResults;
 
 namespace Jarvis.Server.Assistant.Loop;
 
@@ -56,8 +56,12 @@ public sealed record ToolAnswer
     /// <summary>The type from which <see cref="Result"/> was serialized, which declares the units of its numbers.</summary>
     internal Type? ResultType { get; init; }
 
+    /// <summary>The exit code and output of a completed command. Null for other calls.</summary>
+    internal ToolCommandResult? Command =>
+        Status is ToolStatus.Completed ? ToolCommandResult.Parse(Result, Text) : null;
+
     /// <summary>False for a command that ran but ended with a non-zero exit code.</summary>
-    internal bool Succeeded => Status is ToolStatus.Completed && ToolCommandResult.FromAnswer(this)?.Failure is null;
+    internal bool Succeeded => Status is ToolStatus.Completed && Command?.Failure is null;
 
     /// <summary>The sentence that follows the report of a completed change, with a leading space. Otherwise empty.</summary>
     internal string VerificationNote =>

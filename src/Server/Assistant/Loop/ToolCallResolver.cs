@@ -29,7 +29,7 @@ internal sealed class ToolCallResolver(SafetyKernel kernel, SmallToolProfile sma
             return call;
         }
 
-        var unquoted = QuotedIntegers.Unquote(arguments, catalog.Find(call.Name)?.Schema);
+        var unquoted = QuotedIntegers.Unquote(arguments, catalog.Find(call.Name)?.Schema, catalog);
         return unquoted.Length == arguments.Length
             ? call
             : RawArguments.CreateCall(call.CallId, call.Name, Encoding.UTF8.GetString(unquoted.Span));

@@ -115,7 +115,7 @@ internal sealed partial class ActionHistoryRecorder(
     private bool HasCommandFailed(string tool, string? auditId) =>
         auditId is not null
         && kernel.Invoker.Find(auditId) is { } outcome
-        && ToolCommandResult.FromAnswer(ToolAnswer.FromOutcome(outcome, tool, null))?.Failure is not null;
+        && ToolAnswer.FromOutcome(outcome, tool, null).Command?.Failure is not null;
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot save a memory of the {Tool} call: {Reason}")]
     private partial void LogRecordFailed(string tool, string reason);

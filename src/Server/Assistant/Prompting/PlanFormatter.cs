@@ -1,4 +1,5 @@
 using Jarvis.Safety;
+using Jarvis.Server.Gate;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
 
@@ -41,6 +42,13 @@ internal static class PlanFormatter
             text = text.Wrap(turn, source);
         }
 
+        if (plan.Steps is { } steps)
+        {
+            var lines = string.Join('\n', JobPlanText.ListSteps(plan));
+            var quotes = plan.Tier is Tier.Orange || steps.Any(HasUntrustedChange);
+            text = text.Append(quotes ? turn.Wrap(source, lines) : lines);
+        }
+
         if (changes.Contains(true))
         {
             string[] quoting = [.. List("Changes", changes[true].Select(Describe)), .. undo];
@@ -60,7 +68,11 @@ internal static class PlanFormatter
 
     /// <summary>Whether the whole plan, as an MCP client receives it, can quote outside text.</summary>
     public static bool HasUntrustedText(ShownPlan plan, Tool? tool) =>
-        QuotesCommandOutput(plan, tool) || plan.Changes.Any(change => change.IsUntrusted);
+        QuotesCommandOutput(plan, tool)
+        || plan.Changes.Any(change => change.IsUntrusted)
+        || plan.Steps?.Any(HasUntrustedChange) is true;
+
+    private static bool HasUntrustedChange(ShownStep step) => step.Changes.Any(change => change.IsUntrusted);
 
     /// <summary>
     /// ORANGE tools work through a shell, and their plans quote what it printed, such as packages and errors. A
@@ -69,7 +81,7 @@ internal static class PlanFormatter
     private static bool QuotesCommandOutput(ShownPlan plan, Tool? tool) =>
         plan.Tier is Tier.Orange
         && tool is null or { Outside: true } or { Name: ScheduleTool }
-        && plan.Warnings.Count + plan.Changes.Count > 0;
+        && (plan.Warnings.Count + plan.Changes.Count > 0 || plan.Steps is not null);
 
     private static string Describe(Change change) =>
         change.Before is null

@@ -55,7 +55,8 @@ internal sealed class BulkTools(
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = SixHours,
-            Plan = nameof(PlanBulkGuestsAsync)
+            Plan = nameof(PlanBulkGuestsAsync),
+            Outline = nameof(OutlineBulkGuests)
         ),
         ClusterWide
     ]
@@ -180,6 +181,16 @@ internal sealed class BulkTools(
     private static bool RunsOnAllNodes(BulkAction action, bool stopAtFailure) =>
         action is BulkAction.Backup && !stopAtFailure;
 
+    private static StepOutline OutlineBulkGuests(BulkAction action) =>
+        new()
+        {
+            Effect = GetEffect(action),
+            Warnings =
+                action is BulkAction.Stop
+                    ? [PlanWarning.DataLoss("The guests will be powered off immediately. Unsaved data will be lost.")]
+                    : [],
+        };
+
     private async Task<Plan> PlanBulkGuestsAsync(
         BulkAction action,
         GuestSelector selector,
@@ -278,10 +289,7 @@ internal sealed class BulkTools(
                 .. skipped.Select(c => PlanWarning.Skip(c.Guest.Vmid, c.Guest.DisplayName, c.Refusal!, c.RefusalCause)),
                 .. checks.Where(c => c.Refusal is null).SelectMany(c => c.Warnings),
                 .. action is BulkAction.Backup ? DescribeBackupSpace(liveCluster, planned) : [],
-                .. action is BulkAction.Stop
-                    ? (PlanWarning[])
-                        [PlanWarning.DataLoss("The guests will be powered off immediately. Unsaved data will be lost.")]
-                    : [],
+                .. OutlineBulkGuests(action).Warnings,
                 .. action is BulkAction.Restart && containers.Count > 0
                     ? (PlanWarning[])
                         [

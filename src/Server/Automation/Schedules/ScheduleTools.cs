@@ -1,6 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Automation.Jobs;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Scheduling;
@@ -161,7 +163,11 @@ internal sealed class ScheduleTools(
         var timing = ParseArgument("schedule", () => ScheduleReader.Read(schedule, zone, now));
         var runs = ParseArgument("schedule", () => timing.RequireRuns(now, RunLabels.Length))
             .Select(timing.FormatLocal);
-        var action = SelectAction(tool, args);
+        var action = SelectAction(tool, args.Json);
+        var (arguments, advice) =
+            tool is JobTools.RunTool
+                ? await AdviseOnJobAsync(args.Json, timing, cancellationToken)
+                : (args.Json, await advisor.GetWarningsAsync(action, timing, cancellationToken));
         return new()
         {
             Summary = $"Run {timing.Describe()} ({timing.Zone.Id}):",
@@ -172,12 +178,51 @@ internal sealed class ScheduleTools(
                     ? "This approval covers every run until the schedule is deleted."
                     : PlanWarning.Note("The run starts without asking again."),
                 .. ScheduleReader.HasBothDayFields(schedule) ? (string[])[BothDayFieldsWarning] : [],
-                .. await advisor.GetWarningsAsync(action, timing, cancellationToken),
+                .. advice,
             ],
             Undo = "delete the schedule under Automation",
             Binds = [timing.Text, timing.Zone.Id],
-            Schedules = new(action.Tool, args.Json) { Title = $"“{ToolTitles.Describe(action.Tool)}”" },
+            Schedules = new(action.Tool, arguments) { Title = $"“{ToolTitles.Describe(action.Tool)}”" },
         };
+    }
+
+    /// <summary>Applies the rules for a scheduled call to each step. The gate reports steps that are not well-formed.</summary>
+    private async Task<(string Arguments, List<PlanWarning> Warnings)> AdviseOnJobAsync(
+        string arguments,
+        ScheduleTiming timing,
+        CancellationToken cancellationToken
+    )
+    {
+        var job = JsonNode.Parse(arguments)!;
+        var steps = (job["steps"] as JsonArray ?? []).Take(JobLimits.MaxSteps).OfType<JsonObject>().ToList();
+        var namesSnapshots = steps.Exists(step => $"{step["tool"]}" is "delete_snapshot" or "rollback_snapshot");
+        List<Task<IEnumerable<PlanWarning>>> advice = [];
+        foreach (var (index, step) in steps.Index())
+        {
+            if (step["tool"] is not JsonValue tool || step["args"] is not JsonObject stepArguments)
+            {
+                continue;
+            }
+
+            // A later step can refer to a snapshot only if it keeps its name.
+            var action = SelectAction(
+                $"{tool}",
+                stepArguments.ToJsonString(),
+                renamesSnapshots: timing.IsRecurring && !namesSnapshots
+            );
+            step["tool"] = action.Tool;
+            advice.Add(AdviseOnStepAsync(action, index + 1));
+        }
+
+        return (job.ToJsonString(), [.. (await Task.WhenAll(advice)).SelectMany(warnings => warnings)]);
+
+        async Task<IEnumerable<PlanWarning>> AdviseOnStepAsync(ScheduledAction action, int number) =>
+            (await advisor.GetWarningsAsync(action, timing, cancellationToken)).Select(warning =>
+                warning with
+                {
+                    Text = $"Step {number}: {warning.Text}",
+                }
+            );
     }
 
     private Task<Plan> PlanDeleteAsync(string id, CancellationToken cancellationToken) =>
@@ -210,9 +255,10 @@ internal sealed class ScheduleTools(
             : throw new WrongStateException("The schedule was not found. List the schedules to find its ID.", "id");
 
     // Scheduled snapshots need a new name each time, and must wait for a guest's update.
-    private static ScheduledAction SelectAction(string tool, ToolArguments args)
+    private static ScheduledAction SelectAction(string tool, string arguments, bool renamesSnapshots = true)
     {
-        var action = new ScheduledAction(tool is "create_snapshot" ? ScheduledAction.SnapshotTool : tool, args.Json);
+        var scheduledTool = renamesSnapshots && tool is "create_snapshot" ? ScheduledAction.SnapshotTool : tool;
+        var action = new ScheduledAction(scheduledTool, arguments);
         if (tool is "bulk_guests" && action.GetArgument("action") is "snapshot")
         {
             throw new WrongStateException(

@@ -43,7 +43,8 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = TwelveHours,
         Plan = nameof(PlanBackupGuestAsync),
-        Raise = nameof(RaiseBackupGuest)
+        Raise = nameof(RaiseBackupGuest),
+        Outline = nameof(OutlineBackupGuest)
     )]
     [Description(
         "Backs up a guest. In snapshot mode it keeps running; suspend and stop interrupt it. "
@@ -211,6 +212,9 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             _ => null,
         };
 
+    private static StepOutline OutlineBackupGuest(BackupMode mode) =>
+        new() { Effect = mode is BackupMode.Snapshot ? null : Effect.Interrupts, Undo = "delete the backup" };
+
     private async Task<Plan> PlanBackupGuestAsync(
         GuestRef guest,
         StorageId? storage,
@@ -273,7 +277,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
                         ),
                     ],
             WarningDetails = warnings,
-            Undo = "delete the backup",
+            Undo = OutlineBackupGuest(mode).Undo,
         };
         return await AddRetentionAsync(plan, handle, targetStorage, prune, cancellationToken);
     }

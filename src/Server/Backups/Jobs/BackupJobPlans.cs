@@ -84,6 +84,7 @@ internal static class BackupJobPlans
             WarningDetails = warnings,
             Undo = before.Values.IsEmpty ? "disable the job" : null,
             Binds = [GetFingerprint(before.Values)],
+            BindsOnlyState = true,
         };
     }
 
@@ -117,6 +118,7 @@ internal static class BackupJobPlans
                 .. offline.Select(node => $"{node.Name} is not online, so its guests will not be backed up."),
             ],
             Binds = [GetFingerprint(options), GetFingerprint(job.Values)],
+            BindsOnlyState = true,
         };
     }
 

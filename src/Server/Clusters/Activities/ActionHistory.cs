@@ -76,7 +76,7 @@ internal sealed class ActionHistory(
     /// <summary>Returns a function that finds the action that started a task, or null if Jarvis did not start it.</summary>
     public Func<string, Upid, ActionRecord?> CreateTaskLookup(IEnumerable<RecordedAction> actions)
     {
-        var records = actions.Select(action => action.Record).ToList();
+        var records = actions.Select(action => action.Record).Where(record => !record.IsJob).ToList();
         var byTask = records
             .SelectMany(record => record.Tasks, (record, task) => (record, task))
             .ToLookup(pair => pair.task, pair => pair.record, StringComparer.Ordinal);

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 
@@ -21,6 +22,13 @@ internal sealed record ActionRecord
 
     /// <summary>A hash of the approval's ID, because the ID itself is only for the dashboard.</summary>
     public string? ApprovalHash { get; init; }
+
+    /// <summary>The audit ID of the job that this run is, or is a step of.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Job { get; init; }
+
+    [JsonIgnore]
+    public bool IsJob => Job == AuditId;
     public required ActivityStatus Status { get; init; }
     public required DateTimeOffset StartedAt { get; init; }
     public DateTimeOffset? EndedAt { get; init; }

@@ -70,6 +70,7 @@ internal sealed class ActionRecordReader(IServiceProvider services, RunTasks run
             User = (string?)payload["person"],
             ApprovedBy = (string?)payload["approvedBy"],
             ApprovalHash = intent.Approval.Length == 0 ? null : HashApprovalId(intent.Approval),
+            Job = Kernel.Invoker.Catalogue.Find(intent.Tool) is { RunsJob: true } ? intent.Id : (string?)payload["job"],
             Status = outcomes.Count == 0 ? ActivityStatus.Running : GetStatus(outcome, outcomes[0]),
             StartedAt = intent.At,
             EndedAt = outcomes.FirstOrDefault()?.At,

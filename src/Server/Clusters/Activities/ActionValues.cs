@@ -99,6 +99,10 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
             _ when placeholder.Split('=') is [var argument, var expected] => GetArgument(argument) == expected
                 ? ""
                 : null,
+            _ when placeholder.Split(':') is [var argument, "count"] => Arguments[argument]
+                is JsonArray { Count: > 1 } items
+                ? items.Count.ToString(CultureInfo.InvariantCulture)
+                : null,
             _ when placeholder.Split(':') is [var argument, "sentence"] => Arguments[argument]?.ToString().TrimEnd('.'),
             _ when placeholder.Split(':') is [var argument, var format] => GetArgument(argument) is { } value
                 ? Format(value, format)

@@ -39,6 +39,10 @@ internal sealed record ActivityRow
     public string? Cluster { get; init; }
     public string? AuditId { get; init; }
 
+    /// <summary>The ID of the job that the row is about. Null for other rows.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Job { get; init; }
+
     /// <summary>The UPIDs of the Proxmox tasks.</summary>
     public IReadOnlyList<string> Tasks { get; init; } = [];
 

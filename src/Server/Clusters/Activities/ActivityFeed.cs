@@ -54,7 +54,7 @@ internal sealed class ActivityFeed(
         // The event of a run has no target or severity of its own, so the query can miss it.
         var matching = visible
             .Where(action => IsOnPage(action, query, page) && Matches(action.Record, query))
-            .Select(action => (Cause: ActivityGrouper.ForAction(action.Record), Rows: new List<EventRow>()));
+            .Select(action => (Cause: grouper.ForAction(action.Record), Rows: new List<EventRow>()));
         var rows = groups
             .Concat(matching)
             .DistinctBy(group => group.Cause.Id)

@@ -48,7 +48,19 @@ internal sealed class ActivityGrouper(
         ((string?)task.Cluster, task.Rows[0].Event.Correlation)
     );
 
-    public static ActivityCause ForAction(ActionRecord action) => new($"action/{action.AuditId}", action);
+    /// <summary>Returns the cause of an action's row. The steps of a job share the row of the job.</summary>
+    public ActivityCause ForAction(ActionRecord action)
+    {
+        if (action.Job is { } id && _byAuditId.TryGetValue(id, out var job))
+        {
+            action = job with
+            {
+                Tasks = [.. actions.Where(step => step.Job == id).Reverse().SelectMany(step => step.Tasks)],
+            };
+        }
+
+        return new($"action/{action.AuditId}", action);
+    }
 
     /// <summary>Pass the events oldest first.</summary>
     public ActivityCause FindCause(EventRow row)
@@ -105,7 +117,7 @@ internal sealed class ActivityGrouper(
         ToolFacts.Get(action.Tool).CausedEvents.Contains(row.Event.Type);
 
     private static bool IsEdit(ActionRecord action, EventRow row) =>
-        action.Tasks.Count == 0
+        action is { Tasks.Count: 0, IsJob: false }
         && action.Status is not ActivityStatus.Failed
         && action.Cluster == row.Event.Cluster
         && row.Event.Severity is Severity.Info

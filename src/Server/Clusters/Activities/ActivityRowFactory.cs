@@ -92,6 +92,7 @@ internal sealed class ActivityRowFactory(
             User = action.User,
             Cluster = action.Cluster,
             AuditId = action.AuditId,
+            Job = action.Job,
             Tasks = [.. action.Tasks.Where(task => cluster?.CanSeeTask(task) is true)],
         };
     }

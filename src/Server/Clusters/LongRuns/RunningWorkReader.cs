@@ -13,6 +13,8 @@ internal sealed class RunningWorkReader(Func<SafetyKernel> getKernel, LongRunTra
     {
         var actions = getKernel()
             .Invoker.ListRunning()
+            // A job works on a target only through its current step, which is listed too.
+            .Where(call => !call.IsJob)
             .Select(call => new RunningAction(call.AuditId, call.Tool, call.Targets, FindStage(call.AuditId)));
         return new(cluster.Unfiltered.View, [.. actions]);
     }

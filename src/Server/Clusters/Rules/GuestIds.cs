@@ -10,6 +10,7 @@ internal static class GuestIds
 {
     private const int DefaultLower = 100;
     private const int DefaultUpper = 1_000_000;
+    private const int MaxSearched = 500;
 
     /// <summary>Returns the requested VMID, or else the one that Proxmox suggests.</summary>
     /// <exception cref="WrongStateException">The option forbids the requested VMID.</exception>
@@ -27,6 +28,26 @@ internal static class GuestIds
                 $"The datacenter's options forbid this VMID: {obstacle}. Choose another one, or leave it empty."
             )
             : vmid;
+    }
+
+    /// <summary>Returns the first VMID from Proxmox's suggestion on that is free, allowed and not reserved.</summary>
+    /// <exception cref="WrongStateException">There is none nearby.</exception>
+    public static async Task<int> FindFreeAsync(
+        ProxmoxClient client,
+        IReadOnlySet<int> reserved,
+        CancellationToken cancellationToken
+    )
+    {
+        var suggested = await client.GetNextIdAsync(cancellationToken);
+        foreach (var vmid in Enumerable.Range(suggested, MaxSearched).Except(reserved))
+        {
+            if (vmid == suggested || await client.FindVmidObstacleAsync(vmid, cancellationToken) is null)
+            {
+                return vmid;
+            }
+        }
+
+        throw new WrongStateException("Cannot find a free VMID for each new guest. Specify their VMIDs.");
     }
 
     /// <summary>Returns the first and the last allowed VMID, or null if no range is enforced or the options cannot be read.</summary>

@@ -118,7 +118,10 @@ internal static class ToolsApi
         }
 
         var schema = kernel.Invoker.Catalogue.Find(request.Tool)?.Schema;
-        request = request with { Arguments = QuotedIntegers.Unquote(request.Arguments, schema) };
+        request = request with
+        {
+            Arguments = QuotedIntegers.Unquote(request.Arguments, schema, kernel.Invoker.Catalogue),
+        };
         if (request.DryRun)
         {
             var preview = await kernel.Invoker.PreviewAsync(

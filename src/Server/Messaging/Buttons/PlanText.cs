@@ -22,7 +22,7 @@ internal static class PlanText
     public static string Describe(Approval approval)
     {
         var plan = approval.Plan;
-        var heading = $"Approval needed ({approval.Tier.ToString().ToUpperInvariant()}): {GetTitle(approval)}.";
+        var heading = GetHeading(approval);
         if (!CanShow(approval))
         {
             return heading;
@@ -34,6 +34,7 @@ internal static class PlanText
             .. plan.Changes.Select(change =>
                 $"{change.What}: {change.Before ?? "not set"} → {change.After ?? "not set"}"
             ),
+            .. JobPlanText.ListSteps(plan),
             .. plan.Targets.Select(DescribeTarget),
             DestructiveActions.Includes(plan) ? "Warning: This action deletes or discards data." : null,
             .. plan.Warnings.Select(warning => $"Warning: {warning}"),
@@ -49,6 +50,13 @@ internal static class PlanText
             approval.TwoPersons ? "The user who requested or edited this action cannot approve it." : null,
         ]);
     }
+
+    /// <summary>Describes a job whose plan does not fit in one message, so that it cannot be reviewed at a glance.</summary>
+    public static string DescribeLongJob(Approval approval) =>
+        MessengerText.JoinLines(
+            GetHeading(approval),
+            "The plan is too long for this chat. Review it in the dashboard."
+        );
 
     /// <summary>Describes how an approved call ended.</summary>
     public static string DescribeResult(Approval approval, ToolOutcome? outcome)
@@ -79,6 +87,9 @@ internal static class PlanText
             ? title
             : $"{title} ({PlainText.Shown(string.Join(", ", targets), MaxSourceTargetsLength)})";
     }
+
+    private static string GetHeading(Approval approval) =>
+        $"Approval needed ({approval.Tier.ToString().ToUpperInvariant()}): {GetTitle(approval)}.";
 
     private static string DescribeTarget(ShownTarget target)
     {

@@ -20,7 +20,13 @@ internal sealed class PromptSender(
         var prompt = prompts.Create(user, PromptKind.Plan, approval.Id);
         prompt.PlanDigest = PlanText.CanShow(approval) ? approval.Seen : null;
         var text = PlanText.Describe(approval);
-        if (Approvals.GetMessengerRefusal(approval, user.CreateCaller(bot)) is { } refusal)
+        if (approval.Plan.Steps is not null && text.Length > bot.Messenger.MaxTextLength)
+        {
+            prompt.PlanDigest = null;
+            var link = bot.CreateLink(DashboardLinks.Approval(approval.Id));
+            text = MessengerText.JoinLines(PlanText.DescribeLongJob(approval), link);
+        }
+        else if (Approvals.GetMessengerRefusal(approval, user.CreateCaller(bot)) is { } refusal)
         {
             var passphraseNote = approval.KeywordRequired ? " Never send the approval passphrase here." : "";
             text = MessengerText.JoinLines(

@@ -85,6 +85,7 @@ internal static class CdDriveChanges
                 WarningDetails = warnings,
                 Undo = drive?.Storage is null ? "eject the image" : $"insert {Describe(drive)} again",
                 Binds = [$"{slot}: {guest.Config[slot]}"],
+                BindsOnlyState = true,
             }
         )
         {
@@ -120,6 +121,7 @@ internal static class CdDriveChanges
                     : ["The VM has no disk, so it may not boot without the image."],
                 Undo = $"insert {images} again",
                 Binds = [.. loaded.Select(drive => $"{drive.Slot}: {drive.Source}")],
+                BindsOnlyState = true,
             }
         )
         {

@@ -72,6 +72,7 @@ internal static class DiskOptionChanges
                 ],
                 Undo = "restore the previous options",
                 Binds = [$"{slot}: {guest.Config[slot]}"],
+                BindsOnlyState = true,
             }
         )
         {

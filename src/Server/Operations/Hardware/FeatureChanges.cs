@@ -61,6 +61,7 @@ internal static class FeatureChanges
                 WarningDetails = [.. warnings, .. guest.WarnOfNextStart()],
                 Undo = "restore the previous features",
                 Binds = [$"{Key}: {before}"],
+                BindsOnlyState = true,
             }
         )
         {

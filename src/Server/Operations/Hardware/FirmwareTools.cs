@@ -166,6 +166,7 @@ internal sealed class FirmwareTools(DeviceChangeRunner runner)
                 WarningDetails = [.. warnings, .. guest.WarnOfNextStart()],
                 Undo = string.Join(", and ", undo),
                 Binds = [.. settings.Select(setting => $"{setting.Key}: {setting.Value}")],
+                BindsOnlyState = true,
             }
         );
     }

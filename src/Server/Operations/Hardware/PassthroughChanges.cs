@@ -93,6 +93,7 @@ internal static partial class PassthroughChanges
                     : warnings,
                 Undo = $"remove {slot}",
                 Binds = [$"{slot}: {value}"],
+                BindsOnlyState = true,
             }
         )
         {
@@ -149,6 +150,7 @@ internal static partial class PassthroughChanges
                 ],
                 Undo = $"add it again ({value})",
                 Binds = [$"{device}: {value}"],
+                BindsOnlyState = true,
             }
         );
     }

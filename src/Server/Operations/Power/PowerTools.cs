@@ -20,7 +20,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             Scope = ScopeAccess.AnyScope,
             Unrecorded = true,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanStartVmAsync)
+            Plan = nameof(PlanStartVmAsync),
+            Outline = nameof(OutlineStart)
         ),
         Description("Starts a virtual machine.")
     ]
@@ -52,7 +53,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             Scope = ScopeAccess.AnyScope,
             Unrecorded = true,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanStartContainerAsync)
+            Plan = nameof(PlanStartContainerAsync),
+            Outline = nameof(OutlineStart)
         ),
         Description("Starts a container.")
     ]
@@ -84,7 +86,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             Scope = ScopeAccess.AnyScope,
             Unrecorded = true,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanShutdownVmAsync)
+            Plan = nameof(PlanShutdownVmAsync),
+            Outline = nameof(OutlineShutdown)
         ),
         Description("Shuts down a virtual machine gracefully. Can force a stop after the timeout.")
     ]
@@ -118,7 +121,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             Scope = ScopeAccess.AnyScope,
             Unrecorded = true,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanShutdownContainerAsync)
+            Plan = nameof(PlanShutdownContainerAsync),
+            Outline = nameof(OutlineShutdown)
         ),
         Description("Shuts down a container gracefully. Can force a stop after the timeout.")
     ]
@@ -152,7 +156,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             Scope = ScopeAccess.AnyScope,
             Unrecorded = true,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanStopVmAsync)
+            Plan = nameof(PlanStopVmAsync),
+            Outline = nameof(OutlineStop)
         ),
         Description("Force stops (powers off) a virtual machine. Unsaved data is lost. Prefer shutdown_vm.")
     ]
@@ -183,7 +188,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             Scope = ScopeAccess.AnyScope,
             Unrecorded = true,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanStopContainerAsync)
+            Plan = nameof(PlanStopContainerAsync),
+            Outline = nameof(OutlineStop)
         ),
         Description("Force stops (powers off) a container. Unsaved data is lost. Prefer shutdown_container.")
     ]
@@ -213,7 +219,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanRestartVmAsync)
+            Plan = nameof(PlanRestartVmAsync),
+            Outline = nameof(OutlineRestartVm)
         ),
         Description("Restarts (reboots) a virtual machine.")
     ]
@@ -244,7 +251,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanRestartContainerAsync)
+            Plan = nameof(PlanRestartContainerAsync),
+            Outline = nameof(OutlineRestartContainer)
         ),
         Description("Restarts (reboots) a container.")
     ]
@@ -275,7 +283,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanSuspendVmAsync)
+            Plan = nameof(PlanSuspendVmAsync),
+            Outline = nameof(OutlineSuspend)
         ),
         Description("Pauses a virtual machine in memory.")
     ]
@@ -316,7 +325,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanResumeVmAsync)
+            Plan = nameof(PlanResumeVmAsync),
+            Outline = nameof(OutlineResume)
         ),
         Description("Resumes a paused virtual machine.")
     ]
@@ -414,6 +424,22 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     private Task<Plan> PlanResumeVmAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
         PlanAsync(PowerTransition.Resume, GuestType.Qemu, guest, cluster, cancellationToken);
 
+    private static StepOutline OutlineStart() => PowerTransition.Start.CreateOutline();
+
+    private static StepOutline OutlineShutdown(int timeoutS, bool forceAfterTimeout) =>
+        PowerTransition.ShutDownWithTimeout(timeoutS, forceAfterTimeout, isHaManaged: false).CreateOutline();
+
+    private static StepOutline OutlineStop() => PowerTransition.Stop.CreateOutline();
+
+    private static StepOutline OutlineRestartVm() => PowerTransition.Restart.CreateOutline();
+
+    private static StepOutline OutlineRestartContainer() =>
+        PowerTransition.RestartContainer(RestartTimeout).CreateOutline();
+
+    private static StepOutline OutlineSuspend() => PowerTransition.Suspend.CreateOutline();
+
+    private static StepOutline OutlineResume() => PowerTransition.Resume.CreateOutline();
+
     private bool IsHaManaged(GuestRef guest, ClusterKey? cluster) =>
         resolver.GetGuest(guest, cluster).Guest.HaState is not (null or "ignored");
 
@@ -431,7 +457,10 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             throw new WrongStateException(
                 $"{handle.DisplayName} is not a {(type == GuestType.Qemu ? "VM" : "container")}. "
                     + $"Use the tool for the other guest type."
-            );
+            )
+            {
+                Kind = StateErrorKind.Permanent,
+            };
         }
 
         var status = await handle.Client.GetGuestStatusNowAsync(

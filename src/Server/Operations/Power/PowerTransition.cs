@@ -85,6 +85,8 @@ internal sealed record PowerTransition(string Verb, string From, string To, Plan
         return ShutDown;
     }
 
+    public StepOutline CreateOutline() => new() { Warnings = Warning is null ? [] : [Warning], Undo = Undo };
+
     /// <exception cref="WrongStateException">The guest's current state does not allow the transition.</exception>
     public Plan CreatePlan(GuestHandle handle, GuestStatus status)
     {
@@ -110,7 +112,10 @@ internal sealed record PowerTransition(string Verb, string From, string To, Plan
 
         if (state != From && !paused)
         {
-            throw new WrongStateException($"{handle.DisplayName} is {state}, but must be {From} for this action.");
+            throw new WrongStateException($"{handle.DisplayName} is {state}, but must be {From} for this action.")
+            {
+                Kind = state == To && From != To ? StateErrorKind.AlreadyDone : StateErrorKind.Changeable,
+            };
         }
 
         if (status.Lock is { } lockName && !hibernated)

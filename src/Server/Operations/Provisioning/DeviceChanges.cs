@@ -78,6 +78,7 @@ internal static partial class DeviceChanges
                 ],
                 Undo = $"detach {slot}, and remove the unused disk in Proxmox",
                 Binds = [$"{slot}: {value}"],
+                BindsOnlyState = true,
             }
         );
     }
@@ -146,6 +147,7 @@ internal static partial class DeviceChanges
             WarningDetails = warnings,
             Undo = $"remove {device}",
             Binds = [$"{device}: {before}"],
+            BindsOnlyState = true,
         };
         if (before is null)
         {
@@ -214,6 +216,7 @@ internal static partial class DeviceChanges
                     ? $"add {device} again in Proxmox: {before}"
                     : $"add {device} again, with the same settings and MAC address",
                 Binds = [$"{device}: {before}"],
+                BindsOnlyState = true,
             }
         )
         {

@@ -25,7 +25,8 @@ internal sealed class SnapshotTools(
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanCreateAsync)
+            Plan = nameof(PlanCreateAsync),
+            Outline = nameof(OutlineCreate)
         ),
         Description("Creates a snapshot of a guest for a later rollback.")
     ]
@@ -79,7 +80,8 @@ internal sealed class SnapshotTools(
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanRollbackAsync)
+            Plan = nameof(PlanRollbackAsync),
+            Outline = nameof(OutlineRollback)
         ),
         Description("Rolls a guest back to a snapshot. All changes since then are lost.")
     ]
@@ -120,7 +122,8 @@ internal sealed class SnapshotTools(
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanDeleteAsync)
+            Plan = nameof(PlanDeleteAsync),
+            Outline = nameof(OutlineDelete)
         ),
         Description("Deletes a snapshot of a guest. The guest itself is unchanged.")
     ]
@@ -158,6 +161,14 @@ internal sealed class SnapshotTools(
         return report;
     }
 
+    private static StepOutline OutlineCreate(SnapshotName name) => new() { Undo = $"delete the snapshot {name}" };
+
+    private static StepOutline OutlineRollback() =>
+        new() { Warnings = [PlanWarning.DataLoss("All data written to the guest's disks since then will be lost.")] };
+
+    private static StepOutline OutlineDelete() =>
+        new() { Warnings = [PlanWarning.DataLoss("A deleted snapshot cannot be recovered.")] };
+
     private async Task<Plan> PlanCreateAsync(
         GuestRef guest,
         SnapshotName name,
@@ -191,7 +202,7 @@ internal sealed class SnapshotTools(
             ],
             Summary = $"Create snapshot {name} of {handle.DisplayName}{(savesMemory ? ", including RAM" : "")}.",
             Changes = [new("snapshots", $"{snapshots.Count}", $"{snapshots.Count + 1}")],
-            Undo = $"delete the snapshot {name}",
+            Undo = OutlineCreate(name).Undo,
         };
     }
 
@@ -213,7 +224,7 @@ internal sealed class SnapshotTools(
             Summary = $"Roll back {handle.Guest.DisplayName} to snapshot {name} from {createdAt}.",
             WarningDetails =
             [
-                PlanWarning.DataLoss("All data written to the guest's disks since then will be lost."),
+                .. OutlineRollback().Warnings,
                 .. handle.Guest.Status is GuestStatus.Running or GuestStatus.Paused
                     ? (string[])["The guest will be stopped, and started again after the rollback."]
                     : [],
@@ -237,7 +248,7 @@ internal sealed class SnapshotTools(
         {
             Summary = $"Delete snapshot {name} of {handle.DisplayName}.",
             Changes = [new("snapshots", $"{snapshots.Count}", $"{snapshots.Count - 1}")],
-            WarningDetails = [PlanWarning.DataLoss("A deleted snapshot cannot be recovered.")],
+            WarningDetails = OutlineDelete().Warnings,
         };
     }
 

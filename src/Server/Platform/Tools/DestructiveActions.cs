@@ -7,7 +7,9 @@ namespace Jarvis.Server.Platform.Tools;
 internal static class DestructiveActions
 {
     public static bool Includes(ShownPlan plan) =>
-        plan.Targets.Any(target => target.Effect is Effect.Removes) || IsDeclared(plan.Tool, Parse(plan.Arguments));
+        plan.Targets.Any(target => target.Effect is Effect.Removes)
+        || IsDeclared(plan.Tool, Parse(plan.Arguments))
+        || plan.Steps?.Any(step => IsDeclared(step.Tool, Parse(step.Arguments))) is true;
 
     private static bool IsDeclared(string tool, JsonElement arguments)
     {

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using Jarvis.Safety;
 
 namespace Jarvis.Server.Platform.Tools;
 
@@ -14,7 +15,12 @@ internal static class QuotedIntegers
     /// <summary>Removes the quotes around integer arguments.</summary>
     /// <param name="arguments">The raw argument text. Returned unchanged if it is not valid JSON.</param>
     /// <param name="schema">The tool's argument schema, or null for an unknown tool.</param>
-    public static ReadOnlyMemory<byte> Unquote(ReadOnlyMemory<byte> arguments, JsonElement? schema)
+    /// <param name="catalog">Supplies the schemas of the calls inside a job or a schedule.</param>
+    public static ReadOnlyMemory<byte> Unquote(
+        ReadOnlyMemory<byte> arguments,
+        JsonElement? schema,
+        ToolCatalogue? catalog = null
+    )
     {
         if (schema is null)
         {
@@ -25,7 +31,7 @@ internal static class QuotedIntegers
         try
         {
             using var document = JsonDocument.Parse(arguments);
-            FindQuotes(arguments.Span, document.RootElement, schema.Value, quoteOffsets);
+            FindQuotes(arguments.Span, document.RootElement, schema.Value, catalog, quoteOffsets);
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
         {
@@ -36,7 +42,13 @@ internal static class QuotedIntegers
         return quoteOffsets.Count == 0 ? arguments : Remove(arguments.Span, quoteOffsets);
     }
 
-    private static void FindQuotes(ReadOnlySpan<byte> text, JsonElement value, JsonElement schema, List<int> offsets)
+    private static void FindQuotes(
+        ReadOnlySpan<byte> text,
+        JsonElement value,
+        JsonElement schema,
+        ToolCatalogue? catalog,
+        List<int> offsets
+    )
     {
         switch (value.ValueKind)
         {
@@ -45,7 +57,8 @@ internal static class QuotedIntegers
                 {
                     if (properties.TryGetProperty(property.Name, out var propertySchema))
                     {
-                        FindQuotes(text, property.Value, propertySchema, offsets);
+                        var called = property.NameEquals("args") ? FindCalledTool(value, catalog) : null;
+                        FindQuotes(text, property.Value, called?.Schema ?? propertySchema, catalog, offsets);
                     }
                 }
 
@@ -53,7 +66,7 @@ internal static class QuotedIntegers
             case JsonValueKind.Array when schema.TryGetProperty("items", out var itemSchema):
                 foreach (var item in value.EnumerateArray())
                 {
-                    FindQuotes(text, item, itemSchema, offsets);
+                    FindQuotes(text, item, itemSchema, catalog, offsets);
                 }
 
                 break;
@@ -69,6 +82,11 @@ internal static class QuotedIntegers
                 break;
         }
     }
+
+    private static Tool? FindCalledTool(JsonElement call, ToolCatalogue? catalog) =>
+        call.TryGetProperty("tool", out var name) && name.ValueKind is JsonValueKind.String
+            ? catalog?.Find(name.GetString()!)
+            : null;
 
     // The only union is "guest ID or guest name". The gate does not accept a name made of digits, so digits are an ID.
     private static bool TakesNumber(JsonElement schema) =>

@@ -5,6 +5,9 @@ namespace Jarvis.Server.Voice.Sessions;
 /// <summary>Asks the user of a voice session for the approvals that an answer requested.</summary>
 internal sealed class ApprovalPrompter(VoiceService service, VoiceUser user, FollowUpWindow followUp)
 {
+    /// <summary>A listener cannot review a longer job.</summary>
+    private const int MaxSpokenSteps = 5;
+
     /// <summary>The instruction after a plan takes about this long, and a user may answer during it.</summary>
     private static readonly TimeSpan InstructionDuration = TimeSpan.FromSeconds(2);
     private string? _promptedId;
@@ -27,11 +30,16 @@ internal sealed class ApprovalPrompter(VoiceService service, VoiceUser user, Fol
             .OfType<Approval>()
             .Where(approval => approval.State is ApprovalState.Requested)
             .ToList();
-        if (waiting is [var only] && GetInstruction(only) is { } instruction)
+        if (
+            waiting is [var only]
+            && only.Plan.Steps is not { Count: > MaxSpokenSteps }
+            && GetInstruction(only) is { } instruction
+        )
         {
             followUp.ExpectReply();
             _promptedId = only.Id;
-            return $"{only.Plan.Summary.TrimEnd('.')}. {instruction}";
+            var summaries = (only.Plan.Steps ?? []).Select(step => step.Summary).Prepend(only.Plan.Summary);
+            return $"{string.Join(". ", summaries.Select(summary => summary.TrimEnd('.')))}. {instruction}";
         }
 
         return waiting.Count > 0 ? "Please approve it in the dashboard." : null;

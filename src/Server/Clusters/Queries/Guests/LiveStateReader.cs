@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Clusters.Queries.Guests;
@@ -41,6 +42,13 @@ internal sealed class LiveStateReader(ClusterClients clients)
             GuestIdentity.FromSettings((await config).Settings)
         );
     }
+
+    /// <inheritdoc cref="GuestIds.FindFreeAsync"/>
+    public Task<int> FindFreeVmidAsync(
+        LiveCluster cluster,
+        IReadOnlySet<int> reserved,
+        CancellationToken cancellationToken
+    ) => GuestIds.FindFreeAsync(GetClient(cluster), reserved, cancellationToken);
 
     /// <summary>Whether a guest is running. False if its status cannot be read.</summary>
     public async Task<bool> IsRunningAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)

@@ -12,7 +12,7 @@ namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 /// <summary>A tool call from the audit log, with its canonical arguments.</summary>
 internal sealed record RecordedCall(Tool Tool, JsonObject Arguments);
 
-/// <summary>Writes the YAML of a runbook that repeats the calls with which a user fixed an incident.</summary>
+/// <summary>Writes the YAML of a runbook that repeats the calls of a job, or those with which a user fixed an incident.</summary>
 internal static partial class RunbookDraftWriter
 {
     private static readonly JsonSerializerOptions ValueFormat = new()
@@ -61,6 +61,49 @@ internal static partial class RunbookDraftWriter
             lines.Add($"    {kind}s: [{(kind is "guest" ? id : Format(id))}]");
         }
 
+        return AddSteps(lines, calls, FindPlaceholder);
+
+        string? FindPlaceholder(string name, JsonNode value) =>
+            name switch
+            {
+                "guest" when kind is "guest" && value.ToString() == id => "${guest}",
+                "storage" when kind is "storage" && value.ToString() == id => "${storage}",
+                "node" when value.ToString() == incident.Node => "${node}",
+                _ => null,
+            };
+    }
+
+    /// <summary>Writes the steps of a job. The user must choose the alert, so the draft is not valid yet.</summary>
+    public static string Write(string title, IReadOnlyList<RecordedCall> calls)
+    {
+        var name = NameSeparators().Replace(title.ToLowerInvariant(), "-").Trim('-');
+        var allowed = calls.Where(call => RunbookTools.IsAllowed(call.Tool)).ToList();
+        var clusters = calls.Select(call => call.Arguments["cluster"]).OfType<JsonNode>().Select(Format).Distinct();
+        var guests = calls
+            .Select(call => call.Arguments["guest"])
+            .OfType<JsonNode>()
+            .Select(Format)
+            .Distinct()
+            .ToList();
+        List<string> lines =
+        [
+            .. calls.Except(allowed).Select(call => $"# Left out, because a runbook cannot run it: {call.Tool.Name}"),
+            $"name: {$"job-{name[..Math.Min(name.Length, 30)]}".TrimEnd('-')}",
+            "trigger:",
+            "  alert: choose-an-alert",
+            "  selector:",
+            $"    clusters: [{string.Join(", ", clusters)}]",
+            .. guests is [var only] ? (string[])[$"    guests: [{only}]"] : [],
+        ];
+        return AddSteps(lines, allowed, (argument, _) => argument is "guest" && guests.Count == 1 ? "${guest}" : null);
+    }
+
+    private static string AddSteps(
+        List<string> lines,
+        IReadOnlyList<RecordedCall> calls,
+        Func<string, JsonNode, string?> findPlaceholder
+    )
+    {
         lines.Add("steps:");
         foreach (var call in calls)
         {
@@ -78,16 +121,11 @@ internal static partial class RunbookDraftWriter
         lines.AddRange(["verify:", "  timeout: 5m", "approval: always", ""]);
         return string.Join('\n', lines);
 
+        // A second snapshot cannot have the same name.
         string FormatArgument(Tool tool, string name, JsonNode value) =>
-            name switch
-            {
-                "guest" when kind is "guest" && value.ToString() == id => "${guest}",
-                "storage" when kind is "storage" && value.ToString() == id => "${storage}",
-                "node" when value.ToString() == incident.Node => "${node}",
-                // A second snapshot cannot have the same name.
-                "name" when tool.Name is "create_snapshot" => "fix-${time}",
-                _ => Format(value),
-            };
+            (tool.Name, name) is ("create_snapshot", "name")
+                ? "fix-${time}"
+                : findPlaceholder(name, value) ?? Format(value);
     }
 
     private static bool IsNeeded(Tool tool, string name, JsonNode? value) =>
@@ -100,4 +138,7 @@ internal static partial class RunbookDraftWriter
 
     [GeneratedRegex("""(?<!\\)"exitCode": ?(?<code>-?[0-9]+)""")]
     private static partial Regex ExitCode();
+
+    [GeneratedRegex("[^a-z0-9]+")]
+    private static partial Regex NameSeparators();
 }

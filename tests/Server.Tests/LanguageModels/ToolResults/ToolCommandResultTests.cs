@@ -1,7 +1,6 @@
-using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.LanguageModels.ToolResults;
 
-namespace Jarvis.Server.Tests.Assistant.Chat;
+namespace Jarvis.Server.Tests.LanguageModels.ToolResults;
 
 public sealed class ToolCommandResultTests
 {
@@ -13,18 +12,7 @@ public sealed class ToolCommandResultTests
 
         var results = Enumerable
             .Range(0, FullJson.Length)
-            .Select(length =>
-                ToolCommandResult.FromAnswer(
-                    new()
-                    {
-                        Tool = "execute_command",
-                        Status = ToolStatus.Completed,
-                        Verdict = "",
-                        AuditId = "",
-                        Text = FullJson[..length],
-                    }
-                )
-            )
+            .Select(length => ToolCommandResult.Parse(null, FullJson[..length]))
             .OfType<ToolCommandResult>()
             .ToList();
 

@@ -1,9 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Safety;
 
-namespace Jarvis.Server.Assistant.Chat;
+namespace Jarvis.Server.LanguageModels.ToolResults;
 
 /// <summary>
 /// The exit code and output of a command. The tool call completes regardless of the exit code, which is null if a
@@ -20,18 +19,21 @@ internal sealed partial record ToolCommandResult(string? ExitCode, string Output
             _ => $"Failed with exit code {ExitCode}",
         };
 
+    /// <inheritdoc cref="Parse"/>
+    public static ToolCommandResult? FromOutput(ToolOutput output) =>
+        output.IsJson ? Parse(JsonElement.Parse(output.Text), null) : Parse(null, output.Text);
+
     /// <summary>
-    /// Returns null if the answer is not a command result. A truncated result that is no longer valid JSON is parsed as
+    /// Returns null if the result is not that of a command. A truncated result that is no longer valid JSON is parsed as
     /// far as possible.
     /// </summary>
-    public static ToolCommandResult? FromAnswer(ToolAnswer answer) =>
-        answer switch
+    public static ToolCommandResult? Parse(JsonElement? json, string? text) =>
+        (json, text) switch
         {
-            { Status: not ToolStatus.Completed } => null,
-            { Result: { } result } => result.ReadString("output") is { } output
+            ({ } result, _) => result.ReadString("output") is { } output
                 ? new(result.ReadString("exitCode"), output, result.ReadString("errors") ?? "")
                 : null,
-            { Text: { } truncatedJson } when ReadStringPrefix(truncatedJson, "output") is { } output => new(
+            (_, { } truncatedJson) when ReadStringPrefix(truncatedJson, "output") is { } output => new(
                 ExitCodePattern.Match(truncatedJson) is { Success: true } code ? code.Groups[1].Value : null,
                 output,
                 ReadStringPrefix(truncatedJson, "errors") ?? ""

@@ -1,0 +1,52 @@
+namespace Jarvis.Safety;
+
+public enum JobStepState
+{
+    /// <summary>The step has not started. In a job that has ended, it never will.</summary>
+    Pending,
+    Running,
+    Completed,
+
+    /// <summary>The step's result already held, such as a start of a running guest.</summary>
+    Skipped,
+
+    /// <summary>The gate did not allow the step when its turn came.</summary>
+    Refused,
+    Failed,
+
+    /// <summary>The step started, but it is unknown whether it took effect.</summary>
+    Unknown,
+}
+
+/// <summary>An approved job and how far it has got. Its ID is the audit ID of its run.</summary>
+public sealed record Job(string Id, DateTimeOffset StartedAt, IReadOnlyList<JobStep> Steps)
+{
+    /// <summary>The canonical arguments of the call that requested the job.</summary>
+    public required string Arguments { get; init; }
+
+    /// <summary>Why the job ended before its last step had succeeded, or null.</summary>
+    public string? StopReason { get; init; }
+}
+
+/// <summary>A step of an approved job.</summary>
+/// <param name="Tool">The tool's name.</param>
+/// <param name="Arguments">The canonical arguments.</param>
+/// <param name="Summary">The summary that the approver saw.</param>
+/// <param name="Targets">The targets that the approver saw.</param>
+/// <param name="State">How far the step has got.</param>
+public sealed record JobStep(
+    string Tool,
+    string Arguments,
+    string Summary,
+    IReadOnlyList<Target> Targets,
+    JobStepState State
+)
+{
+    /// <summary>Null unless the step was sent to its tool.</summary>
+    public string? AuditId { get; init; }
+
+    /// <summary>Why the step was skipped or refused, or did not succeed. It can be untrusted text.</summary>
+    public string? Detail { get; init; }
+
+    public Verification? Verification { get; init; }
+}

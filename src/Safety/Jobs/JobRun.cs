@@ -1,0 +1,139 @@
+namespace Jarvis.Safety;
+
+/// <summary>
+/// The job of a running tool. The tool can only have the gate run the approved steps: it passes no tool and no arguments,
+/// so it cannot change, add, reorder or repeat one.
+/// </summary>
+public sealed class JobRun
+{
+    private const int MaxSummaryLength = 300;
+
+    private readonly KernelContext _context;
+    private readonly ActiveRun _activeRun;
+    private readonly ToolRun _run;
+    private int _started;
+
+    internal JobRun(KernelContext context, ActiveRun activeRun, ToolRun run)
+    {
+        _context = context;
+        _activeRun = activeRun;
+        _run = run;
+    }
+
+    /// <summary>Runs the remaining steps in order, and reports their read-backs as those of the job.</summary>
+    /// <param name="beforeStep">Called with the index of each step before the gate checks it.</param>
+    /// <param name="cancellationToken">The run's token. No step starts after it is cancelled.</param>
+    /// <exception cref="JobStoppedException">A step did not succeed, or the job was stopped.</exception>
+    public async Task<Job> RunAsync(
+        Func<Job, int, CancellationToken, Task> beforeStep,
+        CancellationToken cancellationToken
+    )
+    {
+        if (Interlocked.Exchange(ref _started, 1) == 1)
+        {
+            throw new InvalidOperationException("The job has already been run.");
+        }
+
+        StoredJob job;
+        try
+        {
+            job = await RunStepsAsync(beforeStep, cancellationToken);
+        }
+        catch (Exception e)
+        {
+            await _context.JobSteps.WaitWhileSuspendedAsync();
+            job = Stop(cancellationToken.IsCancellationRequested ? DescribeCancellation() : e.Message);
+        }
+
+        if (job.StopReason is not null && (job.Results.Count < job.Steps.Count || !job.Results[^1].Succeeded))
+        {
+            throw new JobStoppedException(
+                DescribeStop(job),
+                _activeRun.CancelledBy is null ? null : CauseCode.Cancelled
+            );
+        }
+
+        foreach (var verification in job.Results.Select(result => result.Verification).OfType<Verification>())
+        {
+            _run.Report(verification);
+        }
+
+        return job.ToJob();
+    }
+
+    private async Task<StoredJob> RunStepsAsync(
+        Func<Job, int, CancellationToken, Task> beforeStep,
+        CancellationToken cancellationToken
+    )
+    {
+        var job = _context.Store.Write(transaction => transaction.Jobs.Find(_activeRun.Id))!;
+        if (job.IsInStep)
+        {
+            await beforeStep(job.ToJob(), job.Results.Count - 1, cancellationToken);
+            job = await _context.JobSteps.RecoverAsync(job, cancellationToken);
+        }
+
+        while (job.HasNextStep)
+        {
+            var (index, count) = (job.Results.Count, job.Steps.Count);
+            await beforeStep(job.ToJob(), index, cancellationToken);
+            cancellationToken.ThrowIfCancellationRequested();
+            job = await _context.JobSteps.RunNextAsync(job, _activeRun, (text, share) =>
+                _run.Progress(text, (index + (share ?? 0)) / count)
+            );
+        }
+
+        return job;
+    }
+
+    private string DescribeCancellation() => $"It was stopped because {_activeRun.StopReason ?? "it timed out"}.";
+
+    private StoredJob Stop(string reason)
+    {
+        var text = PlainText.Shown(_context.Rules.Output.Clean(reason), 1000);
+        return _context.JobSteps.Update(_activeRun.Id, job =>
+            job with
+            {
+                StopReason = job.StopReason ?? text,
+                Results =
+                [
+                    .. job.Results.Select(r =>
+                        r.State is JobStepState.Running ? r with { State = JobStepState.Unknown } : r
+                    ),
+                ],
+            }
+        );
+    }
+
+    private static string DescribeStop(StoredJob job)
+    {
+        // A job that is stopped from outside ends between two steps.
+        var isAtStep = job.Results is [.., { Succeeded: false }];
+        var index = isAtStep ? job.Results.Count - 1 : job.Results.Count;
+        var summary = PlainText.Shown(job.Steps[index].Summary.TrimEnd('.'), MaxSummaryLength);
+        var firstNotRun = isAtStep && job.Results[index].State is not JobStepState.Refused ? index + 2 : index + 1;
+        string[] sentences =
+        [
+            $"The job stopped {(isAtStep ? "at" : "before")} step {index + 1} of {job.Steps.Count} ({summary}).",
+            job.StopReason!,
+            .. DescribeRange(1, index, "completed"),
+            .. DescribeRange(firstNotRun, job.Steps.Count, "did not run"),
+        ];
+        return string.Join(' ', sentences);
+    }
+
+    private static string[] DescribeRange(int first, int last, string result) =>
+        (last - first) switch
+        {
+            < 0 => [],
+            0 => [$"Step {first} {result}."],
+            1 => [$"Steps {first} and {last} {result}."],
+            _ => [$"Steps {first} to {last} {result}."],
+        };
+}
+
+/// <summary>A job ended before its last step had succeeded. The message says which steps ran.</summary>
+public sealed class JobStoppedException(string message, CauseCode? cause) : Exception(message), IHasCause
+{
+    public CauseCode? Cause => cause;
+}

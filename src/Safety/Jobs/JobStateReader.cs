@@ -1,0 +1,104 @@
+using System.Collections.Concurrent;
+
+namespace Jarvis.Safety;
+
+/// <summary>Reads the guests and nodes of a job, to tell the job's own changes from those of anyone else.</summary>
+internal sealed class JobStateReader(KernelContext context)
+{
+    private const int MaxParallelLookups = 8;
+
+    /// <summary>Reading all targets can take this many times as long as planning one call.</summary>
+    private const int TimeoutFactor = 6;
+
+    /// <summary>Returns the refusal if a target of the next or a later step is not in its expected state, or null.</summary>
+    public async Task<Verdict?> FindOutsideChangeAsync(StoredJob job, CancellationToken cancellationToken)
+    {
+        // A guest that a remaining step creates or waits for has no expected state until then.
+        HashSet<Target> unsettled = [];
+        HashSet<Target> needed = [];
+        foreach (var step in job.Steps.Skip(job.Results.Count))
+        {
+            unsettled.UnionWith(step.Waits is WaitKind.Task ? step.Changes : []);
+            needed.UnionWith(step.Needs.Except(unsettled));
+            unsettled.UnionWith(step.NewGuest is { } newGuest ? [newGuest] : []);
+        }
+
+        var states = await ReadAsync(needed, cancellationToken);
+        return needed.Select(target => Compare(job, target, states[target])).FirstOrDefault(r => r is not null);
+    }
+
+    /// <summary>Returns the refusal if the target is not in the state that the job expects, or null.</summary>
+    public static Verdict? Compare(StoredJob job, Target target, TargetState? state)
+    {
+        var expected = job.Expected.FirstOrDefault(e => e.Target == target);
+        var name = state is null ? target.ToString() : ProtectedTargets.Describe(state);
+        var problem = state switch
+        {
+            null => "no longer exists, or is outside the requester's scope",
+            _ when expected?.Fingerprint is null => "could not be read after an earlier step changed it",
+            _ when state.Identity != expected.Identity => "was replaced after the job was approved",
+            _ when state.Fingerprint != expected.Fingerprint => "was changed outside this job",
+            _ => null,
+        };
+        return problem is null
+            ? null
+            : new(VerdictCode.DenyState, $"The {name} {problem}.") { Cause = CauseCode.TargetsChanged };
+    }
+
+    /// <summary>Returns the expected states with the changes of a step that has just ended.</summary>
+    public async Task<IReadOnlyList<ExpectedState>> ReadAfterAsync(StoredJob job, int index)
+    {
+        var step = job.Steps[index];
+        var changed = step.Changes.Intersect(job.Steps.Skip(index + 1).SelectMany(later => later.Needs)).ToList();
+        try
+        {
+            return Replace(job, step, await ReadAsync(changed, CancellationToken.None));
+        }
+        catch (Exception)
+        {
+            // The next step is refused, with a message that names the target.
+            return Forget(job, step);
+        }
+    }
+
+    /// <summary>Returns the expected states after a step whose changes are not known.</summary>
+    public static IReadOnlyList<ExpectedState> Forget(StoredJob job, ApprovedStep step) =>
+        [.. job.Expected.Select(e => step.Changes.Contains(e.Target) ? e with { Fingerprint = null } : e)];
+
+    private static List<ExpectedState> Replace(
+        StoredJob job,
+        ApprovedStep step,
+        IReadOnlyDictionary<Target, TargetState?> states
+    )
+    {
+        var expected = job.Expected.ToDictionary(e => e.Target);
+        foreach (var (target, state) in states)
+        {
+            var identity = target == step.NewGuest ? state?.Identity : expected.GetValueOrDefault(target)?.Identity;
+            expected[target] = new(target, state?.Fingerprint, identity);
+        }
+
+        return [.. expected.Values];
+    }
+
+    private async Task<IReadOnlyDictionary<Target, TargetState?>> ReadAsync(
+        IEnumerable<Target> targets,
+        CancellationToken cancellationToken
+    )
+    {
+        using var timeout = new CancellationTokenSource(context.Rules.Options.PlanWithin * TimeoutFactor, context.Time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+        var states = new ConcurrentDictionary<Target, TargetState?>();
+        await Parallel.ForEachAsync(
+            targets,
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelLookups, CancellationToken = linked.Token },
+            async (target, token) =>
+            {
+                var query = new TargetQuery(target.Kind, target.Id, target.Cluster) { Effect = Effect.Changes };
+                var matches = ScopeRules.Filter(await context.Host.Find(query, token), AmbientScope.Current);
+                states[target] = matches is [var state] ? state : null;
+            }
+        );
+        return states;
+    }
+}

@@ -1,0 +1,35 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+
+namespace Jarvis.Safety;
+
+/// <summary>
+/// One step of a job. A tool that takes a list of these runs a job: the gate evaluates the steps with its request, and
+/// gives it <see cref="ToolRun.Job"/>.
+/// </summary>
+public sealed record JobStepCall([Length(1, 64)] string Tool, [Description("the tool's arguments")] ToolArguments Args);
+
+/// <summary>What a read-only tool waits for. Only such a read can be a step of a job.</summary>
+public enum WaitKind
+{
+    None,
+
+    /// <summary>Waits for a condition, and expects its targets to stay as they are.</summary>
+    Check,
+
+    /// <summary>Waits for work that changes its targets, so a job accepts their state afterwards.</summary>
+    Task,
+}
+
+/// <summary>What a step of a job does according to its arguments alone. See <see cref="ToolAttribute.Outline"/>.</summary>
+public sealed record StepOutline
+{
+    /// <summary>A warning about data loss must have the same text as in the tool's plan.</summary>
+    public IReadOnlyList<PlanWarning> Warnings { get; init; } = [];
+
+    /// <summary>The effect on the step's guests, if its parameters declare a milder one or none.</summary>
+    public Effect? Effect { get; init; }
+
+    /// <inheritdoc cref="Plan.Undo"/>
+    public string? Undo { get; init; }
+}

@@ -1,0 +1,237 @@
+namespace Jarvis.Safety;
+
+/// <summary>
+/// Runs the next step of a stored job. The position advances in the transaction that records the step's intent, so a step
+/// is never sent twice.
+/// </summary>
+internal sealed class JobStepRunner
+{
+    private const int MaxDetailLength = 1500;
+    private static readonly TimeSpan ReconcileInterval = TimeSpan.FromSeconds(5);
+
+    private readonly KernelContext _context;
+    private readonly CallAuthorizer _authorizer;
+    private readonly JobStateReader _states;
+    private readonly JobStepValidator _validator;
+    private volatile bool _isSuspended;
+
+    public JobStepRunner(KernelContext context)
+    {
+        _context = context;
+        _authorizer = new(context);
+        _states = new(context);
+        _validator = new(context, _authorizer, _states);
+    }
+
+    /// <inheritdoc cref="Jobs.Suspend"/>
+    public void Suspend() => _isSuspended = true;
+
+    /// <summary>Never completes once the server is stopping, so that the job stays unfinished for the next start.</summary>
+    public Task WaitWhileSuspendedAsync() => _isSuspended ? new TaskCompletionSource().Task : Task.CompletedTask;
+
+    /// <param name="job">A job that has a next step.</param>
+    /// <param name="jobRun">The job's own run. Stopping it stops the step.</param>
+    /// <param name="onProgress">Receives the progress of the step.</param>
+    public async Task<StoredJob> RunNextAsync(StoredJob job, ActiveRun jobRun, Action<string, double?> onProgress)
+    {
+        var index = job.Results.Count;
+        var caller = ScheduleRules.ForStep(job.Caller, index);
+        var turn = new Turn(job.Channel, job.Conversation) { AnswerAtOnce = true, Progress = onProgress };
+        var (call, refusal) = await _validator.PrepareAsync(job, caller, jobRun.Token);
+        await WaitWhileSuspendedAsync();
+        if (call is { StateErrorKind: StateErrorKind.AlreadyDone } && refusal is null)
+        {
+            return Finish(
+                job.Id,
+                index,
+                new(JobStepState.Skipped, null, Sanitize(call.StateError!), null),
+                job.Expected
+            );
+        }
+
+        var id = _context.AuditEntries.NewId();
+        var stepRun = _context.Executor.Register(id, caller, writes: call?.Tier > Tier.Green);
+        var verdict = refusal;
+        try
+        {
+            verdict ??= _context.Store.Write(transaction => Start(transaction, job, call!, caller, turn, id));
+        }
+        finally
+        {
+            if (verdict is not { Allows: true })
+            {
+                _context.Executor.Unregister(stepRun);
+            }
+        }
+
+        if (!verdict.Allows)
+        {
+            return Refuse(job, call, caller, turn, id, verdict);
+        }
+
+        foreach (var source in job.Sources)
+        {
+            turn.Mark(source);
+        }
+
+        using var link = jobRun.Token.Register(() => stepRun.StopLike(jobRun));
+        await _context.Executor.RunAsync(call!, caller, turn, verdict, stepRun, recorded: true, CancellationToken.None);
+        var result = ToResult(await stepRun.Completion.Task);
+        await WaitWhileSuspendedAsync();
+        var expected = result.Succeeded ? await _states.ReadAfterAsync(job, index) : job.Expected;
+        await WaitWhileSuspendedAsync();
+        return Finish(job.Id, index, result, expected);
+    }
+
+    /// <summary>Determines the result of the step that was running when the server stopped. It is never sent again.</summary>
+    public async Task<StoredJob> RecoverAsync(StoredJob job, CancellationToken cancellationToken)
+    {
+        var index = job.Results.Count - 1;
+        var (step, id) = (job.Steps[index], job.Results[index].AuditId!);
+        if (step.Waits is not WaitKind.None)
+        {
+            // A wait changes nothing, so it starts again.
+            return Update(job.Id, stored => stored with { Results = [.. stored.Results.Take(index)] });
+        }
+
+        var run = FindRun(id);
+        var endsWithTask = _context.Host.EndsWithTask(step.Tool);
+        var deadline = _context.Clock.Now + (_context.Catalogue.Find(step.Tool)?.Timeout ?? TimeSpan.Zero);
+        while (endsWithTask && run is { State: RunState.Unknown, Upid: not null } && _context.Clock.Now < deadline)
+        {
+            await Task.Delay(ReconcileInterval, _context.Time, cancellationToken);
+            run = FindRun(id);
+        }
+
+        var isKnown =
+            run.State is RunState.Failed || (run.State is RunState.Completed && (endsWithTask || !run.IsReconciled));
+        var result = isKnown
+            ? ToResult(ToolInvoker.ToOutcome(run, progress: null))
+            : new(JobStepState.Unknown, id, "The server stopped during this step. It is not repeated.", null);
+        // No read-back follows a task whose end was seen only later.
+        var canContinue = result.Succeeded || (result.State is JobStepState.Completed && run.IsReconciled);
+        return Finish(job.Id, index, result, JobStateReader.Forget(job, step), canContinue);
+    }
+
+    public StoredJob Update(string id, Func<StoredJob, StoredJob> change) =>
+        _context.Store.Write(transaction => transaction.Jobs.Update(id, change));
+
+    private StoredRun FindRun(string id) => _context.Store.Write(transaction => transaction.Runs.Find(id))!;
+
+    private Verdict Start(
+        SafetyTransaction transaction,
+        StoredJob prepared,
+        PreparedToolCall call,
+        Caller caller,
+        Turn turn,
+        string id
+    )
+    {
+        _context.InjectFault(FaultPoint.Judge);
+        var job = transaction.Jobs.Find(prepared.Id)!;
+        if (!job.HasNextStep || job.Results.Count != prepared.Results.Count)
+        {
+            return new(VerdictCode.DenyReplay, job.StopReason ?? "The step has already had its turn.");
+        }
+
+        if (_validator.CheckBeforeStart(transaction, job, call, caller, turn) is { } refusal)
+        {
+            return refusal;
+        }
+
+        _context.InjectFault(FaultPoint.Record);
+        var approver = PlainText.Shown(job.ApprovedBy, 100);
+        var allowed = new Verdict(VerdictCode.AllowLogged, $"Approved by {approver}, as a step of a job.", job.Consent);
+        transaction.Jobs.Save(job with { Results = [.. job.Results, new(JobStepState.Running, id, null, null)] });
+        if (call.Tier > Tier.Green)
+        {
+            var run = _authorizer.CreateRun(call, caller, turn, id, allowed, null, _context.Time.GetUtcNow());
+            transaction.Runs.Insert(run with { Job = job.Id });
+        }
+
+        transaction.Audit.Append(CreateAuditEntry(job, call, caller, turn, id, allowed));
+        return allowed;
+    }
+
+    private StoredJob Refuse(
+        StoredJob job,
+        PreparedToolCall? call,
+        Caller caller,
+        Turn turn,
+        string id,
+        Verdict verdict
+    )
+    {
+        _context.Store.Enqueue(CreateAuditEntry(job, call, caller, turn, id, verdict));
+        var result = new StepResult(JobStepState.Refused, null, Sanitize(verdict.Why), null);
+        return Finish(job.Id, job.Results.Count, result, job.Expected);
+    }
+
+    private AuditEntry CreateAuditEntry(
+        StoredJob job,
+        PreparedToolCall? call,
+        Caller caller,
+        Turn turn,
+        string id,
+        Verdict verdict
+    )
+    {
+        var step = job.Steps[job.Results.Count];
+        var payload = _context.AuditEntries.CreatePayload(call, verdict, caller);
+        payload["job"] = job.Id;
+        payload["jobStep"] = job.Results.Count + 1;
+        if (verdict.Consent is Consent.Approval)
+        {
+            payload["approvedBy"] = PlainText.Shown(job.ApprovedBy, 100);
+        }
+
+        var part = verdict.Allows ? AuditPart.Intent : AuditPart.Whole;
+        return AuditEntryFactory.Create(
+            id,
+            part,
+            caller,
+            turn,
+            step.Tool,
+            call?.Tier ?? step.Tier,
+            verdict.Name,
+            payload,
+            digest: step.Digest
+        );
+    }
+
+    private StepResult ToResult(ToolOutcome outcome)
+    {
+        var (state, text) = ToolExecutor.Summarize(outcome);
+        if (outcome is ToolOutcome.Completed completed)
+        {
+            var failure = _context.Host.FindFailure(completed.Output);
+            return failure is null
+                ? new(JobStepState.Completed, outcome.AuditId, null, outcome.Verification)
+                : new(JobStepState.Failed, outcome.AuditId, Sanitize(failure), null);
+        }
+
+        var failed = state is RunState.Failed ? JobStepState.Failed : JobStepState.Unknown;
+        return new(failed, outcome.AuditId, Sanitize(text), outcome.Verification);
+    }
+
+    private StoredJob Finish(
+        string id,
+        int index,
+        StepResult result,
+        IReadOnlyList<ExpectedState> expected,
+        bool? canContinue = null
+    ) => Update(id, job =>
+        {
+            var hasEnded = result.State is JobStepState.Completed && index == job.Steps.Count - 1;
+            var stops = !(canContinue ?? result.Succeeded) && !hasEnded;
+            return job with
+            {
+                Results = [.. job.Results.Take(index), result],
+                Expected = expected,
+                AliveAt = _context.Clock.Now,
+                StopReason = job.StopReason ?? (stops ? result.Detail ?? result.Verification!.Describe() : null),
+            };
+        });
+
+    private string Sanitize(string text) => PlainText.Shown(_context.Rules.Output.Clean(text), MaxDetailLength);
+}

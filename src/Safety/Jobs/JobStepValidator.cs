@@ -1,0 +1,169 @@
+using System.Text;
+
+namespace Jarvis.Safety;
+
+/// <summary>
+/// Checks that the approval of a job still covers its next step. No user is present, so a step that is not covered is
+/// refused instead of waiting. Each check returns the refusal, or null.
+/// </summary>
+internal sealed class JobStepValidator(KernelContext context, CallAuthorizer authorizer, JobStateReader states)
+{
+    /// <summary>Prepares the next step again. Returns the call if it could be prepared, and the refusal if there is one.</summary>
+    public async Task<(PreparedToolCall? Call, Verdict? Refusal)> PrepareAsync(
+        StoredJob job,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var step = job.Steps[job.Results.Count];
+        if (context.Catalogue.Find(step.Tool) is not { } tool)
+        {
+            return (null, Updated);
+        }
+
+        try
+        {
+            context.InjectFault(FaultPoint.Prepare);
+            if (await states.FindOutsideChangeAsync(job, cancellationToken) is { } changed)
+            {
+                return (null, changed);
+            }
+
+            var arguments = Encoding.UTF8.GetBytes(step.Arguments);
+            var call = await context.Preparer.PrepareAsync(tool, arguments, cancellationToken);
+            call = await ScheduleRules.VerifyAsync(call, caller, context.Host, cancellationToken);
+            var refusal = CheckCall(call, step)
+                ?? await CheckRequesterAsync(call, caller, cancellationToken)
+                ?? await CheckApproverAsync(job, tool, cancellationToken)
+                ?? (call.StateError is null ? CheckPlan(job, call, step) : null);
+            return (call, refusal);
+        }
+        catch (InvalidArgumentsException e)
+        {
+            return (null, new(e.Code, e.Message) { Cause = e.Cause });
+        }
+        catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
+        {
+            return (null, ToolCallPreparer.TargetsUnreadable(e, context.Rules.Output));
+        }
+    }
+
+    /// <summary>The final check. It must run in the transaction that records the step's start.</summary>
+    public Verdict? CheckBeforeStart(
+        SafetyTransaction transaction,
+        StoredJob job,
+        PreparedToolCall call,
+        Caller caller,
+        Turn turn
+    )
+    {
+        var kill = context.KillSwitch.Read(transaction);
+        var verdict = authorizer.EvaluateWithoutLimits(call, caller, turn, kill, transaction.Settings.IsKeywordSet);
+        if (verdict is { Allows: false, Waits: false })
+        {
+            return verdict;
+        }
+
+        if (call.Tier > Tier.Yellow && authorizer.RequiresTwoPersons(call) && !job.ApprovedBySecondPerson)
+        {
+            return new(VerdictCode.DenyRole, "The two-person rule now applies to a target.");
+        }
+
+        return context.Clock.Now - job.StartedAt > JobLimits.MaxDuration
+            ? new(VerdictCode.DenyExpired, $"The job has run for more than {JobLimits.MaxDuration.TotalHours} hours.")
+            : null;
+    }
+
+    private static Verdict Updated { get; } = Outdated("Jarvis was updated after the job was approved.");
+
+    private static Verdict Outdated(string reason) =>
+        new(VerdictCode.DenyState, reason) { Cause = CauseCode.TargetsChanged };
+
+    private static Verdict? CheckCall(PreparedToolCall call, ApprovedStep step)
+    {
+        if (call.Digest != step.Digest)
+        {
+            return Updated;
+        }
+
+        return ToolCallPreparer.IsStricter(call.Tier, step.Tier) ? Outdated("The step's tier has risen.") : null;
+    }
+
+    private async Task<Verdict?> CheckRequesterAsync(
+        PreparedToolCall call,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        await new RunRechecker(context, call, caller).FindRefusalAsync([], cancellationToken) is { } reason
+            ? new(VerdictCode.DenyRole, reason)
+            : null;
+
+    private async Task<Verdict?> CheckApproverAsync(StoredJob job, Tool tool, CancellationToken cancellationToken)
+    {
+        var role = await context.Host.RoleOf(job.ApprovedBy, cancellationToken);
+        var scope = await context.Host.ScopeOf(job.ApprovedBy, cancellationToken);
+        return role >= Role.Operator && role >= tool.MinRole && scope?.Contains(job.Caller.Access) is not false
+            ? null
+            : new(
+                VerdictCode.DenyRole,
+                $"{PlainText.Shown(job.ApprovedBy, 100)}, who approved the job, may no longer make this change."
+            );
+    }
+
+    private Verdict? CheckPlan(StoredJob job, PreparedToolCall call, ApprovedStep step) =>
+        call.Targets.Select(touched => CheckTarget(job, touched, step)).FirstOrDefault(refusal => refusal is not null)
+        ?? CheckRisks(call, step)
+        ?? CheckBinds(call, step);
+
+    private static Verdict? CheckTarget(StoredJob job, Touched touched, ApprovedStep step)
+    {
+        var (state, effect) = touched;
+        var name = ProtectedTargets.Describe(state);
+        if (step.Targets.FirstOrDefault(shown => shown.Target == state.Target) is not { } approved)
+        {
+            // An outline cannot know which node or storage receives something.
+            var isHarmless =
+                step.IsDeferred && effect <= Effect.Adds && state.Target.Kind is (Kind.Node or Kind.Storage);
+            return isHarmless ? null : Outdated($"The step would now affect {name}, which the plan did not show.");
+        }
+
+        if (effect > approved.Effect)
+        {
+            return Outdated($"The step would now have a stronger effect on {name} than the plan showed.");
+        }
+
+        var dependents = effect >= Effect.Interrupts ? state.Holds : [];
+        if (dependents.FirstOrDefault(held => !approved.Dependents.Contains(held.Target)) is { } added)
+        {
+            return Outdated(
+                $"The step would now affect {ProtectedTargets.Describe(added)}, which the plan did not show."
+            );
+        }
+
+        if (ExpectedState.Tracks(state.Target))
+        {
+            // The guest can have changed since all targets were compared.
+            return effect > Effect.Reads ? JobStateReader.Compare(job, state.Target, state) : null;
+        }
+
+        var isOwnChange = job.Steps.Take(job.Results.Count).Any(earlier => earlier.Changes.Contains(state.Target));
+        return isOwnChange || state.Fingerprint == approved.Fingerprint
+            ? null
+            : Outdated($"The {name} was changed outside this job.");
+    }
+
+    private Verdict? CheckRisks(PreparedToolCall call, ApprovedStep step) =>
+        PreparedStep.ListRisks(call).FirstOrDefault(text => !step.Risks.Contains(PreparedToolCall.Hash(text)))
+            is { } risk
+            ? Outdated($"The step has a warning that the plan did not show: {context.Rules.Output.Clean(risk)}")
+            : null;
+
+    // Tools treat bound values as consent, such as the snapshots to delete, so an earlier step does not excuse other ones.
+    private static Verdict? CheckBinds(PreparedToolCall call, ApprovedStep step)
+    {
+        var binds = (call.Plan?.Binds ?? []).Select(PreparedToolCall.Hash).ToHashSet(StringComparer.Ordinal);
+        return binds.SetEquals(step.Binds) || (step.IsDependent && call.Plan is { BindsOnlyState: true })
+            ? null
+            : Outdated("The step would now do something that the plan did not show.");
+    }
+}

@@ -1,0 +1,77 @@
+using System.Text.Json.Nodes;
+
+namespace Jarvis.Safety;
+
+/// <summary>Builds the plan of a step from its arguments alone, if it cannot be planned yet or its tool has no plan.</summary>
+internal static class StepOutliner
+{
+    /// <param name="call">The step as it is now.</param>
+    /// <param name="guests">The guests that the step can act on, besides its targets.</param>
+    /// <param name="note">Says why the step has no exact plan, or null.</param>
+    /// <param name="host">Describes the call.</param>
+    public static PreparedToolCall Outline(
+        PreparedToolCall call,
+        IReadOnlyList<TargetState> guests,
+        string? note,
+        HostDelegates host
+    )
+    {
+        var outline = call.Tool.GetOutline(call.Values) ?? new();
+        var assumed = outline.Effect ?? (call.Tier is Tier.Yellow ? Effect.Changes : Effect.Interrupts);
+        List<Touched> targets =
+        [
+            .. call
+                .Targets.Select(touched => Raise(touched, outline.Effect))
+                .UnionBy(guests.Select(guest => new Touched(guest, assumed)), touched => touched.State.Target),
+        ];
+        var named = targets.ConvertAll(touched => NamedTarget.FromState(touched.State));
+        var known = call.Plan?.WarningDetails.Where(warning => !IsAboutTarget(warning, targets)) ?? [];
+        return call with
+        {
+            Targets = targets,
+            Plan = new()
+            {
+                Summary = host.Describe(call.Tool.Name, call.CanonicalArguments, named),
+                Changes = [.. ListArguments(call)],
+                WarningDetails =
+                [
+                    .. known.Union(outline.Warnings),
+                    .. note is null ? [] : (PlanWarning[])[PlanWarning.Note(note)],
+                ],
+                Undo = call.Plan?.Undo ?? outline.Undo,
+                Binds = call.Plan?.Binds ?? [],
+            },
+            StateError = null,
+        };
+    }
+
+    private static Touched Raise(Touched touched, Effect? effect) =>
+        touched.State.Target.Kind is Kind.Guest && effect > touched.Effect
+            ? touched with
+            {
+                Effect = effect.Value,
+            }
+            : touched;
+
+    private static bool IsAboutTarget(PlanWarning warning, List<Touched> targets) =>
+        warning.Skipped is { } skipped
+        && targets.Exists(touched =>
+            touched.State.Target is { Kind: Kind.Guest } guest && guest.Id == $"{skipped.Vmid}"
+        );
+
+    /// <summary>Lists the arguments that differ from their defaults, except those that name a target.</summary>
+    private static IEnumerable<Change> ListArguments(PreparedToolCall call)
+    {
+        var arguments = JsonNode.Parse(call.CanonicalArguments)!;
+        return from pair in call.Tool.Parameters.Members.Zip(call.Values)
+            let member = pair.First
+            where pair.Second is not null && !pair.Second.Equals(member.Default)
+            where member.Target is null && member.Type != typeof(ClusterKey)
+            let value = arguments[member.Name]!
+            select new Change(
+                member.Name.Replace('_', ' '),
+                null,
+                value is JsonValue ? $"{value}" : value.ToJsonString()
+            );
+    }
+}

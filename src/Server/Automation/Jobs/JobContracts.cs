@@ -1,0 +1,63 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Jarvis.Safety;
+using Jarvis.Server.Events;
+using Jarvis.Server.Operations;
+
+namespace Jarvis.Server.Automation.Jobs;
+
+[JsonConverter(typeof(CamelCaseEnumConverter<JobStatus>))]
+public enum JobStatus
+{
+    Running,
+
+    /// <summary>Every step has run, or was not needed.</summary>
+    Completed,
+
+    /// <summary>The job ended early. Its remaining steps need a new job.</summary>
+    Stopped,
+}
+
+/// <summary>A job and the result of each step. Its ID is the audit ID of its run.</summary>
+public sealed record JobReport(
+    string Id,
+    string Title,
+    JobStatus Status,
+    DateTimeOffset StartedAt,
+    IReadOnlyList<JobStepReport> Steps
+)
+{
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? StopReason { get; init; }
+
+    /// <summary>A new job that reverses the completed steps, as far as they have an undo. It needs its own approval.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public UndoCall? Undo { get; init; }
+
+    /// <summary>The numbers of the steps that changed something, or may have, and that the undo leaves out.</summary>
+    public IReadOnlyList<int> StepsWithoutUndo { get; init; } = [];
+}
+
+/// <summary>A step of a job. The first one has the number 1.</summary>
+public sealed record JobStepReport(int Number, string Tool, string Summary, JobStepState State)
+{
+    /// <summary>Why the step was skipped or refused, or did not succeed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Error { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Verification? Verification { get; init; }
+
+    /// <summary>The start of the step's result, as text or JSON.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Result { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? AuditId { get; init; }
+}
+
+/// <summary>A job's report, and the arguments of <c>run_job</c> that repeat or schedule it.</summary>
+public sealed record JobView(JobReport Report, JsonElement Args);
+
+/// <summary>An unsaved runbook with the steps of a job. Its trigger is still to be chosen.</summary>
+public sealed record JobRunbookDraft(string Yaml);

@@ -1,0 +1,94 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Automation.Jobs;
+
+/// <summary>Builds the report of a job, and the job that undoes it, from the gate's records.</summary>
+/// <param name="getKernel">Resolved on use, so that a tool can use this class.</param>
+internal sealed class JobReporter(Func<SafetyKernel> getKernel)
+{
+    private const int MaxResultLength = 1500;
+    private const string UndoField = "undo";
+
+    /// <summary>Returns the report of a job that the caller may see, or null. Without an ID, that of the newest one.</summary>
+    /// <exception cref="StoreUnavailableException">The gate's store cannot be read.</exception>
+    public JobView? Find(string? id, Caller caller)
+    {
+        var kernel = getKernel();
+
+        // Read in this order, so that a job that ends in between still counts as running.
+        var jobId = id ?? kernel.Jobs.FindNewest(caller)?.Id ?? "";
+        var outcome = kernel.Invoker.Find(jobId);
+        if (kernel.Jobs.Find(jobId, caller) is not { } job)
+        {
+            return null;
+        }
+
+        var status = outcome switch
+        {
+            ToolOutcome.Running => JobStatus.Running,
+            ToolOutcome.Completed => JobStatus.Completed,
+            _ => JobStatus.Stopped,
+        };
+        return new(Create(job, status), JsonElement.Parse(job.Arguments));
+    }
+
+    public JobReport Create(Job job, JobStatus status)
+    {
+        var invoker = getKernel().Invoker;
+        var title = (string)JsonNode.Parse(job.Arguments)!["title"]!;
+        var outputs = job
+            .Steps.Select(step =>
+                (step.AuditId is null ? null : invoker.Find(step.AuditId) as ToolOutcome.Completed)?.Output
+            )
+            .ToList();
+        var undoCalls = outputs.ConvertAll(ReadUndoCall);
+        var withoutUndo =
+            from entry in job.Steps.Index()
+            where entry.Item.AuditId is not null && undoCalls[entry.Index] is null
+            where invoker.Catalogue.Find(entry.Item.Tool) is not { OnlyReads: true }
+            select entry.Index + 1;
+        var steps = job.Steps.Select((step, index) => CreateStep(step, index + 1, outputs[index], status));
+        var hasEnded = status is not JobStatus.Running;
+        return new(job.Id, PlainText.Shown(title, JobTools.MaxTitleLength * 2), status, job.StartedAt, [.. steps])
+        {
+            StopReason = status is JobStatus.Stopped ? job.StopReason ?? "The job was interrupted." : null,
+            Undo = hasEnded ? CreateUndo(title, undoCalls) : null,
+            StepsWithoutUndo = hasEnded ? [.. withoutUndo] : [],
+        };
+    }
+
+    private static JobStepReport CreateStep(JobStep step, int number, ToolOutput? output, JobStatus status)
+    {
+        var isAbandoned = step.State is JobStepState.Running && status is not JobStatus.Running;
+        return new(number, step.Tool, step.Summary, isAbandoned ? JobStepState.Unknown : step.State)
+        {
+            Error = step.Detail,
+            Verification = step.Verification,
+            Result = output is null ? null : ShortText.Truncate(RemoveUndoCall(output), MaxResultLength),
+            AuditId = step.AuditId,
+        };
+    }
+
+    private static JsonObject? ReadObject(ToolOutput? output) =>
+        output is { IsJson: true } ? JsonNode.Parse(output.Text) as JsonObject : null;
+
+    private static JsonNode? ReadUndoCall(ToolOutput? output) => ReadObject(output)?[UndoField] as JsonObject;
+
+    private static string RemoveUndoCall(ToolOutput output) =>
+        ReadObject(output) is { } result && result.Remove(UndoField) ? result.ToJsonString() : output.Text;
+
+    private static UndoCall? CreateUndo(string title, List<JsonNode?> undoCalls)
+    {
+        var steps = new JsonArray([.. undoCalls.OfType<JsonNode>().Reverse().Select(call => call.DeepClone())]);
+        var arguments = new JsonObject
+        {
+            ["title"] = ShortText.Truncate($"Undo: {title}", JobTools.MaxTitleLength - 1),
+            ["steps"] = steps,
+        };
+        return steps.Count == 0 ? null : new(JobTools.RunTool, JsonElement.Parse(arguments.ToJsonString()));
+    }
+}

@@ -1,0 +1,104 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Automation.Jobs;
+
+/// <summary>Tools that run several calls on one approval, and report on them.</summary>
+internal sealed class JobTools(JobReporter reporter, LongRunTracker runs, LiveClusters clusters, TimeProvider time)
+{
+    public const string RunTool = "run_job";
+    public const int MaxTitleLength = 80;
+    private const int OneDay = 86_400;
+
+    private static readonly LongRunKind RunKind = new("job");
+    private static readonly TimeSpan ClusterPollInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>After a restart, a job waits this long for the first state of its clusters.</summary>
+    private static readonly TimeSpan ClusterTimeout = TimeSpan.FromMinutes(5);
+
+    [
+        Tool(
+            Tier.Yellow,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = OneDay,
+            Plan = nameof(PlanJob)
+        ),
+        ClusterWide
+    ]
+    [Description(
+        "Runs several changes in order on one approval. Use it whenever a request needs more than one. A failed step "
+            + "stops the job. A step can name a guest that an earlier step creates, but cannot use any other result. "
+            + "To start later or repeatedly, pass this call to create_schedule."
+    )]
+    [Examples(
+        "run these steps as one job",
+        "do all of that with a single approval",
+        "chain several actions in one plan",
+        "batch these changes into a job"
+    )]
+    [ReadBack("each step's own read-back", MayChangeNothing = true)]
+    [Phrase(
+        "{own}run the job “{title}”",
+        "run a job of {steps:count} steps[ on {targets}]",
+        "run a job[ on {targets}]"
+    )]
+    [Traits(ToolTraits.NotInRunbooks)]
+    [OfferedTo(Audiences.Chat)]
+    public async Task<JobReport> RunJobAsync(
+        [Length(1, MaxTitleLength)] string title,
+        [Length(1, JobLimits.MaxSteps)] IReadOnlyList<JobStepCall> steps,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        using var longRun = runs.Begin(RunKind, cluster?.Value ?? "", run);
+        var job = await run.Job!.RunAsync(
+            (current, index, token) =>
+            {
+                longRun.BeginPart($"Step {index + 1} of {steps.Count}.", (double)index / steps.Count);
+                return WaitForClustersAsync(current, token);
+            },
+            cancellationToken
+        );
+        return reporter.Create(job, JobStatus.Completed);
+    }
+
+    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
+    [Description("The result of each step of a run_job call, and the call that undoes its completed steps.")]
+    [Examples(
+        "which step of the job failed",
+        "show the report of the last multi-step job",
+        "how far did the steps of my plan get",
+        "which steps of the job can be undone"
+    )]
+    public JobReport GetJobReport(
+        ToolRun run,
+        [Length(1, 64), Description("the audit ID of the job; default: the newest job")] string? id = null
+    ) => reporter.Find(id, run.Caller)?.Report ?? throw new WrongStateException("The job was not found.", "id");
+
+    private static Plan PlanJob(string title, IReadOnlyList<JobStepCall> steps) =>
+        new() { Summary = $"Run the job “{title}”, which has {Plural.Format(steps.Count, "step")}." };
+
+    private async Task WaitForClustersAsync(Job job, CancellationToken cancellationToken)
+    {
+        var keys = job
+            .Steps.SelectMany(step => step.Targets)
+            .Select(target => target.Cluster)
+            .Where(key => key.Length > 0)
+            .ToHashSet();
+        var startedAt = time.GetTimestamp();
+        while (!keys.All(HasState) && time.GetElapsedTime(startedAt) < ClusterTimeout)
+        {
+            await Task.Delay(ClusterPollInterval, time, cancellationToken);
+        }
+    }
+
+    private bool HasState(string key) => clusters.Find(key)?.Current.View.Header.ObservedAt is not null;
+}

@@ -1,0 +1,67 @@
+using System.Security.Claims;
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+using Jarvis.Server.Auth;
+using Jarvis.Server.Gate;
+using Jarvis.Server.Gate.Endpoints;
+using Jarvis.Server.Monitoring.Runbooks.Custom;
+using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Automation.Jobs;
+
+/// <summary>The <c>/api/jobs</c> endpoints. The <c>run_job</c> tool starts a job, because that needs an approval.</summary>
+internal static class JobsApi
+{
+    private static readonly ApiError NotFound = ApiError.NotFound(
+        "JOB_UNKNOWN",
+        "The job was not found or belongs to another user."
+    );
+
+    public static void MapJobs(this IEndpointRouteBuilder app)
+    {
+        var jobs = app.MapGroup("/api/jobs")
+            .WithTags("Jobs")
+            .AddEndpointFilter(VerdictResults.HandleStoreUnavailableAsync)
+            .ProducesProblem(404)
+            .ProducesProblem(503);
+        jobs.MapGet("/{id:maxlength(64)}", Get)
+            .RequireAuthorization("operator")
+            .AllowScoped()
+            .WithSummary("Returns the steps of a job with their results, and the job that undoes them.");
+        jobs.MapGet("/{id:maxlength(64)}/runbook", GetRunbookDraft)
+            .RequireAuthorization("admin")
+            .WithSummary("Drafts a runbook from the steps of a job.");
+    }
+
+    private static Results<Ok<JobView>, ProblemHttpResult> Get(
+        string id,
+        ClaimsPrincipal user,
+        SafetyKernel kernel,
+        JobReporter reporter
+    ) => reporter.Find(id, GetCaller(user, kernel)) is { } view ? TypedResults.Ok(view) : NotFound.ToProblem();
+
+    private static Results<Ok<JobRunbookDraft>, ProblemHttpResult> GetRunbookDraft(
+        string id,
+        ClaimsPrincipal user,
+        SafetyKernel kernel
+    )
+    {
+        if (kernel.Jobs.Find(id, GetCaller(user, kernel)) is not { } job)
+        {
+            return NotFound.ToProblem();
+        }
+
+        var calls =
+            from step in job.Steps
+            let tool = kernel.Invoker.Catalogue.Find(step.Tool)
+            where tool is not null
+            select new RecordedCall(tool, JsonNode.Parse(step.Arguments)!.AsObject());
+        var title = (string)JsonNode.Parse(job.Arguments)!["title"]!;
+        return TypedResults.Ok(new JobRunbookDraft(RunbookDraftWriter.Write(title, [.. calls])));
+    }
+
+    private static Caller.Operator GetCaller(ClaimsPrincipal user, SafetyKernel kernel) =>
+        CallerFactory.CreateOperator(CurrentUser.From(user)!, kernel);
+}

@@ -1,0 +1,11 @@
+namespace Jarvis.Server.Automation.Jobs;
+
+/// <summary>Registers the server's part of jobs. The safety gate stores them and runs their steps.</summary>
+internal static class JobsSetup
+{
+    public static IHostApplicationBuilder AddJobs(this IHostApplicationBuilder builder)
+    {
+        builder.Services.AddSingleton<JobReporter>().AddHostedService<JobLifetime>();
+        return builder;
+    }
+}

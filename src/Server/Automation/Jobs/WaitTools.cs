@@ -1,0 +1,174 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Server.Operations.Power;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Automation.Jobs;
+
+/// <summary>Tools with which a job waits before its next step.</summary>
+internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks checks, TimeProvider time)
+{
+    private const int MaxWaitSeconds = 3600;
+    private const int ToolTimeoutSeconds = MaxWaitSeconds + 120;
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
+
+    [Tool(
+        Tier.Green,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = ToolTimeoutSeconds,
+        Waits = WaitKind.Task,
+        Plan = nameof(PlanWaitForTasks)
+    )]
+    [Description(
+        "A step for run_job: waits until a guest's running Proxmox tasks, such as a backup, have ended. Fails if one "
+            + "of them fails. Steps already wait for their own tasks."
+    )]
+    [Examples(
+        "add a step that waits for the running task of {guest}",
+        "hold the next step until {guest} has no running task",
+        "pause the job while a task runs on {guest}",
+        "make the job wait for the task on {guest}"
+    )]
+    [Phrase("wait for the tasks of {guest}")]
+    public async Task<string> WaitForTasksAsync(
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        ToolRun run,
+        [Range(10, MaxWaitSeconds)] int timeoutS = MaxWaitSeconds,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        HashSet<string> awaited = [];
+        await WaitAsync(() => Task.FromResult(FindRunningWork(handle, awaited)), timeoutS, run, cancellationToken);
+        var ended = handle.Cluster.Current.View.Tasks.Where(task => awaited.Contains(task.Upid)).ToList();
+        if (ended.Find(task => task.State is TaskState.Failed) is { } failed)
+        {
+            throw new WrongStateException(
+                $"The task “{TaskNames.Describe(failed.Type, "")}” failed: {failed.ExitStatus}"
+            );
+        }
+
+        return ended.Count(task => task.State is TaskState.Ok or TaskState.Warning) == awaited.Count
+            ? $"{handle.DisplayName} has no running task."
+            : throw new WrongStateException($"The result of a task of {handle.DisplayName} is unknown.");
+    }
+
+    [Tool(
+        Tier.Green,
+        Outside = false,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = ToolTimeoutSeconds,
+        Waits = WaitKind.Check,
+        Plan = nameof(PlanWaitForServiceChecksAsync)
+    )]
+    [Description("A step for run_job: waits until all service checks of a guest pass. Fails after the timeout.")]
+    [Examples(
+        "add a step that waits for the service checks of {guest}",
+        "hold the next step until the checks of {guest} pass",
+        "pause the job until the checks of {guest} pass",
+        "make the job wait for the checks of {guest}"
+    )]
+    [Phrase("wait for the service checks of {guest}")]
+    public async Task<string> WaitForServiceChecksAsync(
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        ToolRun run,
+        [Range(10, MaxWaitSeconds)] int timeoutS = 300,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        await WaitAsync(() => FindFailingCheckAsync(handle, cancellationToken), timeoutS, run, cancellationToken);
+        return $"All service checks of {handle.DisplayName} pass.";
+    }
+
+    /// <summary>Returns what the guest is busy with, or null, and adds its running tasks to the set.</summary>
+    private static string? FindRunningWork(GuestHandle handle, HashSet<string> awaited)
+    {
+        var current = handle.Cluster.Current;
+        if (
+            current.View.Header.UnreachableSince is not null
+            || current.Guest(handle.Vmid) is not { Missing: false } guest
+        )
+        {
+            return $"The state of {handle.DisplayName} is unknown.";
+        }
+
+        awaited.UnionWith(RunningWork.ListTasks(current.View, guest).Select(task => task.Upid));
+        if (
+            current.View.Tasks.FirstOrDefault(t => t.State is TaskState.Running && awaited.Contains(t.Upid)) is
+            { } running
+        )
+        {
+            return $"The task “{TaskNames.Describe(running.Type, "")}” is still running.";
+        }
+
+        return guest.Lock is null or PowerTransition.HibernationLock
+            ? null
+            : $"{handle.DisplayName} is still locked ({guest.Lock}).";
+    }
+
+    private static WrongStateException NoChecks(GuestHandle handle) =>
+        new($"{handle.DisplayName} has no service check. Add one on its page.") { Kind = StateErrorKind.Permanent };
+
+    private async Task<string?> FindFailingCheckAsync(GuestHandle handle, CancellationToken cancellationToken)
+    {
+        var results = await checks.RunAsync(handle.Cluster.Key, handle.Vmid, cancellationToken);
+        if (results.Count == 0)
+        {
+            throw NoChecks(handle);
+        }
+
+        return results.FirstOrDefault(result => result.Status is not ServiceCheckStatus.Passing) is { } failing
+            ? $"The check “{failing.Name}” does not pass: {failing.Message}"
+            : null;
+    }
+
+    private async Task WaitAsync(
+        Func<Task<string?>> findObstacle,
+        int seconds,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var timeout = TimeSpan.FromSeconds(seconds);
+        var startedAt = time.GetTimestamp();
+        while (await findObstacle() is { } obstacle)
+        {
+            if (time.GetElapsedTime(startedAt) >= timeout)
+            {
+                throw new WrongStateException($"The wait timed out after {Durations.Format(timeout)}. {obstacle}");
+            }
+
+            run.Progress(obstacle);
+            await Task.Delay(PollInterval, time, cancellationToken);
+        }
+    }
+
+    private Plan PlanWaitForTasks(GuestRef guest, int timeoutS, ClusterKey? cluster) =>
+        CreatePlan($"the running tasks of {resolver.GetGuest(guest, cluster).DisplayName} have ended", timeoutS);
+
+    private async Task<Plan> PlanWaitForServiceChecksAsync(
+        GuestRef guest,
+        int timeoutS,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        return await checks.ListAsync(handle.Cluster.Key, handle.Vmid, cancellationToken) is []
+            ? throw NoChecks(handle)
+            : CreatePlan($"the service checks of {handle.DisplayName} pass", timeoutS);
+    }
+
+    private static Plan CreatePlan(string condition, int seconds) =>
+        new() { Summary = $"Wait up to {Durations.Format(TimeSpan.FromSeconds(seconds))} until {condition}." };
+}

@@ -1,0 +1,25 @@
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Gate;
+
+/// <summary>Lists the steps of a job for channels that show a plan as text. The gate has escaped each text to one line.</summary>
+internal static class JobPlanText
+{
+    /// <summary>Returns one line for each step and one for each of its changes. Empty for a plan without steps.</summary>
+    public static IEnumerable<string> ListSteps(ShownPlan plan) =>
+        (plan.Steps ?? []).SelectMany(
+            (step, index) =>
+                step
+                    .Changes.Where(change => !change.NamesSubject)
+                    .Select(Describe)
+                    .Prepend($"Step {index + 1}{(step.IsIrreversible ? " (cannot be undone)" : "")}: {step.Summary}")
+        );
+
+    private static string Describe(Change change) =>
+        (change.Before, change.After) switch
+        {
+            (null, null) => $"  {change.What}",
+            (null, var after) => $"  {change.What}: {after}",
+            var (before, after) => $"  {change.What}: {before} → {after ?? "none"}",
+        };
+}
