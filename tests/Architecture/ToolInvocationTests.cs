@@ -34,9 +34,14 @@ public sealed class ToolInvocationTests
         );
 
     [Fact]
-    public void Only_the_invoker_and_the_approval_executor_call_the_tool_executor() =>
+    public void Only_the_classes_that_authorize_a_run_call_the_tool_executor() =>
         Assert.Equal(
-            ["Jarvis.Safety.ApprovalExecutor", "Jarvis.Safety.ToolInvoker"],
+            [
+                "Jarvis.Safety.ApprovalExecutor",
+                "Jarvis.Safety.JobStepRunner",
+                "Jarvis.Safety.Jobs",
+                "Jarvis.Safety.ToolInvoker",
+            ],
             FindCallers(method =>
                 method.DeclaringType.FullName == "Jarvis.Safety.ToolExecutor" && method.Name == "RunAsync"
             )

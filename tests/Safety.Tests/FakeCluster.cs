@@ -77,6 +77,10 @@ internal sealed class FakeCluster
                 return ValueTask.FromResult(CanSnapshot);
             },
             Reconcile = (_, _) => ValueTask.FromResult(ReconcileResult),
+            FindFreeVmid = (_, reserved, _) =>
+                ValueTask.FromResult(Enumerable.Range(106, 100).Except(reserved).Except(Guests.Keys).First()),
+            EndsWithTask = tool => tool is "migrate_guest",
+            FindFailure = output => output.Text.Contains("exit 1", StringComparison.Ordinal) ? "Exit code 1." : null,
             Tell = Notices.Enqueue,
         };
 
@@ -136,7 +140,7 @@ internal sealed class FakeCluster
             Fingerprint = "as it was",
         };
 
-    private static TargetState Guest(int vmid, string node, string name, string[] tags) =>
+    public static TargetState Guest(int vmid, string node, string name, string[] tags) =>
         State(Kind.Guest, $"{vmid}", name) with
         {
             Node = node,

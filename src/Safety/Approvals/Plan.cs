@@ -14,6 +14,9 @@ public sealed record Plan
     /// <summary>Targets in addition to those in the arguments, such as the guests that a selector matches.</summary>
     public IReadOnlyList<PlannedTarget> Touches { get; init; } = [];
 
+    /// <summary>The VMIDs that a selector matches, but that the plan leaves out because of their current state.</summary>
+    public IReadOnlyList<int> Excludes { get; init; } = [];
+
     /// <summary>The texts of <see cref="WarningDetails"/>. Setting them gives each the default severity.</summary>
     public IReadOnlyList<string> Warnings
     {

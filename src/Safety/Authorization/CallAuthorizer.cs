@@ -100,7 +100,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                 budgetLeft,
                 context.Rules.Options.RequestsPerMinute
                     - transaction.Approvals.CountRequestsSince(RequestLimit.GetActors(caller), now - Minute),
-                transaction.Limits.DeniedUntil(DenialKey(caller.Person, caller.Actor, call.Digest))
+                FindDenial(transaction, call, caller)
             );
             var verdict = JobStarter.CheckLimit(transaction, call, caller) ?? context.Rules.Gate.Evaluate(input);
             context.InjectFault(FaultPoint.Record);
@@ -322,6 +322,13 @@ internal sealed class CallAuthorizer(KernelContext context)
                 rule.Fits(t.State) || t.Effect >= Effect.Interrupts && t.State.Holds.Any(rule.Fits)
             )
         );
+
+    // A denied call cannot be requested again as a step of a job either.
+    private static DateTimeOffset? FindDenial(SafetyTransaction transaction, PreparedToolCall call, Caller caller) =>
+        call
+            .Steps.Select(step => step.Call.Digest)
+            .Append(call.Digest)
+            .Max(digest => transaction.Limits.DeniedUntil(DenialKey(caller.Person, caller.Actor, digest)));
 
     private static string? HashIdempotencyKey(Turn turn) =>
         turn.IdempotencyKey is { } key ? PreparedToolCall.Hash(key) : null;

@@ -10,8 +10,8 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
     {
         try
         {
-            return FindRefusal(call)
-                ?? CheckSteps(call)
+            return CheckSteps(call with { StateError = null })
+                ?? FindRefusal(call)
                 ?? EvaluateSchedule(call)
                 ?? EvaluateJob(call)
                 ?? EvaluateTier(call);
@@ -211,16 +211,24 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
             ?? EvaluateTier(call with { Caller = WithoutAdvanceApprovals(call.Caller) });
     }
 
-    /// <summary>A job has the tier and the targets of all its steps, so only the rules for their tools remain.</summary>
+    /// <summary>
+    /// A job has the tier and the targets of all its steps, so only the rules for their tools remain. They come before a
+    /// step's state error, which is not for a caller that may not use the tool.
+    /// </summary>
     private Verdict? CheckSteps(GateInput call)
     {
+        if (call.StepTools.Count > 0 && FindRefusal(call) is { } ofWholeJob)
+        {
+            return ofWholeJob;
+        }
+
         foreach (var (index, tool) in call.StepTools.Index())
         {
             if (
                 (FindRefusal(call with { Tool = tool }) ?? PowerPlanRules.CheckCaller(tool, call.Caller)) is { } refusal
             )
             {
-                return refusal with { Why = $"Step {index + 1}: {refusal.Why}" };
+                return refusal.ForStep(index);
             }
         }
 

@@ -10,6 +10,12 @@ internal static class UserOnlyRules
     public static Verdict? CheckRequester(Tool tool, Caller caller, string channel, DateTimeOffset now) =>
         tool.UserOnly && channel != Turn.RestChannel ? NotAUser : CheckUser(tool, caller, now);
 
+    /// <summary>Checks the requester of each step of a job.</summary>
+    public static Verdict? CheckSteps(PreparedToolCall call, Caller caller, string channel, DateTimeOffset now) =>
+        call
+            .Steps.Select((step, index) => CheckRequester(step.Call.Tool, caller, channel, now)?.ForStep(index))
+            .FirstOrDefault(refusal => refusal is not null);
+
     /// <summary>Checks the user who requests or approves a call.</summary>
     public static Verdict? CheckUser(Tool? tool, Caller caller, DateTimeOffset now)
     {

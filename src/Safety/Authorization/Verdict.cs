@@ -77,6 +77,9 @@ public sealed record Verdict(VerdictCode Code, string Why, Consent Consent = Con
             _ => null,
         };
 
+    /// <summary>Returns a refusal of the step with this index as that of its job.</summary>
+    internal Verdict ForStep(int index) => this with { Why = $"Step {index + 1}: {Why}" };
+
     /// <summary>The wire name, such as <c>DENY_ARGS</c>.</summary>
     public string Name => NameOf(Code);
 

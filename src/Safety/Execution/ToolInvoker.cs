@@ -132,6 +132,7 @@ public sealed class ToolInvoker
             return new(refusal!, null);
         }
 
+        turn.ResolveExactCall(definition.Name, argumentsJson.Span, call.Targets);
         var verdict = _authorizer.EvaluateWithoutLimits(
             call,
             caller,
@@ -268,6 +269,7 @@ public sealed class ToolInvoker
         }
 
         activeRun.Cancel(PlainText.Shown(by.Actor, 100));
+        _context.JobSteps.RecordCancellation(activeRun);
         return true;
     }
 
@@ -318,6 +320,11 @@ public sealed class ToolInvoker
             }
 
             var call = await _context.Preparer.PrepareAsync(tool, json, cancellationToken);
+            if (UserOnlyRules.CheckSteps(call, caller, turn.Channel, _context.Clock.Now) is { } stepRefusal)
+            {
+                return (null, stepRefusal);
+            }
+
             var scheduled = PowerPlanRules.AsSchedule(caller, call);
             return (await ScheduleRules.VerifyAsync(call, scheduled, _context.Host, cancellationToken), null);
         }

@@ -7,6 +7,7 @@ namespace Jarvis.Safety;
 public sealed class JobRun
 {
     private const int MaxSummaryLength = 300;
+    private const int MaxReasonLength = 1000;
 
     private readonly KernelContext _context;
     private readonly ActiveRun _activeRun;
@@ -42,7 +43,7 @@ public sealed class JobRun
         catch (Exception e)
         {
             await _context.JobSteps.WaitWhileSuspendedAsync();
-            job = Stop(cancellationToken.IsCancellationRequested ? DescribeCancellation() : e.Message);
+            job = Stop(cancellationToken.IsCancellationRequested ? JobStepRunner.DescribeStop(_activeRun) : e.Message);
         }
 
         if (job.StopReason is not null && (job.Results.Count < job.Steps.Count || !job.Results[^1].Succeeded))
@@ -86,24 +87,31 @@ public sealed class JobRun
         return job;
     }
 
-    private string DescribeCancellation() => $"It was stopped because {_activeRun.StopReason ?? "it timed out"}.";
-
+    /// <exception cref="OutcomeUnknownException">The stop cannot be stored.</exception>
     private StoredJob Stop(string reason)
     {
-        var text = PlainText.Shown(_context.Rules.Output.Clean(reason), 1000);
-        return _context.JobSteps.Update(_activeRun.Id, job =>
-            job with
-            {
-                StopReason = job.StopReason ?? text,
-                Results =
-                [
-                    .. job.Results.Select(r =>
-                        r.State is JobStepState.Running ? r with { State = JobStepState.Unknown } : r
-                    ),
-                ],
-            }
-        );
+        var text = PlainText.Shown(_context.Rules.Output.Clean(reason), MaxReasonLength);
+        try
+        {
+            return _context.JobSteps.Update(_activeRun.Id, job =>
+                job with
+                {
+                    StopReason = job.StopReason ?? text,
+                    Results = [.. job.Results.Select(Abandon)],
+                }
+            );
+        }
+        catch (StoreUnavailableException e)
+        {
+            throw new OutcomeUnknownException(
+                $"The job has stopped, but that cannot be recorded, so a restart within an hour can continue it. {text}",
+                e
+            );
+        }
     }
+
+    private static StepResult Abandon(StepResult result) =>
+        result.State is JobStepState.Running ? result with { State = JobStepState.Unknown } : result;
 
     private static string DescribeStop(StoredJob job)
     {

@@ -78,7 +78,7 @@ internal sealed class JobStarter(KernelContext context)
             Risks = [.. PreparedStep.ListRisks(step.Call).Select(PreparedToolCall.Hash)],
             Waits = step.Call.Tool.Waits,
             IsDeferred = step.IsDeferred,
-            IsDependent = step.IsDependent,
+            HasChangedBinds = step.HasChangedBinds,
         };
 
     private static ApprovedTarget Record(Touched touched) =>

@@ -42,7 +42,7 @@ internal sealed class JobStateReader(KernelContext context)
         };
         return problem is null
             ? null
-            : new(VerdictCode.DenyState, $"The {name} {problem}.") { Cause = CauseCode.TargetsChanged };
+            : new(VerdictCode.DenyState, $"The target {name} {problem}.") { Cause = CauseCode.TargetsChanged };
     }
 
     /// <summary>Returns the expected states with the changes of a step that has just ended.</summary>

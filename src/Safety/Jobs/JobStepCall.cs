@@ -30,6 +30,9 @@ public sealed record StepOutline
     /// <summary>The effect on the step's guests, if its parameters declare a milder one or none.</summary>
     public Effect? Effect { get; init; }
 
+    /// <summary>Refuses the job instead, because the plan holds consent that an outline cannot give, such as a list of packages.</summary>
+    public bool NeedsPlan { get; init; }
+
     /// <inheritdoc cref="Plan.Undo"/>
     public string? Undo { get; init; }
 }

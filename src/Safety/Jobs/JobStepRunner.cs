@@ -113,6 +113,21 @@ internal sealed class JobStepRunner
         return Finish(job.Id, index, result, JobStateReader.Forget(job, step), canContinue);
     }
 
+    /// <summary>Stores that a job was cancelled, so that it stays so after a crash. Does nothing for another run.</summary>
+    public void RecordCancellation(ActiveRun run)
+    {
+        try
+        {
+            _context.Store.Write(transaction => transaction.Jobs.StopWhere(job => job.Id == run.Id, DescribeStop(run)));
+        }
+        catch (StoreUnavailableException)
+        {
+            // The job's own run reports that it cannot record its end.
+        }
+    }
+
+    public static string DescribeStop(ActiveRun run) => $"It was stopped because {run.StopReason ?? "it timed out"}.";
+
     public StoredJob Update(string id, Func<StoredJob, StoredJob> change) =>
         _context.Store.Write(transaction => transaction.Jobs.Update(id, change));
 

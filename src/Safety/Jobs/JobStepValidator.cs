@@ -149,7 +149,7 @@ internal sealed class JobStepValidator(KernelContext context, CallAuthorizer aut
         var isOwnChange = job.Steps.Take(job.Results.Count).Any(earlier => earlier.Changes.Contains(state.Target));
         return isOwnChange || state.Fingerprint == approved.Fingerprint
             ? null
-            : Outdated($"The {name} was changed outside this job.");
+            : Outdated($"The target {name} was changed outside this job.");
     }
 
     private Verdict? CheckRisks(PreparedToolCall call, ApprovedStep step) =>
@@ -162,7 +162,7 @@ internal sealed class JobStepValidator(KernelContext context, CallAuthorizer aut
     private static Verdict? CheckBinds(PreparedToolCall call, ApprovedStep step)
     {
         var binds = (call.Plan?.Binds ?? []).Select(PreparedToolCall.Hash).ToHashSet(StringComparer.Ordinal);
-        return binds.SetEquals(step.Binds) || (step.IsDependent && call.Plan is { BindsOnlyState: true })
+        return binds.SetEquals(step.Binds) || (step.HasChangedBinds && call.Plan is { BindsOnlyState: true })
             ? null
             : Outdated("The step would now do something that the plan did not show.");
     }

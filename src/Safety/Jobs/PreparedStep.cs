@@ -9,8 +9,8 @@ internal sealed record PreparedStep(PreparedToolCall Call)
     /// <summary>Whether the changes in the plan are the step's arguments, because the tool has not planned it.</summary>
     public bool ListsArguments { get; init; }
 
-    /// <summary>Whether an earlier step changes what this step works on.</summary>
-    public bool IsDependent { get; init; }
+    /// <summary>Whether an earlier step changes the state that this step's plan binds.</summary>
+    public bool HasChangedBinds { get; init; }
 
     /// <summary>The guests in the arguments, also those that are not targets.</summary>
     public IReadOnlyList<TargetState> NamedGuests { get; init; } = [];

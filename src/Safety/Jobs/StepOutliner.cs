@@ -17,7 +17,17 @@ internal static class StepOutliner
     )
     {
         var outline = call.Tool.GetOutline(call.Values) ?? new();
-        var assumed = outline.Effect ?? (call.Tier is Tier.Yellow ? Effect.Changes : Effect.Interrupts);
+        if (outline.NeedsPlan && note is not null)
+        {
+            throw new InvalidArgumentsException(
+                "This action cannot be planned before the earlier steps have run, and its approval needs the exact plan. "
+                    + "Request it after this job.",
+                VerdictCode.DenyState
+            );
+        }
+
+        var planned = call.Targets.Where(t => t.State.Target.Kind is Kind.Guest).Max(t => (Effect?)t.Effect);
+        var assumed = outline.Effect ?? planned ?? (call.Tier is Tier.Yellow ? Effect.Changes : Effect.Interrupts);
         List<Touched> targets =
         [
             .. call
@@ -25,7 +35,10 @@ internal static class StepOutliner
                 .UnionBy(guests.Select(guest => new Touched(guest, assumed)), touched => touched.State.Target),
         ];
         var named = targets.ConvertAll(touched => NamedTarget.FromState(touched.State));
-        var known = call.Plan?.WarningDetails.Where(warning => !IsAboutTarget(warning, targets)) ?? [];
+        var known = call.Plan?.WarningDetails.Where(w =>
+            w.Severity > WarningSeverity.Note && !IsAboutTarget(w, targets)
+        )
+            ?? [];
         return call with
         {
             Targets = targets,
@@ -39,7 +52,9 @@ internal static class StepOutliner
                     .. note is null ? [] : (PlanWarning[])[PlanWarning.Note(note)],
                 ],
                 Undo = call.Plan?.Undo ?? outline.Undo,
+                Subject = call.Plan?.Subject,
                 Binds = call.Plan?.Binds ?? [],
+                BindsOnlyState = call.Plan?.BindsOnlyState ?? false,
             },
             StateError = null,
         };

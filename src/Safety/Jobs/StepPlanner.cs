@@ -174,55 +174,78 @@ internal sealed class StepPlanner(
     private async Task<PreparedStep> DeferIfNeededAsync(PreparedStep step, CancellationToken cancellationToken)
     {
         var call = step.Call;
-        var skippedVmids = (call.Plan?.WarningDetails ?? [])
-            .Select(warning => warning.Skipped?.Vmid.ToString(CultureInfo.InvariantCulture))
-            .OfType<string>();
-        var skipped = await FindGuestsAsync(call, skippedVmids.Intersect(ChangedVmids), cancellationToken);
-
-        // A selector that has no match in the right state yet can get one only from an earlier step.
-        var hasOwnTargets = call.Targets.Count > 0;
-        var candidates = hasOwnTargets ? step.NamedGuests.Where(IsChanged).ToList() : [.. step.NamedGuests];
-        if (
-            !hasOwnTargets
-            && candidates.Count == 0
-            && call.StateError is not null
-            && GuestReferences.Accepts(call.Tool)
-        )
-        {
-            candidates = await FindGuestsAsync(call, ChangedVmids, cancellationToken);
-        }
-
-        candidates.AddRange(skipped);
+        var sharing = _steps.FindAll(earlier => SharesBoundState(earlier.Call.Plan, call.Plan));
+        var leftOut = await FindGuestsAsync(
+            call,
+            ListLeftOutVmids(call.Plan).Intersect(ChangedVmids),
+            cancellationToken
+        );
+        List<TargetState> candidates =
+        [
+            .. await FindSelectableGuestsAsync(step, cancellationToken),
+            .. leftOut,
+            .. sharing.SelectMany(earlier => earlier.NamedGuests),
+        ];
         List<TargetState> states = [.. call.Targets.Select(touched => touched.State), .. candidates];
-        var isDependent = states.Exists(IsChanged) || SharesBoundState(call);
-        var usesNewGuest = states.Exists(state => state.IsPlanned && state != step.NewGuest);
+        var hasChangedTarget = states.Exists(IsChanged);
+        var isDependent = hasChangedTarget || sharing.Count > 0;
+        var isOutdated = leftOut.Count + sharing.Count > 0 || states.Exists(s => s.IsPlanned && s != step.NewGuest);
         var isDeferred = call.StateErrorKind switch
         {
             StateErrorKind.AlreadyDone => true,
             StateErrorKind.Permanent => false,
-            _ => isDependent && (call.StateError is not null || skipped.Count > 0 || usesNewGuest),
+            _ => isDependent && (call.StateError is not null || isOutdated),
         };
-        var isUnplanned = call is { Plan: null, StateError: null };
+        var listsArguments = isDeferred || call is { Plan: null, StateError: null };
         var note = (isDeferred, isDependent) switch
         {
             (false, _) => null,
             (true, true) => "This step depends on an earlier one, so it is checked when its turn comes.",
-            (true, false) => $"This step will be skipped. {call.StateError}",
+            (true, false) => "There is nothing to do right now. The step is skipped if that still holds at its turn.",
         };
+
+        // A tool without a target of its own binds the state of something else, such as a backup job.
+        var hasOwnTarget = call.Tool.Parameters.Members.Any(member => member.Target is not null);
         return step with
         {
-            Call =
-                isDeferred || isUnplanned ? StepOutliner.Outline(call, isDeferred ? candidates : [], note, host) : call,
+            Call = listsArguments ? StepOutliner.Outline(call, isDeferred ? candidates : [], note, host) : call,
             IsDeferred = isDeferred,
-            ListsArguments = isDeferred || isUnplanned,
-            IsDependent = isDependent,
+            ListsArguments = listsArguments,
+            HasChangedBinds = sharing.Count > 0 || (hasChangedTarget && hasOwnTarget),
         };
     }
 
+    /// <summary>Returns the guests that can become targets of the step because of earlier steps.</summary>
+    private async Task<IEnumerable<TargetState>> FindSelectableGuestsAsync(
+        PreparedStep step,
+        CancellationToken cancellationToken
+    )
+    {
+        var call = step.Call;
+        if (call.Targets.Count > 0)
+        {
+            return step.NamedGuests.Where(IsChanged);
+        }
+
+        // A selector that has no match in the right state yet can get one only from an earlier step.
+        return step.NamedGuests.Count == 0 && call.StateError is not null && GuestReferences.Accepts(call.Tool)
+            ? await FindGuestsAsync(call, ChangedVmids, cancellationToken)
+            : step.NamedGuests;
+    }
+
+    private static IEnumerable<string> ListLeftOutVmids(Plan? plan) =>
+        (plan?.WarningDetails ?? [])
+            .Select(warning => warning.Skipped?.Vmid)
+            .OfType<int>()
+            .Concat(plan?.Excludes ?? [])
+            .Select(vmid => vmid.ToString(CultureInfo.InvariantCulture));
+
     private bool IsChanged(TargetState state) => _changed.Contains(state.Target);
 
-    // Two edits of one item that is not a target, such as a backup job.
-    private bool SharesBoundState(PreparedToolCall call) =>
-        call.Plan is { BindsOnlyState: true } plan
-        && _steps.Exists(earlier => earlier.Call.Plan?.Binds.Intersect(plan.Binds).Any() is true);
+    // Two steps on one item that is not a target, such as a backup job.
+    private static bool SharesBoundState(Plan? earlier, Plan? later) =>
+        later is { BindsOnlyState: true }
+        && earlier is { BindsOnlyState: true, Subject: { } subject }
+        && subject == later.Subject
+        && earlier.Binds.Intersect(later.Binds).Any();
 }

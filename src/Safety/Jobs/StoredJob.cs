@@ -86,8 +86,8 @@ internal sealed record ApprovedStep
     /// <inheritdoc cref="PreparedStep.IsDeferred"/>
     public required bool IsDeferred { get; init; }
 
-    /// <inheritdoc cref="PreparedStep.IsDependent"/>
-    public required bool IsDependent { get; init; }
+    /// <inheritdoc cref="PreparedStep.HasChangedBinds"/>
+    public required bool HasChangedBinds { get; init; }
 
     /// <summary>The guests and nodes that must be in their expected state when the step starts.</summary>
     [JsonIgnore]

@@ -284,6 +284,7 @@ internal sealed class BulkTools(
                     suspended.Contains(g.Vmid) ? Effect.Interrupts : GetEffect(action)
                 )),
             ],
+            Excludes = [.. excluded.Select(g => g.Vmid)],
             WarningDetails =
             [
                 .. skipped.Select(c => PlanWarning.Skip(c.Guest.Vmid, c.Guest.DisplayName, c.Refusal!, c.RefusalCause)),

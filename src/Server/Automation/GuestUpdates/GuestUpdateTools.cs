@@ -34,7 +34,8 @@ internal sealed class GuestUpdateTools(
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = Day,
-            Plan = nameof(PlanSafeUpdateGuestAsync)
+            Plan = nameof(PlanSafeUpdateGuestAsync),
+            Outline = nameof(OutlineUpdate)
         ),
         ClusterWide
     ]
@@ -211,6 +212,8 @@ internal sealed class GuestUpdateTools(
         await reporter.ReportAsync(redacted);
         return redacted;
     }
+
+    private static StepOutline OutlineUpdate() => new() { NeedsPlan = true };
 
     private Task<Plan> PlanSafeUpdateGuestAsync(
         GuestRef? guest,

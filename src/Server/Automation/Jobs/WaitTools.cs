@@ -153,8 +153,17 @@ internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks che
         }
     }
 
-    private Plan PlanWaitForTasks(GuestRef guest, int timeoutS, ClusterKey? cluster) =>
-        CreatePlan($"the running tasks of {resolver.GetGuest(guest, cluster).DisplayName} have ended", timeoutS);
+    // A job accepts the guest's state after this step, so the step must not run unless there is a task.
+    private Plan PlanWaitForTasks(GuestRef guest, int timeoutS, ClusterKey? cluster)
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        return FindRunningWork(handle, []) is null
+            ? throw new WrongStateException($"{handle.DisplayName} has no running task.")
+            {
+                Kind = StateErrorKind.AlreadyDone,
+            }
+            : CreatePlan($"the running tasks of {handle.DisplayName} have ended", timeoutS);
+    }
 
     private async Task<Plan> PlanWaitForServiceChecksAsync(
         GuestRef guest,

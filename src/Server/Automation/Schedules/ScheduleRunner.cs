@@ -217,9 +217,30 @@ internal sealed partial class ScheduleRunner(
             return null;
         }
 
-        return await obstacles.FindWorkAsync(action, found, cancellationToken)
-            ?? (isLastAttempt ? null : await obstacles.FindDelayAsync(action, found, cancellationToken));
+        // A job waits for whatever one of its steps would wait for.
+        foreach (var part in action.Steps.DefaultIfEmpty(action))
+        {
+            var guests = part == action ? found : part.FindGuests(resolver);
+            if (
+                guests is not null
+                && await FindWorkOrDelayAsync(part, guests, isLastAttempt, cancellationToken) is { } obstacle
+            )
+            {
+                return obstacle;
+            }
+        }
+
+        return null;
     }
+
+    private async Task<RunObstacle?> FindWorkOrDelayAsync(
+        ScheduledAction action,
+        ActionGuests found,
+        bool isLastAttempt,
+        CancellationToken cancellationToken
+    ) =>
+        await obstacles.FindWorkAsync(action, found, cancellationToken)
+        ?? (isLastAttempt ? null : await obstacles.FindDelayAsync(action, found, cancellationToken));
 
     private async Task<RunObstacle?> InvokeAsync(
         QueuedRun queued,

@@ -210,6 +210,14 @@ internal sealed class ScheduleTools(
                 stepArguments.ToJsonString(),
                 renamesSnapshots: timing.IsRecurring && !namesSnapshots
             );
+            if (timing.IsRecurring && action.Facts.Parameters.ContainsKey("new_vmid"))
+            {
+                throw new WrongStateException(
+                    $"Step {index + 1} creates a guest, so the job can be scheduled only once.",
+                    "schedule"
+                );
+            }
+
             step["tool"] = action.Tool;
             advice.Add(AdviseOnStepAsync(action, index + 1));
         }

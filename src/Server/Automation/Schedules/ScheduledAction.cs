@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Bulk;
+using Jarvis.Server.Automation.Jobs;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Tools;
@@ -23,6 +24,18 @@ internal sealed class ScheduledAction(string tool, string arguments)
     public ToolFacts Facts => ToolFacts.Get(tool);
 
     public bool HasSelector => GetArgument("selector") is not null;
+
+    /// <summary>The steps of a job. Empty for other actions.</summary>
+    public IReadOnlyList<ScheduledAction> Steps =>
+        field ??=
+            tool is JobTools.RunTool && _arguments.TryGetProperty("steps", out var steps)
+                ?
+                [
+                    .. steps
+                        .EnumerateArray()
+                        .Select(step => new ScheduledAction(GetText(step, "tool")!, GetText(step, "args")!)),
+                ]
+                : [];
 
     public bool IsSnapshot => tool is SnapshotTool;
 
@@ -81,6 +94,15 @@ internal sealed class ScheduledAction(string tool, string arguments)
 
     private List<GuestView> FindGuests(TargetResolver resolver, LiveCluster cluster)
     {
+        if (Steps.Count > 0)
+        {
+            var inCluster = Steps.Where(step => (step.GetArgument("cluster") ?? cluster.Key) == cluster.Key);
+            return
+            [
+                .. inCluster.SelectMany(step => step.FindGuests(resolver, cluster)).DistinctBy(guest => guest.Vmid),
+            ];
+        }
+
         if (ReadSelector() is not { } selector)
         {
             var node = GetArgument("node");

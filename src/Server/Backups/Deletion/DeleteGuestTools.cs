@@ -17,7 +17,8 @@ internal sealed class DeleteGuestTools(TargetResolver resolver, DeletionPlanner 
         UserOnly = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = OneDay,
-        Plan = nameof(PlanDeleteGuestAsync)
+        Plan = nameof(PlanDeleteGuestAsync),
+        Outline = nameof(OutlineDeleteGuest)
     )]
     [Description(
         "Deletes a stopped guest with its disks, snapshots, jobs and HA entry, by default after a final backup. "
@@ -48,6 +49,9 @@ internal sealed class DeleteGuestTools(TargetResolver resolver, DeletionPlanner 
         var backupStorage = DeletionPlanner.SelectStorage(handle, finalBackup, storage);
         return runner.RunAsync(handle, confirmName, backupStorage?.Name, run, cancellationToken);
     }
+
+    private static StepOutline OutlineDeleteGuest(bool finalBackup) =>
+        new() { Warnings = finalBackup ? [] : [DeletionPlanner.NoFinalBackup] };
 
     private Task<Plan> PlanDeleteGuestAsync(
         GuestRef guest,

@@ -20,6 +20,9 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
     private const string Deleted = "deleted";
     private const int MaxNamedSnapshots = 20;
 
+    public static PlanWarning NoFinalBackup { get; } =
+        PlanWarning.DataLoss("Without a final backup, the guest's current data cannot be recovered.");
+
     /// <exception cref="WrongStateException">The guest cannot be deleted, or the name is not its name.</exception>
     public async Task<Plan> PlanAsync(
         GuestHandle handle,
@@ -66,9 +69,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
             Changes = NumberDuplicates(changes),
             WarningDetails =
             [
-                .. backupStorage is null
-                    ? [PlanWarning.DataLoss("Without a final backup, the guest's current data cannot be recovered.")]
-                    : DescribeBackupGaps(handle, guest, volumes, backupStorage),
+                .. backupStorage is null ? [NoFinalBackup] : DescribeBackupGaps(handle, guest, volumes, backupStorage),
                 .. unreadWarning is null ? [] : (PlanWarning[])[PlanWarning.DataLoss(unreadWarning)],
                 .. replication.Select(job =>
                     $"Proxmox leaves the replicated disks on {job.Target}. Remove them there."
@@ -80,6 +81,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
                 backupStorage?.Name ?? "",
                 .. changes.Select(change => $"{change.What}: {change.After}"),
             ],
+            BindsOnlyState = true,
             Undo =
                 backupStorage is null
                 || (

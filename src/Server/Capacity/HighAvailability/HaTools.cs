@@ -224,6 +224,7 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
             WarningDetails = warnings,
             Undo = "remove the guest from HA",
             Binds = [state],
+            BindsOnlyState = true,
         };
     }
 

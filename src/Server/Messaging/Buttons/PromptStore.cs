@@ -53,6 +53,7 @@ internal sealed class PromptStore(AppDb db, TimeProvider time) : IPlanDelivery
                         && e.Kind == PromptKind.Plan
                         && e.SubjectId == approvalId
                         && e.MessageId != null
+                        && e.PlanDigest != null
                     ),
             cancellationToken
         );

@@ -24,7 +24,8 @@ internal sealed class MigrateAndCloneTools(
         Outside = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = SixHours,
-        Plan = nameof(PlanMigrateGuestAsync)
+        Plan = nameof(PlanMigrateGuestAsync),
+        Outline = nameof(OutlineMigrateGuest)
     )]
     [Description(
         "Migrates a guest to another node. A running VM moves live; "
@@ -117,6 +118,10 @@ internal sealed class MigrateAndCloneTools(
             run,
             cancellationToken
         );
+
+    // A running container is restarted.
+    private static StepOutline OutlineMigrateGuest() =>
+        new() { Effect = Effect.Interrupts, Undo = "migrate the guest back" };
 
     private async Task<Plan> PlanMigrateGuestAsync(
         GuestRef guest,

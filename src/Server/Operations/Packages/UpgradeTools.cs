@@ -112,7 +112,8 @@ internal sealed class UpgradeTools(
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = ThreeHours,
-        Plan = nameof(PlanUpgradeNodeAsync)
+        Plan = nameof(PlanUpgradeNodeAsync),
+        Outline = nameof(OutlineUpgrade)
     )]
     [Description(
         "Upgrades all packages on a node and reports whether it needs a reboot; "
@@ -173,7 +174,8 @@ internal sealed class UpgradeTools(
         Scope = ScopeAccess.AnyScope,
         SnapshotFirst = true,
         TimeoutSeconds = ThreeHours,
-        Plan = nameof(PlanUpgradeContainerAsync)
+        Plan = nameof(PlanUpgradeContainerAsync),
+        Outline = nameof(OutlineUpgrade)
     )]
     [Description("Upgrades all packages in a running apt-based container. Keeps modified configuration files.")]
     [Examples(
@@ -206,6 +208,8 @@ internal sealed class UpgradeTools(
             cancellationToken
         );
     }
+
+    private static StepOutline OutlineUpgrade() => new() { NeedsPlan = true };
 
     private async Task<Plan> PlanUpgradeNodeAsync(
         NodeName node,

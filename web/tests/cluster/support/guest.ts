@@ -26,10 +26,10 @@ const ROLES = [
   'hardware-lxc',
 ] as const
 
-/** Borrows the restore drill's VMID, so its test file must remove the guest. */
-const TEMPORARY_ROLE = 'ha-qemu'
+/** These roles borrow the restore drill's VMID, so their test files must remove the guest. */
+type TemporaryRole = 'ha-qemu' | 'job-lxc'
 
-type Role = (typeof ROLES)[number] | typeof TEMPORARY_ROLE
+type Role = (typeof ROLES)[number] | TemporaryRole
 
 interface CurrentStatus {
   readonly status: string
@@ -52,7 +52,8 @@ export class Guest {
   node = resources.node
 
   constructor(role: Role) {
-    this.vmid = role === TEMPORARY_ROLE ? setup.range.last : setup.range.first + ROLES.indexOf(role)
+    const index = (ROLES as readonly Role[]).indexOf(role)
+    this.vmid = index < 0 ? setup.range.last : setup.range.first + index
     this.name = `${MARKER}-${role}`
     this.type = role.endsWith('qemu') ? 'qemu' : 'lxc'
   }

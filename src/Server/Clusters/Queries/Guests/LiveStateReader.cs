@@ -35,7 +35,7 @@ internal sealed class LiveStateReader(ClusterClients clients)
             .Select(s => $"{s.Key}={s.Value}");
         var text = string.Join(
             '\n',
-            [guest.Node, status.Status, status.QmpStatus, status.Lock, status.Ha?.State, .. settings]
+            [guest.Node, status.Status, status.QmpStatus, status.Lock, IgnoreTransition(status.Ha?.State), .. settings]
         );
         return (
             Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text))),
@@ -113,4 +113,10 @@ internal sealed class LiveStateReader(ClusterClients clients)
         connection.Budget.MarkAsAction();
         return connection.Client;
     }
+
+    // HA passes through these states for some time after an action has ended. The guest's status shows their result.
+    private static string? IgnoreTransition(string? haState) =>
+        haState is "queued" or "request_start" or "request_start_balance" or "request_stop" or "started" or "stopped"
+            ? "managed"
+            : haState;
 }

@@ -1,0 +1,121 @@
+using System.Collections.Concurrent;
+using System.ComponentModel;
+
+namespace Jarvis.Safety.Tests.Jobs;
+
+/// <summary>A tool that runs jobs, and steps that change the state of <see cref="FakeCluster"/>.</summary>
+internal sealed class JobTools
+{
+    private static readonly PlanWarning Erases = PlanWarning.DataLoss("The disk is erased.");
+
+    public FakeCluster Cluster { get; set; } = null!;
+
+    /// <summary>Runs with the index of each step, before the gate checks it.</summary>
+    public Func<int, Task> BeforeStep { get; set; } = _ => Task.CompletedTask;
+
+    /// <summary>Changes the plan of <c>tune</c>.</summary>
+    public Func<Plan, Plan> AdjustPlan { get; set; } = plan => plan;
+
+    public Verification Verification { get; set; } = Verification.Verified("it is tuned");
+
+    public Action DuringStep { get; set; } = () => { };
+
+    public ConcurrentDictionary<int, bool> Stopped { get; } = new();
+
+    public ConcurrentQueue<Caller> Callers { get; } = new();
+
+    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 86_400), ClusterWide, Description("Runs a job.")]
+    [ReadBack("each step's own", MayChangeNothing = true)]
+    public async Task<string> RunJobAsync(
+        string title,
+        IReadOnlyList<JobStepCall> steps,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        await run.Job!.RunAsync((_, index, token) => BeforeStep(index).WaitAsync(token), cancellationToken);
+        return $"{title}: {steps.Count}";
+    }
+
+    [Tool(Tier.Red, Outside = false, Plan = nameof(PlanTune)), Description("Changes a guest."), ReadBack("the guest")]
+    public string Tune([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest, ToolRun run, int level = 1)
+    {
+        Callers.Enqueue(run.Caller);
+        run.Report(Verification);
+        return Change(guest, $"tune {guest.Id} to {level}");
+    }
+
+    [Tool(Tier.Red, Outside = false), Description("Creates a guest.")]
+    public string CreateGuest(
+        [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
+        string name,
+        VmId? newVmid = null
+    )
+    {
+        var vmid = newVmid!.Value.Value;
+        Cluster.Guests[vmid] = FakeCluster.Guest(vmid, node.Value, name, []);
+        return Cluster.RecordEffect($"create {name} as {vmid}");
+    }
+
+    [Tool(Tier.Red, Outside = false), Description("Powers a guest off.")]
+    public string PowerOff([Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest)
+    {
+        Stopped[guest.Id.Value] = true;
+        return Change(guest, $"off {guest.Id}");
+    }
+
+    [Tool(Tier.Yellow, Outside = false, Plan = nameof(PlanPowerOn)), Description("Powers a guest on.")]
+    public string PowerOn([Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest)
+    {
+        Stopped.TryRemove(guest.Id.Value, out _);
+        return Change(guest, $"on {guest.Id}");
+    }
+
+    [Tool(Tier.Red, Outside = false, Plan = nameof(PlanErase), Outline = nameof(OutlineErase))]
+    [Description("Erases a stopped guest.")]
+    public string Erase([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest) =>
+        Change(guest, $"erase {guest.Id}");
+
+    [
+        Tool(Tier.Red, Outside = false, Plan = nameof(PlanErase)),
+        Description("Erases a stopped guest, and has no outline.")
+    ]
+    public string Wipe([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest) =>
+        Change(guest, $"wipe {guest.Id}");
+
+    [Tool(Tier.Green, Outside = false, Waits = WaitKind.Check), Description("Waits for a check.")]
+    public string WaitForCheck([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest)
+    {
+        DuringStep();
+        return Cluster.RecordRead($"check {guest.Id}");
+    }
+
+    [Tool(Tier.Green, Outside = false, Waits = WaitKind.Task), Description("Waits for a task.")]
+    public string WaitForTask([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest)
+    {
+        DuringStep();
+        return Cluster.RecordRead($"task {guest.Id}");
+    }
+
+    private static StepOutline OutlineErase() => new() { Warnings = [Erases] };
+
+    private Plan PlanTune(GuestRef guest, int level) =>
+        AdjustPlan(new() { Summary = $"Tune {guest} to {level}.", Undo = "tune it back" });
+
+    private Plan PlanPowerOn(GuestRef guest) =>
+        Stopped.ContainsKey(guest.Id.Value)
+            ? new() { Summary = $"Power on {guest}." }
+            : throw new WrongStateException($"{guest} is on.") { Kind = StateErrorKind.AlreadyDone };
+
+    private Plan PlanErase(GuestRef guest) =>
+        Stopped.ContainsKey(guest.Id.Value)
+            ? new() { Summary = $"Erase {guest}.", WarningDetails = [Erases] }
+            : throw new WrongStateException($"{guest} must be off.");
+
+    private string Change(GuestRef guest, string effect)
+    {
+        Cluster.SetFingerprint(guest.Id.Value, effect);
+        DuringStep();
+        return Cluster.RecordEffect(effect);
+    }
+}

@@ -1,0 +1,243 @@
+using System.Net;
+using System.Text.Json;
+using Jarvis.Server.Tests.Automation.GuestUpdates;
+using Jarvis.Server.Tests.Automation.Schedules;
+using Jarvis.Server.Tests.Operations;
+using static Jarvis.Server.Tests.Automation.Jobs.JobTestSupport;
+
+namespace Jarvis.Server.Tests.Automation.Jobs;
+
+public sealed class JobReportTests
+{
+    private static readonly (string, object) MoreCores = ("update_guest", new { guest = 105, cores = 3 });
+    private static readonly (string, object) Start = ("start_vm", new { guest = 105 });
+
+    [Fact]
+    [CoversTools("get_job_report")]
+    public async Task A_failure_stops_the_job_and_undo_reverses_the_steps_before_it()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.FaultAsync("backup-fail", "103");
+        var before = await ReadMemoryAsync(rig);
+
+        var outcome = await rig.RunJobAsync(
+            Job(
+                ("update_guest", new { guest = 103, memory_mib = 2048 }),
+                ("update_guest", new { guest = 103, memory_mib = 3072 }),
+                ("backup_guest", new { guest = 103, storage = "nfs" }),
+                Start
+            )
+        );
+
+        GuestUpdateRig.AssertContainsAll(
+            outcome.GetProperty("why").GetString()!,
+            "The job stopped at step 3 of 4 (Back up cache (103) to nfs).",
+            "Steps 1 and 2 completed. Step 4 did not run."
+        );
+        var report = await rig.GetReportAsync(outcome);
+        Assert.Equal(["completed", "completed", "failed", "pending"], report.ListSteps("state"));
+        Assert.Equal("[3]", report.GetProperty("stepsWithoutUndo").GetRawText());
+        Assert.Equal(
+            report.GetProperty("id").GetString(),
+            (await rig.ReadAsync("get_job_report")).GetProperty("id").GetString()
+        );
+        var rows = await rig.ListAsync("/api/activity?limit=200");
+        var row = Assert.Single(rows, row => row.GetProperty("auditId").ValueKind is JsonValueKind.String);
+        Assert.Equal(
+            (
+                "admin could not run a job of 4 steps on cache (103) and spare (105).",
+                report.GetProperty("id").GetString(),
+                1
+            ),
+            (
+                row.GetProperty("text").GetString(),
+                row.GetProperty("job").GetString(),
+                row.GetProperty("tasks").GetArrayLength()
+            )
+        );
+
+        await rig.CompleteJobAsync(report.GetProperty("undo").GetProperty("args"));
+
+        Assert.Equal((before, "pve3 stopped"), (await ReadMemoryAsync(rig), await rig.GetPowerAsync(105)));
+    }
+
+    [Fact]
+    public async Task An_edit_in_Proxmox_stops_a_running_job_which_is_listed_once()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var run = await rig.ApproveAsync(Tool, Job(("backup_guest", new { guest = 103, storage = "nfs" }), MoreCores));
+        await WaitForStepAsync(rig, run, "running", "pending");
+        var listed = Assert.Single((await rig.Cluster.RequestAsync("/api/tools/runs")).EnumerateArray());
+        Assert.StartsWith(
+            "Step 1 of 2.",
+            listed.GetProperty("progress").GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
+
+        await rig.PutToProxmoxAsync("/nodes/pve3/qemu/105/config", ("memory", "1024"));
+
+        var outcome = await rig.FinishJobAsync(run);
+        Assert.Contains(
+            "spare (105) in lab1 was changed outside this job",
+            outcome.GetProperty("why").GetString(),
+            StringComparison.Ordinal
+        );
+        Assert.Equal(["completed", "refused"], (await rig.GetReportAsync(run)).ListSteps("state"));
+    }
+
+    [Fact]
+    public async Task A_job_continues_after_a_restart_without_repeating_its_backup()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var since = rig.GetNow();
+        var run = await rig.ApproveAsync(Tool, Job(("backup_guest", new { guest = 104, storage = "nfs" }), Start));
+        while (
+            await rig.Cluster.RequestAsync("/api/tools/runs") is var runs
+            && !$"{runs}".Contains("Backing up ci (104):", StringComparison.Ordinal)
+        )
+        {
+            await rig.TickAsync();
+        }
+
+        await rig.Cluster.RestartAsync();
+
+        var outcome = await rig.WaitForRunAsync(run, TimeSpan.FromSeconds(5));
+        Assert.True(outcome.GetProperty("outcome").ValueEquals("completed"), outcome.ToString());
+        Assert.Equal("notConfirmed", outcome.GetProperty("verification").GetProperty("state").GetString());
+        Assert.Single(await rig.GetTasksAsync("pve3", "vzdump", since));
+        Assert.Equal("pve3 running", await rig.GetPowerAsync(105));
+    }
+
+    [Fact]
+    [CoversTools("wait_for_tasks", "wait_for_service_checks")]
+    public async Task A_job_waits_for_a_running_task_and_for_service_checks()
+    {
+        await using var rig = await GuestUpdateRig.StartAsync(104);
+        await rig.AssertRefusedAsync(
+            Tool,
+            Job(("wait_for_service_checks", new { guest = 103 })),
+            "Step 1: cache (103) has no service check."
+        );
+        await rig.PostToProxmoxAsync("/nodes/pve3/vzdump", ("vmid", "104"), ("storage", "nfs"));
+        await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, view =>
+            view.Guests.Any(guest => guest is { Vmid: 104, Lock: "backup" })
+        );
+
+        var outcome = await rig.CompleteJobAsync(
+            Job(
+                ("wait_for_tasks", new { guest = 105 }),
+                ("wait_for_tasks", new { guest = 104 }),
+                ("restart_vm", new { guest = 104 }),
+                ("wait_for_service_checks", new { guest = 104 })
+            )
+        );
+
+        Assert.Equal(
+            ["skipped", "completed", "completed", "completed"],
+            outcome.GetProperty("result").ListSteps("state")
+        );
+        await rig.FaultAsync("guest-service-down", "104");
+        var stopped = await rig.RunJobAsync(
+            Job(("wait_for_service_checks", new { guest = 104, timeout_s = 10 }), Start)
+        );
+        GuestUpdateRig.AssertContainsAll(
+            stopped.GetProperty("why").GetString()!,
+            "timed out after 10 seconds",
+            "“Web” does not pass"
+        );
+    }
+
+    [Fact]
+    public async Task A_command_that_exits_with_an_error_stops_the_job()
+    {
+        await using var rig = await GuestUpdateRig.StartAsync();
+
+        var outcome = await rig.RunJobAsync(Job(("execute_in_guest", new { guest = 102, command = "false" }), Start));
+
+        Assert.Contains("Failed with exit code 1.", outcome.GetProperty("why").GetString(), StringComparison.Ordinal);
+        Assert.Equal("pve3 stopped", await rig.GetPowerAsync(105));
+    }
+
+    [Fact]
+    public async Task A_step_that_could_never_run_refuses_the_job_before_anything_changes()
+    {
+        await using var rig = await GuestUpdateRig.StartAsync();
+
+        await rig.AssertRefusedAsync(
+            Tool,
+            Job(MoreCores, ("start_container", new { guest = 105 })),
+            "Step 2: spare (105) is not a container."
+        );
+        await rig.AssertRefusedAsync(
+            Tool,
+            Job(Start, ("safe_update_guest", new { guest = 105 })),
+            "Step 2: This action cannot be planned before"
+        );
+    }
+
+    [Fact]
+    public async Task A_finished_job_can_be_saved_as_a_schedule_or_a_runbook()
+    {
+        await using var rig = await ScheduleTestSupport.StartAsync();
+        var job = Job(
+            ("create_snapshot", new { guest = "spare", name = "before" }),
+            Start,
+            ("shutdown_vm", new { guest = 105 })
+        );
+        var path = $"/api/jobs/{(await rig.CompleteJobAsync(job)).GetProperty("auditId")}";
+
+        await rig.ScheduleAsync(Tool, (await rig.Cluster.RequestAsync(path)).GetProperty("args"), "*/5 * * * *");
+
+        ScheduleTestSupport.AssertSucceeded(await rig.FinishRunsAsync(1));
+        Assert.Equal(2, (await rig.GetSnapshotNamesAsync("/nodes/pve3/qemu/105")).Count);
+        var yaml = (await rig.Cluster.RequestAsync($"{path}/runbook")).GetProperty("yaml").GetString()!;
+        Assert.Equal(HttpStatusCode.BadRequest, await SaveAsync(yaml));
+        Assert.Equal(
+            HttpStatusCode.Created,
+            await SaveAsync(yaml.Replace("choose-an-alert", "memory", StringComparison.Ordinal))
+        );
+
+        Task<HttpStatusCode> SaveAsync(string text) =>
+            rig.GetStatusAsync(HttpMethod.Post, "/api/custom-runbooks", new { yaml = text });
+    }
+
+    [Fact]
+    public async Task A_job_that_creates_a_guest_can_start_later_but_cannot_repeat()
+    {
+        await using var rig = await ScheduleTestSupport.StartAsync();
+        var job = Job(
+            (
+                "create_container",
+                new
+                {
+                    node = "pve2",
+                    name = "notes",
+                    template = Template,
+                }
+            ),
+            ("start_container", new { guest = "notes" })
+        );
+        await rig.AssertRefusedAsync(
+            "create_schedule",
+            ScheduleTestSupport.Request(Tool, job, "0 3 * * *"),
+            "only once"
+        );
+
+        await rig.ScheduleAsync(Tool, job, rig.InSeconds(30));
+
+        Assert.DoesNotContain(107, (await rig.GetGuestStatesAsync()).Keys);
+        ScheduleTestSupport.AssertSucceeded(await rig.FinishRunsAsync(1));
+        Assert.Equal("pve2 running", await rig.GetPowerAsync(107));
+    }
+
+    private static async Task<string> ReadMemoryAsync(ToolRig rig) =>
+        (await rig.GetFromProxmoxAsync("/nodes/pve2/lxc/103/config")).GetProperty("memory").ToString();
+
+    private static async Task WaitForStepAsync(ToolRig rig, JsonElement run, params string[] states)
+    {
+        while (!(await rig.GetReportAsync(run)).ListSteps("state").SequenceEqual(states))
+        {
+            await rig.TickAsync();
+        }
+    }
+}
