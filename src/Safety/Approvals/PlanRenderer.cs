@@ -23,7 +23,11 @@ internal sealed class PlanRenderer(OutputPolicy output)
     {
         var steps = call.Steps.Select(step => RenderStep(step, caller, turn)).ToList();
         var warnings = ListWarnings(call)
-            .Select(w => new ShownWarning(Sanitize(w.Text)!, w.Severity, w.Cause) { SkippedVmid = w.Skipped?.Vmid })
+            .Select(w => new ShownWarning(Sanitize(w.Text)!, w.Severity, w.Cause)
+            {
+                SkippedVmid = w.Skipped?.Vmid,
+                Step = w.Step,
+            })
             .Concat(steps.SelectMany((step, index) => step.Warnings.Select(w => AddStepNumber(w, index + 1))))
             .ToList();
         var sources = caller is Caller.Operator ? [] : turn.Sources;

@@ -20,8 +20,17 @@ public sealed record PlanWarning(string Text, WarningSeverity Severity = Warning
 {
     public CauseCode? Cause { get; init; }
 
+    /// <summary>
+    /// Identifies a warning about data loss whose text a <see cref="StepOutline"/> cannot know. A job compares this
+    /// instead of the text.
+    /// </summary>
+    public string? Key { get; init; }
+
     /// <summary>The guest that the call selects but the plan leaves out, if the warning is about one.</summary>
     public SkippedGuest? Skipped { get; init; }
+
+    /// <inheritdoc cref="ShownWarning.Step"/>
+    public int? Step { get; init; }
 
     /// <summary>The ID of the storage that the call writes to, if the warning is about its free space.</summary>
     public string? Storage { get; init; }

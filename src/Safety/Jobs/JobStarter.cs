@@ -75,7 +75,7 @@ internal sealed class JobStarter(KernelContext context)
             NamedGuests = [.. step.NamedGuests.Select(guest => guest.Target)],
             NewGuest = step.NewGuest?.Target,
             Binds = [.. (step.Call.Plan?.Binds ?? []).Select(PreparedToolCall.Hash)],
-            Risks = [.. PreparedStep.ListRisks(step.Call).Select(PreparedToolCall.Hash)],
+            Risks = [.. PreparedStep.ListRisks(step.Call).Select(risk => PreparedToolCall.Hash(risk.Key))],
             Waits = step.Call.Tool.Waits,
             IsDeferred = step.IsDeferred,
             HasChangedBinds = step.HasChangedBinds,

@@ -24,7 +24,7 @@ public enum WaitKind
 /// <summary>What a step of a job does according to its arguments alone. See <see cref="ToolAttribute.Outline"/>.</summary>
 public sealed record StepOutline
 {
-    /// <summary>A warning about data loss must have the same text as in the tool's plan.</summary>
+    /// <summary>A warning about data loss must have the same text or key as in the tool's plan.</summary>
     public IReadOnlyList<PlanWarning> Warnings { get; init; } = [];
 
     /// <summary>The effect on the step's guests, if its parameters declare a milder one or none.</summary>

@@ -153,10 +153,12 @@ internal sealed class JobStepValidator(KernelContext context, CallAuthorizer aut
     }
 
     private Verdict? CheckRisks(PreparedToolCall call, ApprovedStep step) =>
-        PreparedStep.ListRisks(call).FirstOrDefault(text => !step.Risks.Contains(PreparedToolCall.Hash(text)))
-            is { } risk
-            ? Outdated($"The step has a warning that the plan did not show: {context.Rules.Output.Clean(risk)}")
-            : null;
+        PreparedStep
+            .ListRisks(call)
+            .Where(risk => !step.Risks.Contains(PreparedToolCall.Hash(risk.Key)))
+            .Select(risk => context.Rules.Output.Clean(risk.Text))
+            .Select(text => Outdated($"The step has a warning that the plan did not show: {text}"))
+            .FirstOrDefault();
 
     // Tools treat bound values as consent, such as the snapshots to delete, so an earlier step does not excuse other ones.
     private static Verdict? CheckBinds(PreparedToolCall call, ApprovedStep step)

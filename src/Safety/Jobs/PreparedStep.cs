@@ -38,16 +38,16 @@ internal sealed record PreparedStep(PreparedToolCall Call)
                     Call.Fingerprint,
                     $"{IsDeferred}",
                     .. NamedGuests.Select(guest => $"{guest.Target}|{guest.Fingerprint}"),
-                    .. ListRisks(Call),
+                    .. ListRisks(Call).Select(risk => risk.Text),
                 ]
             )
         );
 
     /// <summary>Returns the side effects and the warnings about data loss, none of which a step may gain.</summary>
-    public static IEnumerable<string> ListRisks(PreparedToolCall call) =>
+    public static IEnumerable<(string Key, string Text)> ListRisks(PreparedToolCall call) =>
         call
             .Surroundings.Concat(call.Plan?.WarningDetails ?? [])
             .Where(warning => warning.Severity is WarningSeverity.DataLoss)
-            .Select(warning => warning.Text)
-            .Concat(call.Consequences.Select(consequence => consequence.Text));
+            .Select(warning => (warning.Key ?? warning.Text, warning.Text))
+            .Concat(call.Consequences.Select(consequence => (consequence.Text, consequence.Text)));
 }

@@ -48,7 +48,7 @@ internal static class StepOutliner
                 Changes = [.. ListArguments(call)],
                 WarningDetails =
                 [
-                    .. known.Union(outline.Warnings),
+                    .. known.UnionBy(outline.Warnings, warning => warning.Key ?? warning.Text),
                     .. note is null ? [] : (PlanWarning[])[PlanWarning.Note(note)],
                 ],
                 Undo = call.Plan?.Undo ?? outline.Undo,

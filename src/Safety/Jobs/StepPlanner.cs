@@ -211,7 +211,7 @@ internal sealed class StepPlanner(
             Call = listsArguments ? StepOutliner.Outline(call, isDeferred ? candidates : [], note, host) : call,
             IsDeferred = isDeferred,
             ListsArguments = listsArguments,
-            HasChangedBinds = sharing.Count > 0 || (hasChangedTarget && hasOwnTarget),
+            HasChangedBinds = sharing.Count > 0 || (hasChangedTarget && (hasOwnTarget || call.Plan is null)),
         };
     }
 

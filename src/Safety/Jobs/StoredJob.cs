@@ -79,7 +79,7 @@ internal sealed record ApprovedStep
     /// <summary>The hashes of the values in <see cref="Plan.Binds"/>.</summary>
     public required IReadOnlyList<string> Binds { get; init; }
 
-    /// <summary>The hashes of the texts of <see cref="PreparedStep.ListRisks"/>.</summary>
+    /// <summary>The hashes of the keys of <see cref="PreparedStep.ListRisks"/>.</summary>
     public required IReadOnlyList<string> Risks { get; init; }
     public required WaitKind Waits { get; init; }
 

@@ -19,7 +19,7 @@ internal static class JobPlanText
         (change.Before, change.After) switch
         {
             (null, null) => $"  {change.What}",
-            (null, var after) => $"  {change.What}: {after}",
+            (null or "", var after) => $"  {change.What}: {after}",
             var (before, after) => $"  {change.What}: {before} → {after ?? "none"}",
         };
 }

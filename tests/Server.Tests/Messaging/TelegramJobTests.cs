@@ -23,7 +23,7 @@ public sealed class TelegramJobTests
             ["Step 1", "Step 2"],
             lines.Where(line => line.StartsWith("Step ", StringComparison.Ordinal)).Select(line => line[..6])
         );
-        Assert.Contains("Step 2: Force stop ci (104).", lines);
+        Assert.Contains("Step 2: Force stop ci (104) on pve3.", lines);
         Assert.Contains(
             "Warning: Step 2: The guest will be powered off immediately. Unsaved data will be lost.",
             lines

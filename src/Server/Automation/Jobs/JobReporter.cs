@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
 
@@ -33,7 +34,10 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel)
             ToolOutcome.Completed => JobStatus.Completed,
             _ => JobStatus.Stopped,
         };
-        return new(Create(job, status), JsonElement.Parse(job.Arguments));
+        return new(
+            Create(outcome?.CancelledBy is { } actor ? NameActor(job, actor) : job, status),
+            JsonElement.Parse(job.Arguments)
+        );
     }
 
     public JobReport Create(Job job, JobStatus status)
@@ -58,6 +62,25 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel)
             StopReason = status is JobStatus.Stopped ? job.StopReason ?? "The job was interrupted." : null,
             Undo = hasEnded ? CreateUndo(title, undoCalls) : null,
             StepsWithoutUndo = hasEnded ? [.. withoutUndo] : [],
+        };
+    }
+
+    /// <summary>The gate's texts name the caller that cancelled a job by its ID, such as <c>person:anna</c>.</summary>
+    private static Job NameActor(Job job, string actor)
+    {
+        var name = ActorNames.Describe(actor, null, showKeyName: true);
+        return job with
+        {
+            StopReason = job.StopReason?.Replace(actor, name, StringComparison.Ordinal),
+            Steps =
+            [
+                .. job.Steps.Select(step =>
+                    step with
+                    {
+                        Detail = step.Detail?.Replace(actor, name, StringComparison.Ordinal),
+                    }
+                ),
+            ],
         };
     }
 

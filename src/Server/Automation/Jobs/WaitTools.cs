@@ -57,8 +57,8 @@ internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks che
         }
 
         return ended.Count(task => task.State is TaskState.Ok or TaskState.Warning) == awaited.Count
-            ? $"{handle.DisplayName} has no running task."
-            : throw new WrongStateException($"The result of a task of {handle.DisplayName} is unknown.");
+            ? $"{handle.Guest.DisplayName} has no running task."
+            : throw new WrongStateException($"The result of a task of {handle.Guest.DisplayName} is unknown.");
     }
 
     [Tool(
@@ -87,7 +87,7 @@ internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks che
     {
         var handle = resolver.GetGuest(guest, cluster);
         await WaitAsync(() => FindFailingCheckAsync(handle, cancellationToken), timeoutS, run, cancellationToken);
-        return $"All service checks of {handle.DisplayName} pass.";
+        return $"All service checks of {handle.Guest.DisplayName} pass.";
     }
 
     /// <summary>Returns what the guest is busy with, or null, and adds its running tasks to the set.</summary>
@@ -99,7 +99,7 @@ internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks che
             || current.Guest(handle.Vmid) is not { Missing: false } guest
         )
         {
-            return $"The state of {handle.DisplayName} is unknown.";
+            return $"The state of {handle.Guest.DisplayName} is unknown.";
         }
 
         awaited.UnionWith(RunningWork.ListTasks(current.View, guest).Select(task => task.Upid));
@@ -113,11 +113,14 @@ internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks che
 
         return guest.Lock is null or PowerTransition.HibernationLock
             ? null
-            : $"{handle.DisplayName} is still locked ({guest.Lock}).";
+            : $"{handle.Guest.DisplayName} is still locked ({guest.Lock}).";
     }
 
     private static WrongStateException NoChecks(GuestHandle handle) =>
-        new($"{handle.DisplayName} has no service check. Add one on its page.") { Kind = StateErrorKind.Permanent };
+        new($"{handle.Guest.DisplayName} has no service check. Add one on its page.")
+        {
+            Kind = StateErrorKind.Permanent,
+        };
 
     private async Task<string?> FindFailingCheckAsync(GuestHandle handle, CancellationToken cancellationToken)
     {
@@ -158,11 +161,11 @@ internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks che
     {
         var handle = resolver.GetGuest(guest, cluster);
         return FindRunningWork(handle, []) is null
-            ? throw new WrongStateException($"{handle.DisplayName} has no running task.")
+            ? throw new WrongStateException($"{handle.Guest.DisplayName} has no running task.")
             {
                 Kind = StateErrorKind.AlreadyDone,
             }
-            : CreatePlan($"the running tasks of {handle.DisplayName} have ended", timeoutS);
+            : CreatePlan($"the running tasks of {handle.Guest.DisplayName} have ended", timeoutS);
     }
 
     private async Task<Plan> PlanWaitForServiceChecksAsync(
@@ -175,7 +178,7 @@ internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks che
         var handle = resolver.GetGuest(guest, cluster);
         return await checks.ListAsync(handle.Cluster.Key, handle.Vmid, cancellationToken) is []
             ? throw NoChecks(handle)
-            : CreatePlan($"the service checks of {handle.DisplayName} pass", timeoutS);
+            : CreatePlan($"the service checks of {handle.Guest.DisplayName} pass", timeoutS);
     }
 
     private static Plan CreatePlan(string condition, int seconds) =>

@@ -228,6 +228,7 @@ internal sealed class ScheduleTools(
             (await advisor.GetWarningsAsync(action, timing, cancellationToken)).Select(warning =>
                 warning with
                 {
+                    Step = number,
                     Text = $"Step {number}: {warning.Text}",
                 }
             );

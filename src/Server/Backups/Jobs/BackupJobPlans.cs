@@ -15,6 +15,13 @@ internal static class BackupJobPlans
 {
     private const int MaxNames = 10;
 
+    /// <summary>The warning about a job's retention, for a step whose backup job cannot be read yet.</summary>
+    public static PlanWarning Prunes { get; } =
+        PlanWarning.DataLoss("The backup job deletes older backups as its retention specifies.") with
+        {
+            Key = "retention",
+        };
+
     private static readonly FrozenDictionary<string, string> Labels = new Dictionary<string, string>
     {
         ["all"] = "all guests",
@@ -130,11 +137,12 @@ internal static class BackupJobPlans
     {
         if (job["prune-backups"] != "keep-all=1")
         {
-            yield return PlanWarning.DataLoss(
-                job["prune-backups"] is { } retention
+            yield return Prunes with
+            {
+                Text = job["prune-backups"] is { } retention
                     ? $"Keeps {new BackupRetention(retention)} of each guest, and deletes older ones."
-                    : "Deletes older backups as the storage's retention specifies."
-            );
+                    : "Deletes older backups as the storage's retention specifies.",
+            };
         }
 
         if (job.Mode != "snapshot")

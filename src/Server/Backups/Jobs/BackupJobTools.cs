@@ -156,7 +156,13 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         return UpdateAsync(job, run, cluster, edit.ApplyTo, cancellationToken);
     }
 
-    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanAddToBackupJobAsync))]
+    [Tool(
+        Tier.Red,
+        Outside = false,
+        Scope = ScopeAccess.WholeClusters,
+        Plan = nameof(PlanAddToBackupJobAsync),
+        Outline = nameof(OutlineAddToBackupJob)
+    )]
     [Description("Adds guests to a backup job and keeps its other guests. Does not run the job.")]
     [Examples(
         "add {guest} to the backup job",
@@ -300,6 +306,9 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
             cancellationToken
         );
     }
+
+    private static StepOutline OutlineAddToBackupJob() =>
+        new() { Effect = Effect.Changes, Warnings = [BackupJobPlans.Prunes] };
 
     private async Task<Plan> PlanAddToBackupJobAsync(
         string job,

@@ -91,13 +91,9 @@ public sealed class JobReportTests
         await using var rig = await ToolRig.StartAsync();
         var since = rig.GetNow();
         var run = await rig.ApproveAsync(Tool, Job(("backup_guest", new { guest = 104, storage = "nfs" }), Start));
-        while (
-            await rig.Cluster.RequestAsync("/api/tools/runs") is var runs
-            && !$"{runs}".Contains("Backing up ci (104):", StringComparison.Ordinal)
-        )
-        {
-            await rig.TickAsync();
-        }
+        await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, view =>
+            view.Guests.Any(guest => guest is { Vmid: 104, Lock: "backup" })
+        );
 
         await rig.Cluster.RestartAsync();
 
@@ -166,7 +162,7 @@ public sealed class JobReportTests
         await rig.AssertRefusedAsync(
             Tool,
             Job(MoreCores, ("start_container", new { guest = 105 })),
-            "Step 2: spare (105) is not a container."
+            "Step 2: spare (105) on pve3 is not a container."
         );
         await rig.AssertRefusedAsync(
             Tool,
@@ -189,7 +185,7 @@ public sealed class JobReportTests
         await rig.ScheduleAsync(Tool, (await rig.Cluster.RequestAsync(path)).GetProperty("args"), "*/5 * * * *");
 
         ScheduleTestSupport.AssertSucceeded(await rig.FinishRunsAsync(1));
-        Assert.Equal(2, (await rig.GetSnapshotNamesAsync("/nodes/pve3/qemu/105")).Count);
+        Assert.Equal(2, (await rig.GetSnapshotNamesAsync("/nodes/pve3/qemu/105/snapshot")).Count);
         var yaml = (await rig.Cluster.RequestAsync($"{path}/runbook")).GetProperty("yaml").GetString()!;
         Assert.Equal(HttpStatusCode.BadRequest, await SaveAsync(yaml));
         Assert.Equal(
