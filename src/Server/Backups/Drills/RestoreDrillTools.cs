@@ -171,6 +171,8 @@ internal sealed class RestoreDrillTools(
             ],
             Touches = [new(new(Kind.Node, spec.Node, source.Cluster.Key), Effect.Adds)],
             Binds = [spec.Backup.VolId, spec.Node, spec.Storage],
+            // A job can test the backup that one of its earlier steps creates.
+            BindsOnlyState = true,
             WarningDetails = warnings,
             Undo = "not needed: the temporary guest will be deleted",
         };
