@@ -17,16 +17,21 @@ internal static class CompactSchema
     public static JsonElement Create(JsonElement schema)
     {
         var root = JsonObject.Create(schema)!;
-        foreach (var (_, argument) in root["properties"]!.AsObject())
+        ShortenProperties(root);
+        return PublishedSchema.Create(JsonElement.Parse(root.ToJsonString()));
+    }
+
+    private static void ShortenProperties(JsonObject schema)
+    {
+        foreach (var (_, argument) in schema["properties"] as JsonObject ?? [])
         {
             Shorten(argument!.AsObject());
         }
-
-        return PublishedSchema.Create(JsonElement.Parse(root.ToJsonString()));
     }
 
     private static void Shorten(JsonObject argument)
     {
+        ShortenProperties(argument);
         argument.Remove("minLength");
         argument.Remove("maxLength");
         if (SpellingRules.Contains((string?)argument["description"] ?? ""))
