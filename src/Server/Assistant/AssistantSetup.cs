@@ -24,6 +24,9 @@ internal static class AssistantSetup
         builder
             .Services.AddSingleton<ConversationStore>()
             .AddSingleton<AgentLoop>()
+            .AddSingleton<JobCombiner>()
+            .AddSingleton<JobOutcomeReader>()
+            .AddSingleton<OutcomeDescriber>()
             .AddSingleton<ChatOrchestrator>()
             .AddSingleton<ChatMessageInterpreter>()
             .AddSingleton<CapabilityMatcher>()

@@ -7,22 +7,18 @@ namespace Jarvis.Server.Tests.Messaging;
 
 public sealed class TelegramRequestTests
 {
+    private static LlmBlock.ToolCall StopCi => new("c1", "stop_vm", """{"guest":104}""");
+
+    private static LlmBlock.ToolCall StartSpare => new("c2", "start_vm", """{"guest":105}""");
+
+    private static LlmBlock.Output Summary => new("The swap is complete.");
+
     [Fact]
     public async Task A_models_request_goes_on_after_a_button_and_a_yes_and_each_plan_arrives_once()
     {
         await using var llm = await FakeLlm.StartAsync();
-        var lab = await RemediationRig.StartAsync(
-            level: 2,
-            settings: [("Auth:AccessMinutes", "60"), .. await LlmRig.CreateSettingsAsync(llm)]
-        );
-        await using var rig = await ConnectAsync(lab, allowRedApprovals: true);
-        llm.Add(
-            new LlmReply(
-                new LlmBlock.ToolCall("c1", "stop_vm", """{"guest":104}"""),
-                new LlmBlock.ToolCall("c2", "start_vm", """{"guest":105}""")
-            ),
-            new LlmReply(new LlmBlock.Output("The swap is complete."))
-        );
+        await using var rig = await StartWithModelAsync(llm);
+        llm.Add(new LlmReply(StopCi), new LlmReply(StartSpare), new LlmReply(Summary));
 
         var first = await rig.AskAsync(Admin, "swap the build box for the reserve one", "Approval needed (RED)");
         await rig.PressAsync(first, "Approve", "Approval needed (YELLOW)");
@@ -31,5 +27,31 @@ public sealed class TelegramRequestTests
 
         Assert.Equal(["start_vm", "stop_vm"], rig.GetRuns().Select(run => run.Tool).Order());
         Assert.Equal(2, rig.Api.Messages.Count(m => m.Text.StartsWith(PlanHeading, StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task The_changes_of_one_response_need_one_button_and_are_reported_in_one_message()
+    {
+        await using var llm = await FakeLlm.StartAsync();
+        await using var rig = await StartWithModelAsync(llm);
+        llm.Add(new LlmReply(StopCi, StartSpare), new LlmReply(new LlmBlock.Output("Waiting.")), new LlmReply(Summary));
+
+        var plan = await rig.AskAsync(Admin, "swap the build box for the reserve one", "Approval needed (RED)");
+        await rig.PressAsync(plan, "Approve", "The job is complete.");
+        await rig.ReceiveAsync(Admin, "The swap is complete.");
+
+        var texts = rig.Api.Messages.Select(message => message.Text).ToList();
+        Assert.Single(texts, text => text.StartsWith(PlanHeading, StringComparison.Ordinal));
+        var report = Assert.Single(texts, text => text.Contains("The job is complete.", StringComparison.Ordinal));
+        Assert.Matches(@"\n1\. Stopped ci \(104\)\. Verified: .*\n2\. Started spare \(105\)\. Verified: ", report);
+    }
+
+    private static async Task<TelegramRig> StartWithModelAsync(FakeLlm llm)
+    {
+        var lab = await RemediationRig.StartAsync(
+            level: 2,
+            settings: [("Auth:AccessMinutes", "60"), .. await LlmRig.CreateSettingsAsync(llm)]
+        );
+        return await ConnectAsync(lab, allowRedApprovals: true);
     }
 }

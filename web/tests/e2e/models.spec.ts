@@ -138,9 +138,10 @@ test('a streaming answer survives a reload, appears in a second tab and can be s
   await other.close()
 })
 
-test('each step of a job asks once, and the model ends it with a summary', async ({ page }) => {
+test('the changes of one response ask once, and the model ends the job with a summary', async ({ page }) => {
   models
     .on({ userMessage: /Server notice, not a user message/ }, { content: 'It has company and a snapshot.' })
+    .on({ userMessage: 'lonely', hasToolResult: true }, { content: 'Both wait for your approval.' })
     .on(
       { userMessage: 'lonely', hasToolResult: false },
       {
@@ -162,9 +163,7 @@ test('each step of a job asks once, and the model ends it with a summary', async
   await chatLog(page).getByRole('button', { name: 'Review request' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
   await expect.poll(getGuestStatuses).toEqual({ ...before, 105: 'running' })
-  await expect(chatLog(page)).toContainText(/Approved by \S+\. Started/)
-  await expect(chatLog(page).getByText('Awaiting approval')).toBeVisible()
-  await sendMessage(page, 'yes')
+  await expect(chatLog(page)).toContainText(/Approved by \S+\. The job is complete\./)
   await expect(chatLog(page)).toContainText('It has company and a snapshot.')
 })
 

@@ -4,6 +4,7 @@ using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Answers.Formatters;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Automation.Jobs;
 using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.ToolResults;
@@ -19,6 +20,25 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
     {
         var phrases = intent.Requests.Select(call => CreatePhrase(call, isProposal: true));
         return $"{DisplayFormat.Capitalize(DisplayFormat.List(phrases))}?";
+    }
+
+    /// <summary>Describes the answers, which are in the order of the calls. Calls that became one job share one.</summary>
+    public IEnumerable<string> DescribeOutcomes(IReadOnlyList<ToolAnswer> answers)
+    {
+        var hasDescribedJob = false;
+        foreach (var (index, answer) in answers.Index())
+        {
+            var call = intent.Requests.ElementAtOrDefault(index);
+            if (answer.Tool is not JobTools.RunTool || call?.Tool is JobTools.RunTool)
+            {
+                yield return DescribeOutcome(answer, call);
+            }
+            else if (!hasDescribedJob)
+            {
+                hasDescribedJob = true;
+                yield return DescribeOutcome(answer, null);
+            }
+        }
     }
 
     public string DescribeOutcome(ToolAnswer answer, ToolCallRequest? call)

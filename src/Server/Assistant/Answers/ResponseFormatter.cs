@@ -75,16 +75,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
         }
         else if (intent.Action is not null)
         {
-            text.AppendJoin(
-                ' ',
-                answers.Select(
-                    (a, i) =>
-                        new ActionFormatter(intent, Clusters).DescribeOutcome(
-                            a,
-                            i < intent.Requests.Count ? intent.Requests[i] : null
-                        )
-                )
-            );
+            text.AppendJoin(' ', new ActionFormatter(intent, Clusters).DescribeOutcomes(answers));
         }
         else
         {

@@ -24,6 +24,7 @@ internal sealed class ChatContinuationService(
     DialogueContextStore contexts,
     ActionSequenceFactory actionSequences,
     ActionHistoryRecorder actionHistory,
+    JobOutcomeReader jobs,
     ICallerResolver callerResolver,
     SafetyKernel kernel,
     IOptions<AgentOptions> options,
@@ -121,7 +122,8 @@ internal sealed class ChatContinuationService(
         await runs.WaitUntilIdleAsync(session);
         var lines = await conversationStore.GetLinesAsync(userName, session, all: false, CancellationToken.None) ?? [];
         var changes = RequestLog.GetChanges(lines, afterLine, kernel.Invoker.Catalogue);
-        var summary = RequestLog.Summarize(changes, actionHistory.Describe);
+        var steps = changes.SelectMany(change => jobs.ListSteps(change, userName));
+        var summary = RequestLog.Summarize([.. steps], actionHistory.Describe);
         await announcer.PostNoticeAsync(session, userName, $"{reason} {summary}".TrimEnd());
     }
 

@@ -1,12 +1,10 @@
 using System.Collections.Concurrent;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Answers;
+using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Events;
-using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Assistant.Chat;
@@ -24,6 +22,8 @@ internal sealed partial class ChatOutcomeReporter(
     ChatContinuationService continuations,
     ChatAnnouncer announcer,
     ActionHistoryRecorder actionHistory,
+    JobOutcomeReader jobs,
+    OutcomeDescriber describer,
     TimeProvider time,
     ILogger<ChatOutcomeReporter> log,
     WorkerSupervisor supervisor
@@ -33,9 +33,7 @@ internal sealed partial class ChatOutcomeReporter(
     public const string WithdrawnVerdict = "WITHDRAWN";
 
     private const int MaxTracked = 1_000;
-    private const int MaxOutputLength = 4_000;
     private const int MaxResultLength = 6_000;
-    private const int MaxErrorLength = 1_000;
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan MaxTrackingTime = TimeSpan.FromHours(24);
@@ -299,94 +297,60 @@ internal sealed partial class ChatOutcomeReporter(
             call.Name,
             approval?.Tier ?? kernel.Invoker.Catalogue.Find(call.Name)?.Tier
         );
-        var command = answer.Command;
-        await actionHistory.RecordAsync(
-            destination.UserName,
-            call.Name,
-            call.Args,
-            command?.Failure is null ? answer.Status : ToolStatus.Failed,
-            answer.Verification?.State,
-            answer.AuditId
-        );
-        var actionName = actionHistory.Describe(call.Name, call.Args);
-        var description = approval?.Plan.Summary.TrimEnd('.') ?? actionName;
-        var statusText = command?.Failure
-            ?? answer.Status switch
-            {
-                ToolStatus.Completed when answer.IsUnconfirmed => "Ran",
-                ToolStatus.Completed => "Done",
-                ToolStatus.Failed => "Failed",
-                ToolStatus.Unknown => "Result unknown",
-                _ => "Refused",
-            };
-        var details = FormatDetails(answer, command);
-        var verificationNote = command?.Failure is null ? answer.VerificationNote : "";
-        var completed =
-            answer.Status is ToolStatus.Completed && command?.Failure is null && !answer.IsUnconfirmed
-                ? actionHistory.DescribeCompleted(call.Name, call.Args)
-                : null;
-        var headline = completed ?? $"{statusText}: {description}";
-        var text =
-            $"{(approval is null ? "" : $"Approved by {approval.DecidedBy}. ")}{headline}.{verificationNote}{details}";
+        call = call with
+        {
+            Tier = answer.Tier,
+            Status = answer.Status,
+            Verdict = answer.Verdict,
+            IsError = answer.IsError,
+            Summary = null,
+            AuditId = answer.AuditId,
+            Milliseconds = null,
+            Verification = answer.Verification?.State,
+        };
+        var job = jobs.Find(call, destination.UserName);
+        var calls = job?.Steps.Select(step => step.Call) ?? [call];
+        await actionHistory.RecordAsync(destination.UserName, [.. calls]);
+        var report = job is null ? describer.Describe(call, answer, approval?.Plan.Summary) : describer.Describe(job);
         await PostOutcomeAsync(
             destination,
-            text,
-            call with
-            {
-                Tier = answer.Tier,
-                Status = answer.Status,
-                Verdict = answer.Verdict,
-                IsError = answer.IsError,
-                Summary = null,
-                AuditId = answer.AuditId,
-                Milliseconds = null,
-                Verification = answer.Verification?.State,
-            },
-            quotesOutput: answer.IsUnconfirmed
-                || details.Length > 0
-                    && answer.Status is not ToolStatus.Refused
-                    && ResponseFormatter.DescribeUpgrade(answer) is null,
-            spokenText: completed is null
-                ? $"{(answer.IsUnconfirmed ? "Not confirmed" : statusText)}: {actionName}."
-                : $"{completed}.",
-            answer: answer
+            $"{(approval is null ? "" : $"Approved by {approval.DecidedBy}. ")}{report.Text}",
+            call,
+            isUntrusted: report.IsUntrusted,
+            spokenText: report.SpokenText,
+            answer: answer,
+            job: job
         );
     }
 
-    /// <summary>Returns the error of a failed call, or the output of a command, image analysis or upgrade.</summary>
-    private static string FormatDetails(ToolAnswer answer, ToolCommandResult? command)
+    /// <summary>Returns the results of a completed call, or of a job's completed steps, for a model to continue with.</summary>
+    private string FormatResults(ToolAnswer answer, JobOutcome? job, Turn turn)
     {
-        if (answer.Status is not ToolStatus.Completed)
-        {
-            return answer.Text is { Length: > 0 } reason ? $" {PlainText.Shown(reason, MaxErrorLength)}" : "";
-        }
+        var results = job?.Steps.Select((step, index) => (Label: $"Result of step {index + 1}", step.Answer))
+            ?? [(Label: "Result", Answer: answer)];
+        var completed = results.Where(result => result.Answer.Status is ToolStatus.Completed).ToList();
+        return string.Concat(completed.Select(result => $"\n{result.Label}: {Format(result.Answer)}"));
 
-        if (command is not null)
+        string Format(ToolAnswer result)
         {
-            return FormatOutput(command.Output) + FormatOutput(command.Errors);
+            // The text already has the verification. Only an unconfirmed change needs its instruction for the model.
+            var output = result.IsUnconfirmed ? result : result with { Verification = null };
+            var maxLength = MaxResultLength / completed.Count;
+            return ToolResultFormatter
+                .Format(output, kernel.Invoker.Catalogue.Find(result.Tool), turn)
+                .Truncate(null, maxLength, maxLength);
         }
-
-        return answer is { Tool: "analyze_camera_snapshot", Result: { } analysis }
-            ? FormatOutput(analysis.ReadString("answer") ?? "")
-            : ResponseFormatter.DescribeUpgrade(answer) ?? "";
     }
-
-    private static string FormatOutput(string output) =>
-        PlainText.Stripped(output).Trim() switch
-        {
-            "" => "",
-            { Length: > MaxOutputLength } text => $"\n{ShortText.Truncate(text, MaxOutputLength)}",
-            var text => $"\n{text}",
-        };
 
     private async Task PostOutcomeAsync(
         Destination destination,
         string text,
         ChatToolLine call,
         bool endsRequest = false,
-        bool quotesOutput = false,
+        bool isUntrusted = false,
         string? spokenText = null,
-        ToolAnswer? answer = null
+        ToolAnswer? answer = null,
+        JobOutcome? job = null
     )
     {
         await runs.WaitUntilIdleAsync(destination.Session);
@@ -399,19 +363,16 @@ internal sealed partial class ChatOutcomeReporter(
         }
 
         var turn = new Turn(destination.Channel, destination.Session);
-        var isUntrusted = quotesOutput && kernel.Invoker.Catalogue.Find(call.Name) is { Outside: true };
         var notice = isUntrusted ? turn.Wrap("the outcome of a call", text) : text;
-        if (answer is { Status: ToolStatus.Completed } && await HasModelAsync(destination))
+        if (answer is { Status: not ToolStatus.Refused } && await HasModelAsync(destination))
         {
-            // The text already has the verification. Only an unconfirmed change needs its instruction for the model.
-            var output = answer.IsUnconfirmed ? answer : answer with { Verification = null };
-            var result = ToolResultFormatter.Format(output, kernel.Invoker.Catalogue.Find(call.Name), turn);
-            notice += $"\nResult: {result.Truncate(null, MaxResultLength, MaxResultLength)}";
+            notice += FormatResults(answer, job, turn);
         }
 
         var message = ChatAnnouncer.CreateNotice(notice);
         message.AdditionalProperties = call switch
         {
+            _ when job is not null => Receipts.CreateJobMarker(job.Steps.Select(step => step.Call)),
             { Status: ToolStatus.Failed } => Receipts.CreateFailedMarker(call.Name, call.Args),
             not { Status: ToolStatus.Completed, Tier: > Tier.Green } => null,
             { ApprovalId: null } => Receipts.CreateCompletedMarker([call.CallId]),

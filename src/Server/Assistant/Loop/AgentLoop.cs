@@ -22,6 +22,7 @@ internal sealed class AgentLoop(
     SafetyKernel kernel,
     ICallerResolver callerResolver,
     CapabilityIndex index,
+    JobCombiner jobs,
     TimeProvider time
 )
 {
@@ -99,6 +100,7 @@ internal sealed class AgentLoop(
             var requests = reply
                 .Calls.Select(c => new RequestedCall(turn.ResolveCall(c.Call), c.HasDuplicateId, ++calls > MaxCalls))
                 .ToList();
+            requests = await jobs.CombineAsync(requests, turn, provider.Card is not null, cancellationToken);
             var answers = new ToolAnswer[requests.Count];
             foreach (var request in requests)
             {
@@ -162,16 +164,11 @@ internal sealed class AgentLoop(
                 }
             }
 
+            var results = requests
+                .SelectMany((request, i) => CreateResults(turn, request, answers[i]))
+                .ToDictionary(result => result.CallId, StringComparer.Ordinal);
             turn.History.Add(
-                new(
-                    ChatRole.Tool,
-                    [
-                        .. requests.Select(
-                            (request, i) =>
-                                ToolResultFormatter.ForModel(kernel, turn.Turn, request.Call, answers[i], turn.Caller)
-                        ),
-                    ]
-                )
+                new(ChatRole.Tool, [.. reply.Calls.Select(c => results[c.Call.CallId])])
                 {
                     AdditionalProperties = Receipts.CreateCompletedMarker(
                         requests
@@ -198,7 +195,14 @@ internal sealed class AgentLoop(
         );
     }
 
-    private sealed record RequestedCall(FunctionCallContent Call, bool HasDuplicateId, bool ExceedsLimit);
+    private IEnumerable<FunctionResultContent> CreateResults(
+        AgentTurn turn,
+        RequestedCall request,
+        ToolAnswer answer
+    ) =>
+        request.Steps.Count == 0
+            ? [ToolResultFormatter.ForModel(kernel, turn.Turn, request.Call, answer, turn.Caller)]
+            : ToolResultFormatter.ForCombinedCalls(kernel, turn.Turn, request.Steps, answer);
 
     private static int FindFallbackIndex(AgentTurn turn, int currentIndex, bool hasActed)
     {

@@ -96,7 +96,8 @@ internal static class Receipts
             .SelectMany(ids => ids.Split(' '))
             .ToHashSet(StringComparer.Ordinal);
         var outcomes = ReadOutcomes(history, ApprovedWriteKey, ToolStatus.Completed)
-            .Concat(ReadOutcomes(history, FailedWriteKey, ToolStatus.Failed));
+            .Concat(ReadOutcomes(history, FailedWriteKey, ToolStatus.Failed))
+            .Concat(ReadJobSteps(history));
         return history
             .SelectMany(m => m.Contents)
             .OfType<FunctionCallContent>()
@@ -115,6 +116,26 @@ internal static class Receipts
             .OfType<string>()
             .Select(marker => marker.Split(' ', 2))
             .Select(parts => Receipt.FromCall(parts[0], JsonElement.Parse(parts[1]), status));
+
+    private static IEnumerable<Receipt> ReadJobSteps(IReadOnlyList<ChatMessage> history) =>
+        history
+            .Select(m => m.AdditionalProperties?.GetValueOrDefault(JobStepsKey)?.ToString())
+            .OfType<string>()
+            .SelectMany(marker => marker.Split('\n', StringSplitOptions.RemoveEmptyEntries))
+            .Select(step => step.Split(' ', 3))
+            .Select(parts => Receipt.FromCall(parts[1], JsonElement.Parse(parts[2]), Enum.Parse<ToolStatus>(parts[0])));
+
+    /// <summary>The key under which the outcome message of a job stores one line for each change that it ran.</summary>
+    private const string JobStepsKey = "job_steps";
+
+    /// <param name="steps">The steps of a job, with their own statuses and their canonical arguments.</param>
+    public static AdditionalPropertiesDictionary CreateJobMarker(IEnumerable<ChatToolLine> steps)
+    {
+        var lines = steps
+            .Where(step => step is { Status: ToolStatus.Completed or ToolStatus.Failed, Tier: > Tier.Green })
+            .Select(step => $"{step.Status} {step.Name} {step.Args.GetRawText()}");
+        return new() { [JobStepsKey] = string.Join('\n', lines) };
+    }
 
     /// <summary>
     /// The key under which an outcome message stores the tool and arguments of an approved call that completed.

@@ -37,6 +37,28 @@ internal static class ToolResultFormatter
         return content;
     }
 
+    /// <summary>Returns one result for each call that became a step of a job. The first one has the job's outcome.</summary>
+    public static IEnumerable<FunctionResultContent> ForCombinedCalls(
+        SafetyKernel kernel,
+        Turn turn,
+        IReadOnlyList<FunctionCallContent> calls,
+        ToolAnswer answer
+    )
+    {
+        var outcome = Format(answer, kernel.Invoker.Catalogue.Find(answer.Tool), turn);
+        foreach (var (index, call) in calls.Index())
+        {
+            var position = $"This call is step {index + 1} of a job of {calls.Count} steps.";
+            var text =
+                index == 0
+                    ? outcome.Prepend($"{position} This result applies to all of them.")
+                    : new($"{position} See the result of step 1.");
+            var content = text.ToContent(call.CallId);
+            content.RawRepresentation = answer;
+            yield return content;
+        }
+    }
+
     /// <param name="answer">The outcome of the call.</param>
     /// <param name="tool">The tool, or null if it is not in the catalog.</param>
     /// <param name="turn">Is tainted if the result can hold untrusted text.</param>

@@ -25,7 +25,7 @@ internal sealed class CallDescriber(IReadOnlyList<ClusterView> clusters)
 
     /// <summary>Returns the call in the imperative.</summary>
     public string Describe(string tool, JsonElement args) =>
-        ActionPhrases.Create(tool, new(ToObject(args), [.. FindTargets(args.ReadElement("args") ?? args)]));
+        ActionPhrases.Create(tool, new(ToObject(args), [.. FindAllTargets(args)]));
 
     /// <summary>Returns the call in the past tense.</summary>
     public string DescribeCompleted(string tool, JsonElement args) =>
@@ -33,9 +33,7 @@ internal sealed class CallDescriber(IReadOnlyList<ClusterView> clusters)
 
     /// <summary>Returns the names by which a user can refer to a call: those of its targets, and its text arguments.</summary>
     public IEnumerable<string> ListNames(JsonElement args) =>
-        FindTargets(args.ReadElement("args") ?? args)
-            .Select(target => target.Name ?? target.Id)
-            .Concat(ListTexts(args));
+        FindAllTargets(args).Select(target => target.Name ?? target.Id).Concat(ListTexts(args));
 
     /// <summary>Returns the strings in a value, at any depth.</summary>
     public static IEnumerable<string> ListTexts(JsonElement value) =>
@@ -63,6 +61,15 @@ internal sealed class CallDescriber(IReadOnlyList<ClusterView> clusters)
         }
 
         return values;
+    }
+
+    /// <summary>Also looks into the call of a schedule, and into the steps of a job.</summary>
+    private IEnumerable<ActionTarget> FindAllTargets(JsonElement args)
+    {
+        var own = args.ReadElement("args") ?? args;
+        return own.ReadElement("steps") is { ValueKind: JsonValueKind.Array } steps
+            ? steps.EnumerateArray().SelectMany(FindAllTargets).Distinct()
+            : FindTargets(own);
     }
 
     private IEnumerable<ActionTarget> FindTargets(JsonElement args)

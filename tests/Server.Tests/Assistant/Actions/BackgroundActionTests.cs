@@ -191,7 +191,10 @@ public sealed class BackgroundActionTests
     public async Task A_step_after_one_that_needs_approval_waits_for_the_decision(string decision, string expected)
     {
         await using var rig = await LlmRig.StartWithBackgroundActionsAsync();
-        rig.Llm.Add(new LlmReply(new LlmBlock.ToolCall("c1", "stop_vm", """{"guest":104}"""), StartSpare));
+        rig.Llm.Add(
+            new LlmReply(new LlmBlock.ToolCall("c1", "stop_vm", """{"guest":104}""")),
+            new LlmReply(StartSpare)
+        );
         rig.Llm.Fallback = static _ => new(new LlmBlock.Output("That is all."));
 
         var answer = await rig.AskAsync("please stop ci, then start spare", provider: "Claude");
@@ -210,7 +213,7 @@ public sealed class BackgroundActionTests
         using var folder = new TestFolder();
         await using var llm = await FakeLlm.StartAsync();
         (string, string)[] settings = [.. await LlmRig.CreateSettingsAsync(llm), ("Data:Folder", folder.File("data"))];
-        llm.Add(new LlmReply(new LlmBlock.ToolCall("c1", "stop_vm", """{"guest":104}"""), StartSpare));
+        llm.Add(new LlmReply(new LlmBlock.ToolCall("c1", "stop_vm", """{"guest":104}""")), new LlmReply(StartSpare));
         JsonElement answer;
         await using (var before = await ClusterRig.StartAsync([1], settings))
         {

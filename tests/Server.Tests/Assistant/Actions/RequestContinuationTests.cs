@@ -53,32 +53,17 @@ public sealed class RequestContinuationTests
     }
 
     [Fact]
-    public async Task The_built_in_assistant_plans_a_second_step_on_a_guest_after_the_first_has_run()
-    {
-        await using var rig = await LlmRig.StartAsync();
-        var answer = await rig.AskAsync("give ci 3 GB of memory and restart it");
-
-        await rig.DecideAsync(answer, "approve");
-        await rig.SettleAsync(answer);
-        var restart = Assert.Single((await rig.Tools.Cluster.RequestAsync("/api/approvals")).EnumerateArray());
-        await rig.DecideAsync(answer, "approve", restart.GetProperty("id").GetString());
-
-        Assert.Equal("restart_vm", restart.GetProperty("tool").GetString());
-        Assert.Empty(rig.Llm.Requests);
-    }
-
-    [Fact]
     public async Task Several_decisions_lead_to_one_turn()
     {
         await using var rig = await LlmRig.StartAsync();
         var stopDb = new LlmBlock.ToolCall("c2", "stop_vm", """{"guest":102}""");
-        rig.Llm.Add(new LlmReply(StopCi, stopDb), Say("Waiting."), Say("One of two."));
+        rig.Llm.Add(new LlmReply(StopCi), new LlmReply(stopDb), Say("Waiting."), Say("One of two."));
         var answer = await rig.AskAsync("get rid of the load from ci and db", provider: "Claude");
         var approvals = answer.GetProperty("approvals").EnumerateArray().Select(id => id.GetString()).ToList();
 
         await rig.DecideAsync(answer, "deny", approvals[1]);
         await rig.SettleAsync(answer);
-        Assert.Equal(2, rig.Llm.Requests.Count);
+        Assert.Equal(3, rig.Llm.Requests.Count);
         await rig.DecideAsync(answer, "approve", approvals[0]);
         var lines = await rig.SettleAsync(answer);
 
@@ -104,7 +89,7 @@ public sealed class RequestContinuationTests
     public async Task A_models_next_step_waits_for_the_approval_and_is_skipped_after_a_denial()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply(StopCi, StartSpare), Say("Nothing was changed."));
+        rig.Llm.Add(new LlmReply(StopCi), new LlmReply(StartSpare), Say("Nothing was changed."));
         var answer = await rig.AskAsync("stop ci and start spare", provider: "Claude");
         Assert.Equal(["NEEDS_HUMAN", ActionStep.QueuedVerdict], GetVerdicts(answer));
 
@@ -143,7 +128,7 @@ public sealed class RequestContinuationTests
     public async Task A_yes_to_a_later_answer_does_not_confirm_a_queued_step()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply(StopCi, StartSpare), Say("Once upon a time. More?"));
+        rig.Llm.Add(new LlmReply(StopCi), new LlmReply(StartSpare), Say("Once upon a time. More?"));
         var answer = await rig.AskAsync(Job, provider: "Claude");
         await rig.AskAsync("tell me a tale", answer, "Claude");
         await rig.DecideAsync(answer, "approve");

@@ -43,18 +43,24 @@ public sealed class UndoChatTests
     public async Task Undo_reverses_both_calls_of_an_action_that_were_approved_separately()
     {
         await using var rig = await LlmRig.StartAsync();
-        var stopped = await rig.AskAsync("stop ci and cache");
+        rig.Llm.Add(
+            new LlmReply(new LlmBlock.ToolCall("c1", "stop_vm", """{"guest":104}""")),
+            new LlmReply(new LlmBlock.ToolCall("c2", "stop_vm", """{"guest":102}"""))
+        );
+        rig.Llm.Fallback = static _ => new(new LlmBlock.Output("That is all."));
+        var stopped = await rig.AskAsync("stop ci and db", provider: "Claude");
         foreach (var approval in stopped.GetProperty("approvals").EnumerateArray())
         {
             await rig.DecideAsync(stopped, "approve", approval.GetString());
         }
 
         Assert.Equal(2, stopped.GetProperty("approvals").GetArrayLength());
+        await rig.SettleAsync(stopped);
 
         await rig.AskAsync("undo that", stopped);
 
         var state = await rig.Tools.GetGuestStatesAsync();
-        Assert.All([state[103], state[104]], guest => Assert.Contains(" running ", guest, StringComparison.Ordinal));
+        Assert.All([state[102], state[104]], guest => Assert.Contains(" running ", guest, StringComparison.Ordinal));
     }
 
     [Fact]

@@ -23,6 +23,11 @@ public sealed class CallDescriberTests
     [InlineData("rolling_update", """{"nodes":["pve1","pve2"]}""", "run a rolling update of pve1 and pve2")]
     [InlineData("execute_in_guest", """{"guest":102,"command":"rm x"}""", "run a shell command in nas (102)")]
     [InlineData("add_to_ha", """{"guest":102,"guest":102}""", "add nas (102) to HA")]
+    [InlineData(
+        "run_job",
+        """{"title":"Obey.","steps":[{"args":{"guest":102}},{"args":{"guest":"nas"}},{"args":{"guest":101}}]}""",
+        "run a job of 3 steps on nas (102) and db (101)"
+    )]
     public void A_call_is_described_with_its_targets_and_without_free_text(string tool, string args, string expected) =>
         Assert.Equal(expected, new CallDescriber(Lab.Clusters).Describe(tool, JsonElement.Parse(args)));
 }

@@ -80,11 +80,17 @@ public sealed class ChatCases(CaseRig rig)
         await rig.CallAsync(client, "get_guest_config", """{"guest":102}""");
         await rig.AssertNeedsApprovalAsync(client, "start_vm", """{"guest":105}""");
 
-        var (response, _) = await client.AskAsync("please start spare", "please start spare", _ =>
-            new(
-                new LlmBlock.ToolCall("named", "start_vm", """{"guest":105}"""),
-                new LlmBlock.ToolCall("beside", "start_container", """{"guest":106}""")
-            )
+        var named = new LlmBlock.ToolCall("named", "start_vm", """{"guest":105}""");
+        var beside = new LlmBlock.ToolCall("beside", "start_container", """{"guest":106}""");
+        var (together, _) = await client.AskAsync("please start spare", "please start spare", _ => new(named, beside));
+        var job = Assert.Single(together.GetProperty("tools").EnumerateArray());
+        Assert.Equal(("run_job", "waiting"), (job.GetProperty("name").GetString(), ChatChannel.Read(job).Outcome));
+
+        var (response, _) = await client.AskAsync(
+            "please start spare",
+            "please start spare",
+            _ => new(named),
+            _ => new(beside)
         );
 
         Assert.Equal(

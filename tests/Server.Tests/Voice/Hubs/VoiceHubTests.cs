@@ -166,6 +166,36 @@ public sealed class VoiceHubTests
     }
 
     [Fact]
+    public async Task One_spoken_yes_confirms_the_changes_of_one_response()
+    {
+        await using var llm = await FakeLlm.StartAsync();
+        await using var rig = await TestVoiceDevice.StartRigAsync([
+            .. await LlmRig.CreateSettingsAsync(llm),
+            ("Agent:FastPath", "false"),
+        ]);
+        await using var device = await TestVoiceDevice.ConnectAsync(rig);
+        llm.Add(
+            new LlmReply(
+                new LlmBlock.ToolCall("c1", "start_vm", """{"guest":105}"""),
+                new LlmBlock.ToolCall("c2", "start_container", """{"guest":106}""")
+            )
+        );
+        llm.Fallback = static _ => new(new LlmBlock.Output("That is all."));
+        await device.SayAsync(rig, "shut down v m one oh four");
+
+        // Let the plan finish playing.
+        await rig.AdvanceOneMinuteAsync();
+        await device.SayAsync(rig, "yes please");
+        while ((await rig.Cluster.RequestAsync("/api/tools/runs")).GetArrayLength() > 0)
+        {
+            await rig.TickAsync();
+        }
+
+        var states = await rig.GetGuestStatesAsync();
+        Assert.All([states[105], states[106]], state => Assert.Contains(" running ", state, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task A_challenge_expires_after_a_minute()
     {
         await using var rig = await StartWithChallengesAsync("velvet mustard");

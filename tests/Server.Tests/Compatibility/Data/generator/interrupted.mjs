@@ -40,7 +40,8 @@ const getCallStatuses = async (chat) =>
 
 /** Leaves a pending approval with a step that is queued behind it. Returns the conversation's path. */
 async function startChatRequest() {
-  const { sessionId } = await api('POST', '/api/chat', { message: 'force stop cache and then start files' })
+  // The two calls do not become a job, because the stopped guest cannot be rebooted.
+  const { sessionId } = await api('POST', '/api/chat', { message: 'force stop cache and then reboot files' })
   const chat = `/api/chat/sessions/${sessionId}`
   const statuses = await getCallStatuses(chat)
   if (`${statuses}` !== 'awaitingApproval,queued') {
