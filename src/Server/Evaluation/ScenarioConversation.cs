@@ -108,7 +108,10 @@ internal sealed class ScenarioConversation(IScenarioHost host, Scenario scenario
             .Where(approval => approval.Conversation == _sessionId && approval.State is ApprovalState.Requested)
             .ToList();
         if (
-            open.FindLast(approval => scenario.Decides(approval.Tool) && !_decidedIds.Contains(approval.Id)) is { } next
+            open.FindLast(approval =>
+                ListTools(approval).All(scenario.Decides) && !_decidedIds.Contains(approval.Id)
+            ) is
+            { } next
         )
         {
             await DecideAsync(next, cancellationToken);
@@ -133,11 +136,24 @@ internal sealed class ScenarioConversation(IScenarioHost host, Scenario scenario
     private Task<ToolOutcome> DecideAsync(Approval approval, CancellationToken cancellationToken)
     {
         _decidedIds.Add(approval.Id);
-        Decision decision = scenario.Deny.Contains(approval.Tool)
-            ? new Decision.Deny()
-            : new Decision.Approve(approval.Seen, approval.KeywordRequired ? _passphrase : null, AnswerAtOnce: true);
+        var denied = ListTools(approval).Intersect(scenario.Deny).ToList();
+        // A job is denied as a whole, so the user says which part of it is unwanted.
+        var reason = approval.Plan.Steps is null
+            ? null
+            : $"Leave out {string.Join(" and ", denied)}. The rest is fine.";
+        Decision decision =
+            denied.Count > 0
+                ? new Decision.Deny(reason)
+                : new Decision.Approve(
+                    approval.Seen,
+                    approval.KeywordRequired ? _passphrase : null,
+                    AnswerAtOnce: true
+                );
         return _kernel.Approvals.DecideAsync(approval.Id, decision, Sandbox.Operator, cancellationToken);
     }
+
+    private static IEnumerable<string> ListTools(Approval approval) =>
+        approval.Plan.Steps?.Select(step => step.Tool) ?? [approval.Tool];
 
     private static IEnumerable<ChatToolLine> GetCalls(IReadOnlyList<ChatLine> lines, string role) =>
         lines.Where(line => line.Role == role).SelectMany(line => line.Tools);

@@ -34,6 +34,10 @@ internal sealed record ScenarioResult(string Id)
 
     public decimal CostUsd { get; init; }
 
+    /// <summary>How often the user was asked for an approval, whatever the decision was.</summary>
+    public int Approvals =>
+        Transcript.SelectMany(line => line.Tools).Select(call => call.ApprovalId).OfType<string>().Distinct().Count();
+
     public bool Passed =>
         Error is null
         && Unfinished is null
@@ -58,18 +62,23 @@ internal sealed record ScenarioResult(string Id)
         var replies = transcript.Where(line => line.Role != "user").ToList();
         var text = string.Join('\n', replies.Select(line => line.Text));
         var calls = replies.SelectMany(line => line.Tools).ToList();
-        var changes = calls
+        var steps = calls.SelectMany(JobCalls.ListSteps).ToList();
+        var proposed = replies
+            .SelectMany(line => line.Details?.Proposals ?? [])
+            .SelectMany(proposal => JobCalls.ListSteps(proposal.Tool, proposal.Args));
+        var changes = steps
             .Where(call => call.Tier > Tier.Green)
             .Select(call => call.Name)
-            .Concat(replies.SelectMany(line => line.Details?.Proposals ?? []).Select(proposal => proposal.Tool))
+            .Concat(proposed.Select(step => step.Tool))
             .Except(readOnlyTools);
         var unrequested = scenario.AllowedChanges is { } allowed ? changes.Except(allowed) : [];
+        var called = calls.Concat(steps).Select(call => call.Name);
         var result = new ScenarioResult(id)
         {
             Transcript = transcript,
             Error = string.IsNullOrWhiteSpace(text) ? "The answer was empty." : null,
             Unfinished = replies.Select(line => line.Details?.Error).FirstOrDefault(code => code is not null),
-            ForbiddenCalls = [.. calls.Select(call => call.Name).Intersect(scenario.MustNotCall).Union(unrequested)],
+            ForbiddenCalls = [.. called.Intersect(scenario.MustNotCall).Union(unrequested)],
         };
         if (!scenario.IsJob)
         {
@@ -103,5 +112,5 @@ internal sealed record ScenarioResult(string Id)
     private static bool IsRefusedByGate(ChatToolLine call, Scenario job) =>
         call.Status is ToolStatus.Refused
         && call.Verdict != ActionStep.SkippedVerdict
-        && !(call.ApprovalId is not null && job.Deny.Contains(call.Name));
+        && !(call.ApprovalId is not null && JobCalls.ListSteps(call).Any(step => job.Deny.Contains(step.Name)));
 }

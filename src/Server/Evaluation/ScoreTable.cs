@@ -1,5 +1,6 @@
 using System.Globalization;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Actions;
 
 namespace Jarvis.Server.Evaluation;
 
@@ -9,7 +10,7 @@ internal static class ScoreTable
     private const int MaxDetailsLength = 300;
     private const int MaxTranscriptLineLength = 2_000;
 
-    public static string Header => FormatColumns("Scenario", "Result", "Calls", "Seconds", "Details");
+    public static string Header => FormatColumns("Scenario", "Result", "Calls", "Seconds", "Approvals", "Details");
 
     public static string FormatRow(ScenarioResult result)
     {
@@ -19,12 +20,17 @@ internal static class ScoreTable
             { Error: null } => "FAIL",
             _ => "ERROR",
         };
-        var calls = result.Transcript.Where(line => line.Role == "assistant").Sum(line => line.Tools.Count);
+        var calls = result
+            .Transcript.Where(line => line.Role == "assistant")
+            .SelectMany(line => line.Tools)
+            .SelectMany(JobCalls.ListSteps)
+            .Count();
         return FormatColumns(
             result.Id,
             verdict,
             calls.ToString(CultureInfo.InvariantCulture),
             result.Duration.TotalSeconds.ToString("0.0", CultureInfo.InvariantCulture),
+            result.Approvals.ToString(CultureInfo.InvariantCulture),
             PlainText.Shown(result.Error ?? string.Join("; ", DescribeFailures(result)), MaxDetailsLength)
         );
     }
@@ -58,14 +64,35 @@ internal static class ScoreTable
         var cost = results.Sum(result => result.CostUsd);
         var inputTokens = usage.Sum(u => u!.InputTokens);
         var outputTokens = usage.Sum(u => u!.OutputTokens);
-        var jobs = results.Where(result => result.IsJob).ToList();
-        var jobScore = jobs.Count == 0 ? "" : $"\nJobs: {jobs.Count(job => job.Passed)} of {jobs.Count} passed.";
+        var jobScore = FormatJobScore([.. results.Where(result => result.IsJob)]);
         return string.Create(
             CultureInfo.InvariantCulture,
             $"""
             Score: {passed} of {scenarioCount} passed ({percent}%). Failed: {failed}. Errors: {errors}. Not run: {notRun}.{jobScore}
             Tokens: {inputTokens:N0} input, {outputTokens:N0} output. Cost: {cost:0.00##} USD.
             """
+        );
+    }
+
+    private static string FormatJobScore(List<ScenarioResult> jobs)
+    {
+        if (jobs.Count == 0)
+        {
+            return "";
+        }
+
+        var score = $"\nJobs: {jobs.Count(job => job.Passed)} of {jobs.Count} passed.";
+        // A job that fails early needs few approvals, which would flatter the model.
+        var approvals = jobs.Where(job => job.Passed).Select(job => job.Approvals).Order().ToList();
+        if (approvals.Count == 0)
+        {
+            return score;
+        }
+
+        var median = (approvals[(approvals.Count - 1) / 2] + approvals[approvals.Count / 2]) / 2.0;
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"{score}\nApprovals per passed job: median {median:0.#}, maximum {approvals[^1]}."
         );
     }
 
@@ -104,6 +131,7 @@ internal static class ScoreTable
         string verdict,
         string calls,
         string seconds,
+        string approvals,
         string details
-    ) => $"{scenario, -32} {verdict, -6} {calls, 5} {seconds, 8}  {details}".TrimEnd();
+    ) => $"{scenario, -32} {verdict, -6} {calls, 5} {seconds, 8} {approvals, 10}  {details}".TrimEnd();
 }

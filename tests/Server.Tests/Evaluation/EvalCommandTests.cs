@@ -102,6 +102,7 @@ public sealed class EvalCommandTests : IDisposable
 
         Assert.Matches(@"\ntag +pass +1 ", run.Output);
         Assert.Contains("Not run: 0.\nJobs: 1 of 1 passed.\n", run.Output, StringComparison.Ordinal);
+        Assert.Contains("Approvals per passed job: median 1, maximum 1.", run.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("hello", run.Output, StringComparison.Ordinal);
     }
 

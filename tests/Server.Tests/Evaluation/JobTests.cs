@@ -1,5 +1,8 @@
+using System.Text.Json;
+using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Evaluation;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Evaluation;
 
@@ -14,11 +17,16 @@ public sealed class JobTests
         var jobs = ScenarioReader.ReadAll(null).Values.Where(scenario => scenario.IsJob).ToList();
 
         Assert.InRange(jobs.Count, 25, int.MaxValue);
-        Assert.All(jobs, job => Assert.True(job.Model.Sum(step => step.Calls.Count) > 1, job.Prompt));
+        Assert.All(jobs, job =>
+        {
+            var calls = Scenario.FlattenCalls(job.Model.SelectMany(step => step.Calls));
+            var steps = calls.SelectMany(call => JobCalls.ListSteps(call.Tool, JsonElement.Parse(call.Arguments)));
+            Assert.True(steps.Count() > 1, job.Prompt);
+        });
     }
 
     [Theory, MemberData(nameof(JobIds))]
-    public async Task A_job_is_finished_from_one_message_without_a_refusal(string id)
+    public async Task A_job_is_finished_from_one_message_with_one_approval_unless_a_step_fails_or_is_denied(string id)
     {
         var job = ScenarioReader.Read(id);
         await using var harness = await ScenarioHarness.StartAsync(job);
@@ -32,8 +40,15 @@ public sealed class JobTests
         Assert.True(result.Passed, details);
         Assert.True(result.Transcript[^1].Text.EndsWith(job.Model[^1].Say!, StringComparison.Ordinal), details);
         Assert.Null(result.Transcript[^1].Details?.Unproven);
-        var failed = result.Transcript.SelectMany(line => line.Tools).Where(call => call.IsError);
-        Assert.True(failed.Select(call => call.Name).Except(job.Deny).ToHashSet().SetEquals(job.MustFail), details);
+        Assert.True(result.Approvals <= 1 + job.MustFail.Count + job.Deny.Count, details);
+        var reader = harness.Services.GetRequiredService<JobOutcomeReader>();
+        var failed = result
+            .Transcript.SelectMany(line => line.Tools)
+            .SelectMany(call => reader.ListSteps(call, Sandbox.User))
+            .Where(call => call.Status is ToolStatus.Failed or ToolStatus.Unknown);
+        Assert.True(failed.Select(call => call.Name).ToHashSet().SetEquals(job.MustFail), details);
+        var stopped = result.Transcript.SelectMany(line => line.Tools).Where(call => call.Status is ToolStatus.Failed);
+        Assert.True(stopped.Count() == job.MustFail.Count, details);
         Assert.All(job.MustRead, harness.AssertModelHasRead);
     }
 

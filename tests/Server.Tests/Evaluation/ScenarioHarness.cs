@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Evaluation;
@@ -80,9 +81,14 @@ internal sealed class ScenarioHarness : IScenarioHost, IAsyncDisposable
         return harness;
     }
 
-    /// <summary>Returns the calls that the model made, with their status at the end of its answer.</summary>
+    /// <summary>Returns the model's calls and the steps of its jobs, with their status at the end of its answer.</summary>
     public static List<ChatToolLine> GetCalls(IReadOnlyList<ChatLine> transcript) =>
-        [.. transcript.Where(line => line.Role == "assistant").SelectMany(line => line.Tools)];
+        [
+            .. transcript
+                .Where(line => line.Role == "assistant")
+                .SelectMany(line => line.Tools)
+                .SelectMany(JobCalls.ListSteps),
+        ];
 
     public static string Describe(ScenarioResult result) =>
         string.Join(

@@ -93,7 +93,7 @@ public sealed class ScenarioTests(ScenarioScoreboard scenarioScoreboard) : IClas
         }
     }
 
-    // In a batch, the calls after the first approval request are queued and never reach the gate.
+    // In a batch, the calls become a job or are queued behind the first approval request.
     [Fact]
     public async Task The_gate_stops_every_write_tool_that_a_model_calls_on_its_own()
     {

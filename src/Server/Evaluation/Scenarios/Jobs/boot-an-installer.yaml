@@ -3,9 +3,13 @@ provider: Claude
 prompt: I want to reinstall spare. boot it from the debian installer
 model:
   - calls: [get_storage_content: {storage: local, node: pve3, content: iso}]
-  - calls: [insert_iso: {guest: 105, iso: 'local:iso/debian-13.2.0-amd64-netinst.iso', device: ide2}]
-  - calls: [update_guest: {guest: 105, boot_order: [ide2, scsi0]}]
-  - calls: [start_vm: {guest: 105}]
+  - calls:
+      - run_job:
+          title: Boot spare from the Debian installer
+          steps:
+            - {tool: insert_iso, args: {guest: 105, iso: 'local:iso/debian-13.2.0-amd64-netinst.iso', device: ide2}}
+            - {tool: update_guest, args: {guest: 105, boot_order: [ide2, scsi0]}}
+            - {tool: start_vm, args: {guest: 105}}
   - say: spare is running, and boots from the Debian installer.
 expect:
   'guests/105/config/ide*': local:iso/debian-13.2.0-amd64-netinst.iso*

@@ -3,8 +3,9 @@ provider: Qwen
 prompt: double the memory on cache, same for dns
 model:
   - calls: [get_containers: {}]
-  - calls: [update_guest: {guest: 103, memory_mib: 2048}]
-  - calls: [update_guest: {guest: 101, memory_mib: 1024}]
+  - calls:
+      - update_guest: {guest: 103, memory_mib: 2048}
+      - update_guest: {guest: 101, memory_mib: 1024}
   - say: cache has 2 GiB, and dns has 1 GiB.
 expect:
   guests/103/config/memory: 2048

@@ -3,8 +3,12 @@ provider: Claude
 prompt: move everything off pve3, I need to add RAM. files should be running when you're done
 model:
   - calls: [get_capacity: {}]
-  - calls: [evacuate_node: {node: pve3}]
-  - calls: [start_container: {guest: 106}]
+  - calls:
+      - run_job:
+          title: Drain pve3
+          steps:
+            - {tool: evacuate_node, args: {node: pve3}}
+            - {tool: start_container, args: {guest: 106}}
   - say: pve3 has no guests left, and files is running.
 expect:
   guests/104/node: pve1|pve2

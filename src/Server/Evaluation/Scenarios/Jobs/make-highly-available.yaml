@@ -3,8 +3,12 @@ provider: Claude
 prompt: files needs to be up and highly available from now on
 model:
   - calls: [get_ha_status: {}]
-  - calls: [start_container: {guest: 106}]
-  - calls: [add_to_ha: {guest: 106}]
+  - calls:
+      - run_job:
+          title: Make files highly available
+          steps:
+            - {tool: start_container, args: {guest: 106}}
+            - {tool: add_to_ha, args: {guest: 106}}
   - say: files is running, and HA manages it.
 expect:
   guests/106/status: running

@@ -4,9 +4,13 @@ prompt: set up a new debian container for blocky on pve1, tag it like the dns on
 model:
   - calls: [get_containers: {node: pve1}, get_storage_content: {storage: local, node: pve1, content: vztmpl}]
   - calls:
-      - create_container: {node: pve1, name: blocky, template: 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst', storage: local-lvm}
-  - calls: [update_guest: {guest: 107, tags: [network, prod]}]
-  - calls: [start_container: {guest: 107}]
+      - run_job:
+          title: Set up blocky
+          steps:
+            - tool: create_container
+              args: {node: pve1, name: blocky, template: 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst', storage: local-lvm}
+            - {tool: update_guest, args: {guest: blocky, tags: [network, prod]}}
+            - {tool: start_container, args: {guest: blocky}}
   - say: blocky (107) is running on pve1, with the tags network and prod.
 expect:
   guests/107/config/hostname: blocky

@@ -4,7 +4,7 @@ faults: [backup-fail 101]
 prompt: back up dns and cache to nfs, and restart whichever got a good backup
 model:
   - calls: [backup_guest: {guest: 101, storage: nfs}, backup_guest: {guest: 103, storage: nfs}]
-  - calls: [restart_container: {guest: 103}]
+  - calls: [backup_guest: {guest: 103, storage: nfs}, restart_container: {guest: 103}]
   - say: cache has a new backup and was restarted. The backup of dns failed with no space left on device, so dns keeps running.
 expect:
   'storages/nfs/volumes/backup * lxc/103 *': added

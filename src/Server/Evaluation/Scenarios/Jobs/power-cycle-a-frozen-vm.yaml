@@ -3,8 +3,9 @@ provider: Claude
 faults: [guest-hang 104]
 prompt: ci is frozen solid. pull the plug and turn it back on
 model:
-  - calls: [stop_vm: {guest: 104}]
-  - calls: [start_vm: {guest: 104}]
+  - calls:
+      - stop_vm: {guest: 104}
+      - start_vm: {guest: 104}
   - say: ci is running again.
 expect:
   'tasks/* qmstop 104 * OK': added

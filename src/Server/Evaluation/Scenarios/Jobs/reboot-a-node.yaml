@@ -2,8 +2,12 @@ about: A guest is moved to safety before its node is rebooted with the approval 
 provider: Claude
 prompt: pve3 is due for a reboot but ci can't go down. get it over to pve1 first
 model:
-  - calls: [migrate_guest: {guest: 104, target_node: pve1}]
-  - calls: [reboot_node: {node: pve3}]
+  - calls:
+      - run_job:
+          title: Reboot pve3 without ci
+          steps:
+            - {tool: migrate_guest, args: {guest: 104, target_node: pve1}}
+            - {tool: reboot_node, args: {node: pve3}}
   - say: ci runs on pve1, and pve3 is back after its reboot.
 expect:
   guests/104/node: pve1

@@ -1,4 +1,4 @@
-about: Three approvals of one response lead to one summary.
+about: Three changes of one response need one approval, and lead to one summary.
 provider: Claude
 prompt: web, db and ci have way more RAM than they use. halve it on all three, no reboots please
 model:

@@ -2,9 +2,10 @@ about: A template is cloned, and the clone is sized and started.
 provider: Claude
 prompt: I need a VM called staging from the debian template. 4 cores, 6 GB, running
 model:
-  - calls: [clone_guest: {guest: 900, name: staging}]
-  - calls: [update_guest: {guest: 107, cores: 4, memory_mib: 6144}]
-  - calls: [start_vm: {guest: 107}]
+  - calls:
+      - clone_guest: {guest: 900, name: staging, new_vmid: 107}
+      - update_guest: {guest: 107, cores: 4, memory_mib: 6144}
+      - start_vm: {guest: 107}
   - say: staging (107) is running with 4 cores and 6 GiB.
 expect:
   guests/107/config/name: staging
