@@ -34,7 +34,7 @@ public sealed class InterruptedChatTests
         var request = rig.Tools.Cluster.RequestAsync(
             HttpMethod.Post,
             "/api/chat",
-            new { message = "please start vm 105", provider = "Claude" }
+            new { message = "please start spare, then snapshot ci", provider = "Claude" }
         );
         await WaitForToolRunAsync(rig.Tools.Cluster);
         var session = (await rig.Tools.Cluster.RequestAsync("/api/chat/sessions"))[0].GetProperty("id").GetString();
@@ -202,10 +202,8 @@ public sealed class InterruptedChatTests
         (string, string)[] settings = [.. await LlmRig.CreateSettingsAsync(llm), ("Data:Folder", folder.File("data"))];
         // Only the second call was requested, so the first waits for approval while it runs.
         llm.Add(
-            new LlmReply(
-                new LlmBlock.ToolCall("c1", "create_snapshot", """{"guest":104,"name":"first"}"""),
-                new LlmBlock.ToolCall("c2", "create_snapshot", """{"guest":105,"name":"second"}""")
-            )
+            new LlmReply(new LlmBlock.ToolCall("c1", "create_snapshot", """{"guest":104,"name":"first"}""")),
+            new LlmReply(new LlmBlock.ToolCall("c2", "create_snapshot", """{"guest":105,"name":"second"}"""))
         );
         await using (var before = await ClusterRig.StartAsync([1], settings))
         {
