@@ -1,7 +1,15 @@
+import { useState } from 'react'
 import { Checkbox } from '../../components/forms/Checkbox.tsx'
 import { Field } from '../../components/forms/Field.tsx'
 import { Select } from '../../components/forms/Select.tsx'
-import { type FormValues, formatDescription, formatFieldLabel, type JsonSchema } from './schema.ts'
+import { TextArea } from '../../components/forms/TextArea.tsx'
+import {
+  type FormValues,
+  formatDescription,
+  formatFieldLabel,
+  isJsonField,
+  type JsonSchema,
+} from './schema.ts'
 
 interface Props {
   readonly schema: JsonSchema
@@ -33,7 +41,7 @@ interface FieldProps {
 function SchemaField({ name, schema, required, value, onChange }: FieldProps) {
   const title = formatFieldLabel(name)
   const label = required ? title : `${title} (optional)`
-  if (schema.type === 'object') {
+  if (schema.type === 'object' && !isJsonField(schema)) {
     return (
       <fieldset className="schema-group">
         <legend>{title}</legend>
@@ -60,6 +68,43 @@ function SchemaField({ name, schema, required, value, onChange }: FieldProps) {
     )
   }
   return (
+    <TextField
+      name={name}
+      label={label}
+      schema={schema}
+      required={required}
+      value={value}
+      onChange={onChange}
+    />
+  )
+}
+
+function TextField({
+  name,
+  label,
+  schema,
+  required,
+  value,
+  onChange,
+}: FieldProps & { readonly label: string }) {
+  // A single-line field would drop the line breaks.
+  const [isMultiline] = useState(schema.type === 'string' && String(value).includes('\n'))
+  if (isMultiline || isJsonField(schema)) {
+    return (
+      <TextArea
+        label={label}
+        className="mono"
+        rows={8}
+        value={String(value ?? '')}
+        onChange={(event) => onChange(event.target.value)}
+        hint={getHint(schema)}
+        required={required}
+        autoCapitalize="none"
+        spellCheck={false}
+      />
+    )
+  }
+  return (
     <Field
       label={label}
       type={name === 'password' ? 'password' : 'text'}
@@ -75,11 +120,20 @@ function SchemaField({ name, schema, required, value, onChange }: FieldProps) {
   )
 }
 
-function getHint({ type, description, minimum, maximum, default: defaultValue }: JsonSchema): string {
+function getFormatHint(schema: JsonSchema): string | false {
+  if (!isJsonField(schema)) {
+    return schema.type === 'array' && 'Comma-separated.'
+  }
+  const names = Object.keys(schema.items?.properties ?? {}).map((name) => `"${name}": …`)
+  return schema.type === 'array' ? `JSON: [{${names.join(', ')}}, …]` : 'A JSON object.'
+}
+
+function getHint(schema: JsonSchema): string {
+  const { description, minimum, maximum, default: defaultValue } = schema
   return [
     description && `${formatDescription(description).replace(/\.$/, '')}.`,
     minimum !== undefined && maximum !== undefined && `Range: ${minimum} to ${maximum}.`,
-    type === 'array' && 'Comma-separated.',
+    getFormatHint(schema),
     defaultValue !== undefined && defaultValue !== null && `Default: ${String(defaultValue)}.`,
   ]
     .filter(Boolean)

@@ -66,3 +66,12 @@ it('formats argument names as labels', () => {
 it('names a lookup in a description by its title', () => {
   expect(formatDescription('job ID from get_backup_jobs')).toBe('Job ID from “Get backup jobs”')
 })
+
+it('edits a list of objects, and the arguments of another tool, as JSON', () => {
+  const jobSchema = {
+    properties: { steps: { type: 'array', items: { type: 'object' } }, args: { type: 'object' } },
+  }
+  const args = { steps: [{ tool: 'start_vm', args: { guest: 100, tags: 'a, b' } }], args: { guest: 101 } }
+  expect(toToolArguments(jobSchema, toFormValues(jobSchema, args))).toEqual(args)
+  expect(toToolArguments(jobSchema, { steps: '[{', args: ' ' })).toEqual({ steps: '[{' })
+})

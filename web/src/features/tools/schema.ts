@@ -27,7 +27,24 @@ const isInteger = (text: string) => /^-?\d+$/.test(text)
 /** A guest can be an ID or a name. Digits are an ID. */
 const acceptsInteger = (schema: JsonSchema) => schema.anyOf?.some(({ type }) => type === 'integer') ?? false
 
+/** The arguments of another tool, or a list of objects, for which the schema describes no fixed fields. */
+export const isJsonField = ({ type, properties, items }: JsonSchema): boolean =>
+  (type === 'object' && !properties) || (type === 'array' && items?.type === 'object')
+
+/** Other text is sent unchanged, so that the server reports the error. */
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return text.trim() || undefined
+  }
+}
+
 function parseValue(schema: JsonSchema, input: unknown): unknown {
+  return isJsonField(schema) ? parseJson(String(input ?? '')) : parseFormValue(schema, input)
+}
+
+function parseFormValue(schema: JsonSchema, input: unknown): unknown {
   if (schema.type === 'object') {
     const value = toToolArguments(schema, (input ?? {}) as FormValues)
     return Object.keys(value).length > 0 ? value : undefined
@@ -53,7 +70,8 @@ function parseValue(schema: JsonSchema, input: unknown): unknown {
   if (schema.type === 'number' && Number.isFinite(Number(text))) {
     return Number(text)
   }
-  return text
+  // The content of a file keeps its indentation and its final line break.
+  return String(input).includes('\n') ? input : text
 }
 
 /** Converts field values to arguments. Empty fields are omitted. */
@@ -68,6 +86,9 @@ export function toToolArguments(schema: JsonSchema, fields: FormValues): Record<
 export function toFormValues(schema: JsonSchema, args: Readonly<Record<string, unknown>>): FormValues {
   const fields = Object.entries(schema.properties ?? {}).map(([name, property]) => {
     const value = args[name]
+    if (isJsonField(property)) {
+      return [name, value && JSON.stringify(value, null, 2)] as const
+    }
     if (property.type === 'object') {
       return [name, toFormValues(property, (value ?? {}) as Record<string, unknown>)] as const
     }
@@ -77,6 +98,16 @@ export function toFormValues(schema: JsonSchema, args: Readonly<Record<string, u
     return [name, Array.isArray(value) ? value.join(', ') : String(value)] as const
   })
   return Object.fromEntries(fields.filter(([, value]) => value !== undefined && value !== null))
+}
+
+/** Returns the arguments with the user's edits. An untouched field keeps its exact value, which a form cannot always hold. */
+export function applyFormEdits(schema: JsonSchema, args: FormValues, fields: FormValues): FormValues {
+  const initial = toFormValues(schema, args)
+  const edits = Object.entries(schema.properties ?? {})
+    .filter(([name]) => JSON.stringify(fields[name]) !== JSON.stringify(initial[name]))
+    .map(([name, property]) => [name, parseValue(property, fields[name])] as const)
+  const edited = { ...args, ...Object.fromEntries(edits) }
+  return Object.fromEntries(Object.entries(edited).filter(([, value]) => value !== undefined))
 }
 
 const units: Readonly<Record<string, string>> = { s: 'seconds', mib: 'MiB', gib: 'GiB' }
