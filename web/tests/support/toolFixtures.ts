@@ -1,5 +1,12 @@
 import type { Tier } from '../../src/contract/hubs.gen.ts'
-import type { ApprovalView, AuditRowView, ShownPlan, ToolView } from '../../src/contract/rest.gen.ts'
+import type {
+  ApprovalView,
+  AuditRowView,
+  ShownPlan,
+  ShownStep,
+  ShownWarning,
+  ToolView,
+} from '../../src/contract/rest.gen.ts'
 
 export const buildTool = (name: string, tier: Tier, takes: readonly string[]): ToolView => ({
   name,
@@ -48,6 +55,47 @@ export const buildPlan = (change: Partial<ShownPlan> = {}): ShownPlan => ({
   modelSays: null,
   ...change,
 })
+
+export const buildWarning = (text: string, severity: ShownWarning['severity'] = 'warning'): ShownWarning => ({
+  text,
+  severity,
+  cause: null,
+  skippedVmid: null,
+})
+
+export const buildStep = (summary: string, change: Partial<ShownStep> = {}): ShownStep => ({
+  tool: 'update_guest',
+  arguments: '{"guest":101}',
+  tier: 'red',
+  summary,
+  changes: [],
+  targets: [],
+  warnings: [],
+  duration: null,
+  undo: 'restore the previous values',
+  isIrreversible: false,
+  isDeferred: false,
+  ...change,
+})
+
+/** Like the server, repeats the targets and warnings of the steps in the plan. */
+export function buildJobPlan(steps: readonly ShownStep[], title = 'Tidy up'): ShownPlan {
+  const warningDetails = steps.flatMap(({ warnings }, index) =>
+    warnings.map((warning) => ({ ...warning, text: `Step ${index + 1}: ${warning.text}`, step: index + 1 })),
+  )
+  const calls = steps.map((step) => ({ tool: step.tool, args: JSON.parse(step.arguments) }))
+  return buildPlan({
+    tool: 'run_job',
+    arguments: JSON.stringify({ title, steps: calls }),
+    summary: `Run the job “${title}”, which has ${steps.length} steps.`,
+    changes: [],
+    targets: steps.flatMap(({ targets }) => targets),
+    warnings: warningDetails.map(({ text }) => text),
+    warningDetails,
+    undo: null,
+    steps,
+  })
+}
 
 export const buildApproval = (change: Partial<ApprovalView> = {}): ApprovalView => ({
   id: 'one',

@@ -1,4 +1,4 @@
-import type { NamedTarget, ShownTarget, UntrustedSource } from '../../contract/rest.gen.ts'
+import type { NamedTarget, ShownStep, ShownTarget, UntrustedSource } from '../../contract/rest.gen.ts'
 import { formatToolName } from './formatTool.ts'
 
 /** The name that the rest of the dashboard uses for the target. */
@@ -24,6 +24,15 @@ export const formatPlanTargets = (targets: readonly ShownTarget[]): string =>
 
 export const formatDependents = (targets: readonly ShownTarget[]): string =>
   formatList(targets.flatMap(({ dependents }) => dependents.map(formatNamedTarget)))
+
+/** The targets that a job interrupts, and their dependents. Null if a step, such as a command, may interrupt anything. */
+export function formatDowntime(steps: readonly ShownStep[]): string | null {
+  const targets = steps.flatMap((step) => step.targets)
+  const interrupted = formatPlanTargets(targets.filter(({ effect }) => effect === 'interrupts'))
+  const dependents = formatDependents(targets)
+  const text = [interrupted, dependents && `Dependent guests: ${dependents}`].filter(Boolean).join('. ')
+  return text || (steps.some(({ tier }) => tier === 'orange') ? null : 'None expected')
+}
 
 /** Formats a source of untrusted text, as in "Get journal: pve1". */
 export function formatUntrustedSource({ text, tool, targets }: UntrustedSource): string {
