@@ -52,7 +52,7 @@ const FEATURE_LAYERS = {
     'ups',
   ],
   assistant: ['cameras', 'home', 'voice', 'chat', 'manual', 'spending'],
-  operations: ['problems', 'approvals', 'automation', 'backups', 'report'],
+  operations: ['problems', 'approvals', 'automation', 'jobs', 'backups', 'report'],
   resources: [
     'storage',
     'ha',

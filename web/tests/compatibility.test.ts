@@ -29,6 +29,7 @@ const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/chat', []],
   ['/chat/c1', ['c1']],
   ['/home', []],
+  ['/jobs/j1', ['j1']],
   ['/manual', []],
   ['/manual/accounts', ['accounts']],
   ['/settings', []],

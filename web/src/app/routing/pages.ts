@@ -114,6 +114,7 @@ export const pages: readonly PageDefinition[] = [
   appPage('approval', '/approvals/$id', () => import('../../features/approvals/ApprovalPage.tsx'), {
     role: 'operator',
   }),
+  appPage('job', '/jobs/$id', () => import('../../features/jobs/JobPage.tsx'), { role: 'operator' }),
   appPage('spending', '/spend', () => import('../../features/spending/SpendingPage.tsx'), {
     role: 'operator',
   }),

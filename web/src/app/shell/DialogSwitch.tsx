@@ -9,12 +9,16 @@ import { UpgradeActionDialog } from '../../features/actions/dialogs/UpgradeActio
 import { type ActionDialogState, closeActionDialog } from '../../features/actions/store.ts'
 import { ApprovalDialog } from '../../features/approvals/ApprovalDialog.tsx'
 import { BreakGlassDialog } from '../../features/approvals/BreakGlassDialog.tsx'
+import { JobConfirmationDialog } from '../../features/jobs/JobConfirmationDialog.tsx'
 import { SshSetupDialog } from '../../features/ssh/SshSetupDialog.tsx'
 
 export default function DialogSwitch({ dialog }: { readonly dialog: ActionDialogState }) {
   const onClose = () => closeActionDialog(dialog)
   switch (dialog.kind) {
     case 'confirm':
+      if (dialog.plan.steps) {
+        return <JobConfirmationDialog key={dialog.request.tool} dialog={dialog} onClose={onClose} />
+      }
       return (
         <ConfirmationDialog
           request={dialog.request}

@@ -1,5 +1,6 @@
 import { toolTitles } from '../../contract/toolTitles.gen.ts'
-import { capitalize } from '../../lib/format.ts'
+import { capitalize, formatCount } from '../../lib/format.ts'
+import { escapeText, readJob } from './jobs/jobCall.ts'
 
 const ABBREVIATIONS = /\b(vm(?=s?\b)|(ssh|pbs|zfs|ha|nvr|url|iso)\b)/g
 
@@ -10,10 +11,15 @@ export function formatToolName(name: string): string {
 }
 
 /** A call's arguments in words, such as "guest 104, name before-upgrade". */
-export const formatToolArguments = (args: unknown): string =>
-  Object.entries((args ?? {}) as Record<string, unknown>)
+export function formatToolArguments(tool: string, args: unknown): string {
+  const job = readJob(tool, args)
+  if (job) {
+    return `“${escapeText(job.title)}”, ${formatCount(job.steps.length, 'step')}`
+  }
+  return Object.entries((args ?? {}) as Record<string, unknown>)
     .map(([name, value]) => {
       const text = typeof value === 'object' ? JSON.stringify(value) : String(value)
       return `${name.replaceAll('_', ' ')} ${text}`
     })
     .join(', ')
+}

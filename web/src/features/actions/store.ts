@@ -17,6 +17,8 @@ export interface ToolRequest {
   readonly args: Readonly<Record<string, unknown>>
   /** The confirmation button's label. Defaults to the tool's name in words. */
   readonly confirmLabel?: string
+  /** Shown with the plan of a job, for what the gate cannot know, such as the steps that an undo leaves out. */
+  readonly warnings?: readonly string[]
 }
 
 /** A tool call made in this browser. Its id is also its idempotency key. */
@@ -153,15 +155,17 @@ export interface ResourceAction extends ToolRequest {
   readonly dialog?: ActionDialog
 }
 
+export interface ConfirmationState {
+  readonly kind: 'confirm'
+  readonly request: ToolRequest
+  readonly plan: ShownPlan
+  readonly planDigest: string | null
+  readonly destructive: boolean
+}
+
 export type ActionDialogState =
   | ActionDialog
-  | {
-      readonly kind: 'confirm'
-      readonly request: ToolRequest
-      readonly plan: ShownPlan
-      readonly planDigest: string | null
-      readonly destructive: boolean
-    }
+  | ConfirmationState
   | { readonly kind: 'approval'; readonly approval: ApprovalView }
   | { readonly kind: 'privileges'; readonly denials: readonly DeniedAction[] }
   | { readonly kind: 'breakGlass' }

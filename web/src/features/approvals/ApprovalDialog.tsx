@@ -6,11 +6,14 @@ import { TextArea } from '../../components/forms/TextArea.tsx'
 import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import type { ApprovalView, DecisionRequest } from '../../contract/rest.gen.ts'
 import { ActionError } from '../actions/ActionError.tsx'
+import { parseArguments } from '../actions/jobs/jobCall.ts'
 import { PlanDetails } from '../actions/PlanDetails.tsx'
 import { submitApprovalDecision } from '../actions/runs/runTool.ts'
+import type { ToolRequest } from '../actions/store.ts'
 import { PasskeyApproval } from '../auth/second-factors/PasskeyApproval.tsx'
 import { formatRequester } from '../safety/formatActor.ts'
 import { useGateStore, useKillSwitchActive } from '../safety/store.ts'
+import { JobPlanEditor } from '../tools/JobPlanEditor.tsx'
 import { ApprovalReason } from './ApprovalReason.tsx'
 import { formatApprovalTitle, formatExpiry } from './approvalText.ts'
 import { useSecondsLeft } from './useSecondsLeft.ts'
@@ -24,11 +27,20 @@ interface Props {
   readonly onClose: () => void
 }
 
+/** An edit sends all steps again, and must not store the mask in place of a value that looked like a secret. */
+const getExactArguments = ({ plan }: ApprovalView) =>
+  plan.arguments.includes('[redacted') ? null : parseArguments(plan.arguments)
+
 /** Shows a pending call's plan and requester, and lets the user approve, deny or edit it. */
 export function ApprovalDialog({ approval, onClose }: Props) {
   const [mode, setMode] = useState<Mode>('approve')
   const decide = useMutation({
     mutationFn: (decision: DecisionRequest) => submitApprovalDecision(approval, decision),
+  })
+  const replan = useMutation({
+    mutationFn: (args: ToolRequest['args']) =>
+      submitApprovalDecision(approval, { decision: 'approve', args }),
+    onMutate: () => decide.reset(),
   })
   const secondsLeft = useSecondsLeft(approval.expiresAt)
   const isDecided = useGateStore(({ pendingApprovals }) =>
@@ -44,7 +56,17 @@ export function ApprovalDialog({ approval, onClose }: Props) {
           {formatRequester(approval)} · {formatExpiry(secondsLeft)}
         </p>
         <ApprovalReason approval={approval} />
-        <PlanDetails plan={approval.plan} title={title} />
+        {approval.plan.steps && !isClosed ? (
+          <JobPlanEditor
+            plan={approval.plan}
+            title={title}
+            args={getExactArguments(approval)}
+            replan={replan}
+            disabled={decide.isPending}
+          />
+        ) : (
+          <PlanDetails plan={approval.plan} title={title} />
+        )}
         {approval.twoPersons && (
           <p className="dim">Two-person approval: the requester cannot approve this request.</p>
         )}
@@ -55,6 +77,7 @@ export function ApprovalDialog({ approval, onClose }: Props) {
           <DecisionForm
             approval={approval}
             busy={decide.isPending}
+            isPlanning={replan.isPending}
             onDecide={decide.mutate}
             onMode={(next) => {
               decide.reset()
@@ -89,17 +112,22 @@ function ClosedNotice({ expired, onClose }: { readonly expired: boolean; readonl
 interface DecisionFormProps {
   readonly approval: ApprovalView
   readonly busy: boolean
+  /** The plan on screen is about to be replaced. */
+  readonly isPlanning: boolean
   readonly onDecide: (decision: DecisionRequest) => void
   readonly onMode: (mode: Mode) => void
 }
 
 function ApproveForm({
-  approval: { id, seen: planDigest, keywordRequired: needsPassphrase, destructive },
+  approval: { id, seen: planDigest, keywordRequired: needsPassphrase, destructive, plan },
   busy,
+  isPlanning,
   onDecide,
   onMode,
 }: DecisionFormProps) {
   const [passphrase, setPassphrase] = useState('')
+  const isJob = Boolean(plan.steps)
+  const isDisabled = busy || isPlanning
   // Approve comes last, so that it never has the initial focus.
   return (
     <form
@@ -115,7 +143,8 @@ function ApproveForm({
           label="Approval passphrase"
           type="password"
           autoComplete="off"
-          autoFocus
+          // The focus would scroll past the steps of a job.
+          autoFocus={!isJob}
           value={passphrase}
           onChange={(event) => setPassphrase(event.target.value)}
         />
@@ -123,21 +152,23 @@ function ApproveForm({
       {needsPassphrase && (
         <PasskeyApproval
           approval={{ id, seen: planDigest }}
-          disabled={busy}
+          disabled={isDisabled}
           onSigned={(passkey) => onDecide({ decision: 'approve', seen: planDigest, passkey })}
         />
       )}
       <div className="dialog-actions">
-        <button type="button" className="btn btn-bare" disabled={busy} onClick={() => onMode('edit')}>
-          Edit
-        </button>
+        {!isJob && (
+          <button type="button" className="btn btn-bare" disabled={busy} onClick={() => onMode('edit')}>
+            Edit
+          </button>
+        )}
         <button type="button" className="btn" disabled={busy} onClick={() => onMode('deny')}>
           Deny…
         </button>
         <button
           type="submit"
           className={destructive ? 'btn btn-danger' : 'btn btn-strong'}
-          disabled={busy || (needsPassphrase && passphrase === '')}
+          disabled={isDisabled || (needsPassphrase && passphrase === '')}
         >
           {busy ? 'Approving…' : 'Approve'}
         </button>
@@ -170,7 +201,7 @@ function DenyForm({ busy, onDecide, onMode }: DecisionFormProps) {
 
 function EditForm({ approval, busy, onDecide, onMode }: DecisionFormProps) {
   const [json, setJson] = useState(approval.plan.arguments)
-  const args = parseObject(json)
+  const args = parseArguments(json)
   return (
     <Form
       submitLabel="Review new plan"
@@ -192,13 +223,4 @@ function EditForm({ approval, busy, onDecide, onMode }: DecisionFormProps) {
       />
     </Form>
   )
-}
-
-function parseObject(json: string): Readonly<Record<string, unknown>> | null {
-  try {
-    const value = JSON.parse(json)
-    return typeof value === 'object' && !Array.isArray(value) ? value : null
-  } catch {
-    return null
-  }
 }

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import { useEffect } from 'react'
 import { Page } from '../../components/layout/Page.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
@@ -8,8 +9,10 @@ import type { ApprovalView, ToolCallResponse } from '../../contract/rest.gen.ts'
 import { describeError } from '../../lib/api/errors.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 import type { PageProps } from '../../lib/routing/pageProps.ts'
+import { jobPath } from '../../lib/routing/paths.ts'
 import { getApproval } from '../actions/api.ts'
 import { formatToolName } from '../actions/formatTool.ts'
+import { JOB_TOOL } from '../actions/jobs/jobCall.ts'
 import { PlanDetails } from '../actions/PlanDetails.tsx'
 import { formatProgress, parseRunReport } from '../actions/runs/runReport.ts'
 import { useRunStatus } from '../actions/runs/useRunStatus.ts'
@@ -76,7 +79,7 @@ function ApprovalDetails({ approval }: { readonly approval: ApprovalView }) {
 }
 
 function Decision({
-  approval: { state, decidedBy, decidedAt, reason, run },
+  approval: { state, decidedBy, decidedAt, reason, run, tool },
 }: {
   readonly approval: ApprovalView
 }) {
@@ -88,7 +91,12 @@ function Decision({
       {state === 'denied' ? 'Denied' : 'Approved'}
       {decidedBy && ` by ${decidedBy}`}
       {decidedAt && `, ${formatTimestamp(decidedAt)}`}.{reason && ` Reason: ${reason}`}{' '}
-      {run !== null && <RunResult auditId={run} />}
+      {run !== null && tool !== JOB_TOOL && <RunResult auditId={run} />}
+      {run !== null && tool === JOB_TOOL && (
+        <Link className="btn btn-small" to={jobPath(run)}>
+          View report
+        </Link>
+      )}
       {run === null && state === 'unknown' && 'The result is unknown.'}
     </>
   )

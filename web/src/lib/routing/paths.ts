@@ -12,6 +12,8 @@ export const nodePath = (cluster: string, node: string): string => buildPath('c'
 
 export const guestPath = (cluster: string, vmid: number): string => buildPath('c', cluster, 'guest', vmid)
 
+export const jobPath = (id: string): string => buildPath('jobs', id)
+
 /** The path of a file or directory on a node, or of the file browser’s start page. */
 export const filesPath = (cluster: string, node: string, at?: string): string =>
   at === undefined

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import type { ShownPlan } from '../../../contract/rest.gen.ts'
@@ -13,11 +14,24 @@ interface Props {
   readonly plan: ShownPlan
   readonly planDigest: string | null
   readonly destructive: boolean
+  readonly disabled?: boolean
+  readonly extraActions?: ReactNode
+  /** Replaces the display of the plan. */
+  readonly children?: ReactNode
   readonly onClose: () => void
 }
 
 /** Shows the plan of an action that has no dialog of its own. */
-export function ConfirmationDialog({ request, plan, planDigest, destructive, onClose }: Props) {
+export function ConfirmationDialog({
+  request,
+  plan,
+  planDigest,
+  destructive,
+  disabled = false,
+  extraActions,
+  children,
+  onClose,
+}: Props) {
   const killSwitchActive = useKillSwitchActive()
   const needsPassphrase = plan.tier === 'orange'
   const isPassphraseMissing = usePassphraseMissing(needsPassphrase)
@@ -30,7 +44,7 @@ export function ConfirmationDialog({ request, plan, planDigest, destructive, onC
   return (
     <TitledDialog title={title} onClose={onClose}>
       <div className="stack">
-        <PlanDetails plan={plan} />
+        {children ?? <PlanDetails plan={plan} />}
         {needsPassphrase && !isPassphraseMissing && (
           <p>You enter the approval passphrase in the next step.</p>
         )}
@@ -40,10 +54,11 @@ export function ConfirmationDialog({ request, plan, planDigest, destructive, onC
           <button type="button" className="btn" onClick={onClose}>
             Cancel
           </button>
+          {extraActions}
           <button
             type="button"
             className={destructive ? 'btn btn-danger' : 'btn btn-strong'}
-            disabled={isBlocked}
+            disabled={isBlocked || disabled}
             onClick={confirm}
           >
             {request.confirmLabel ?? formatToolName(request.tool)}

@@ -85,9 +85,12 @@ function getWarnings(result: ToolResult): readonly string[] {
   ].filter((warning) => typeof warning === 'string')
 }
 
-/** Summarizes a tool's result. Lists, and results that were truncated to text, have no summary. */
+/** A job has a page for its steps and its undo. */
+const isJobReport = (value: object) => 'stepsWithoutUndo' in value
+
+/** Summarizes a tool's result. Lists, jobs, and results that were truncated to text have no summary. */
 export function parseRunReport(value: unknown): RunReport {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+  if (typeof value !== 'object' || value === null || Array.isArray(value) || isJobReport(value)) {
     return { summary: null, hasWarning: false, steps: [] }
   }
   const result: ToolResult = value

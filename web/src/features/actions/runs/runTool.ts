@@ -22,6 +22,7 @@ import {
   getRuns,
   planToolCall,
 } from '../api.ts'
+import { formatJobTitle, JOB_TOOL, parseArguments, readJob } from '../jobs/jobCall.ts'
 import { type DenialText, describeDenial, describeRefusedPlan } from '../permissions/denialMessages.ts'
 import { openSshSetup } from '../ssh/availability.ts'
 import {
@@ -62,13 +63,10 @@ function createRun({ title, tool, args }: ToolRequest): ToolRun {
   }
 }
 
-/** Parses a plan's arguments. The server truncates long ones, which then do not parse. */
-function parseArguments(json: string): ToolRequest['args'] {
-  try {
-    return JSON.parse(json)
-  } catch {
-    return {}
-  }
+function createApprovedRun({ tool, plan }: ApprovalView): ToolRun {
+  const args = parseArguments(plan.arguments) ?? {}
+  const job = tool === JOB_TOOL ? readJob(tool, args) : null
+  return createRun({ title: job ? formatJobTitle(job) : plan.summary, tool, args })
 }
 
 /** Missing SSH leads to its setup. The refusal is then shown only if it has a command to run instead. */
@@ -311,9 +309,7 @@ export async function submitApprovalDecision(
     }
     setActionDialog(null)
     if (response) {
-      const { plan, tool } = approval
-      const run = waiting ?? createRun({ title: plan.summary, tool, args: parseArguments(plan.arguments) })
-      void followRun(run, response)
+      void followRun(waiting ?? createApprovedRun(approval), response)
     } else {
       removeToolRuns((run) => run === waiting)
     }

@@ -6,6 +6,7 @@ import { StatusIcon } from '../../../components/status/StatusIcon.tsx'
 import { statusAppearance } from '../../../components/status/statusAppearance.ts'
 import type { ActivityRow } from '../../../contract/rest.gen.ts'
 import { formatDate, formatTime } from '../../../lib/format.ts'
+import { jobPath } from '../../../lib/routing/paths.ts'
 import { buildPath } from '../../../lib/routing/urlPath.ts'
 import { useHasRole } from '../../auth/store.ts'
 import TaskLog from '../tasks/TaskLog.tsx'
@@ -58,7 +59,8 @@ function Details({ row }: { readonly row: ActivityRow }) {
 }
 
 export const ActivityItem = memo(function ActivityItem({ row, showDate, clusterName }: Props) {
-  const { at, severity, text, status, note } = row
+  const { at, severity, text, status, note, job } = row
+  const isOperator = useHasRole('operator')
   const [isOpen, setOpen] = useState(false)
   const textId = useId()
   const badge = BADGES[status ?? '']
@@ -70,7 +72,12 @@ export const ActivityItem = memo(function ActivityItem({ row, showDate, clusterN
       </time>
       <StatusIcon {...statusAppearance(severity)} label={severity} />
       <span id={textId} className="event-summary">
-        {text} {badge && <Badge tone={badge[1]}>{badge[0]}</Badge>}
+        {text} {badge && <Badge tone={badge[1]}>{badge[0]}</Badge>}{' '}
+        {job && isOperator && (
+          <Link className="btn btn-small" to={jobPath(job)}>
+            View report
+          </Link>
+        )}
       </span>
       {status && (
         <button

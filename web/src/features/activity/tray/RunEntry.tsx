@@ -1,7 +1,9 @@
 import { Link } from '@tanstack/react-router'
 import { Ban, CircleAlert, CircleCheck, Hourglass, LoaderCircle, TriangleAlert } from 'lucide-react'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
+import { jobPath } from '../../../lib/routing/paths.ts'
 import { buildPath } from '../../../lib/routing/urlPath.ts'
+import { JOB_TOOL } from '../../actions/jobs/jobCall.ts'
 import { formatStepOutcome, type GuestStep } from '../../actions/runs/runReport.ts'
 import { cancelToolRun, runTool } from '../../actions/runs/runTool.ts'
 import {
@@ -111,6 +113,28 @@ function RunDetails({ run, onShowLog }: Pick<Props, 'run' | 'onShowLog'>) {
   )
 }
 
+function RunButtons({ run }: { readonly run: ToolRun }) {
+  const { tool, outcome, auditId } = run
+  if (auditId === null) {
+    return null
+  }
+  const cancelButton = outcome === 'running' && (
+    <EntryButton label="Cancel" onClick={() => cancelToolRun(run)} />
+  )
+  // Until the job starts, the audit ID is that of its request.
+  if (tool !== JOB_TOOL || outcome === 'waiting' || outcome === 'refused') {
+    return cancelButton
+  }
+  return (
+    <>
+      <Link className="btn btn-small" to={jobPath(auditId)}>
+        View report
+      </Link>
+      {cancelButton && <span className="tray-secondary">{cancelButton}</span>}
+    </>
+  )
+}
+
 export function RunEntry({ run, hidden, isOpen, onShowLog }: Props) {
   const { outcome, share, undo, commands = [] } = run
   const approval = useGateStore(({ pendingApprovals }) =>
@@ -133,12 +157,10 @@ export function RunEntry({ run, hidden, isOpen, onShowLog }: Props) {
       }
       buttons={
         <>
-          {outcome === 'running' && run.auditId !== null && (
-            <EntryButton label="Cancel" onClick={() => cancelToolRun(run)} />
-          )}
+          <RunButtons run={run} />
           {approval && <EntryButton label="Review" onClick={() => openApprovalDialog(approval)} />}
           {undo && (
-            <span className="tray-undo">
+            <span className="tray-secondary">
               <EntryButton
                 label="Undo change"
                 onClick={() =>

@@ -1,5 +1,6 @@
 import { withoutCommands } from '../../../lib/commands.ts'
 import { capitalize } from '../../../lib/format.ts'
+import { JOB_TOOL } from '../../actions/jobs/jobCall.ts'
 import { formatCancellation, formatRunTitle } from '../../actions/runs/actionTitles.ts'
 import type { ToolRun } from '../../actions/store.ts'
 import { formatCompletion, isUnconfirmed } from '../../safety/verification.ts'
@@ -14,6 +15,10 @@ export function formatHeadline({ title, tool, args, outcome, verification, isCan
   // The past tense would claim the change.
   if (isCancelled || (outcome === 'completed' && isUnconfirmed(verification))) {
     return title
+  }
+  // Earlier steps can have run.
+  if (tool === JOB_TOOL && outcome === 'failed') {
+    return title.replace(/^Run /, 'Could not finish ')
   }
   if (tool === 'wake_node' && outcome === 'completed' && args.node) {
     return `Wake-on-LAN sent to ${args.node}`

@@ -8,8 +8,9 @@ import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import type { ToolView } from '../../../contract/rest.gen.ts'
 import { getTimeZone } from '../../../lib/timeZone.ts'
-import { planToolCall } from '../../actions/api.ts'
-import { describeRefusedPlan } from '../../actions/permissions/denialMessages.ts'
+import { formatToolArguments } from '../../actions/formatTool.ts'
+import { JOB_TOOL } from '../../actions/jobs/jobCall.ts'
+import { planConfirmation } from '../../actions/runs/planConfirmation.ts'
 import { setActionDialog, type ToolRequest } from '../../actions/store.ts'
 import { useTools } from '../../actions/useTools.ts'
 import { useSessionStore } from '../../auth/store.ts'
@@ -20,13 +21,15 @@ import { BackupJobOffer } from './BackupJobOffer.tsx'
 import { getActionOptions, getToolFor, isSchedulable } from './scheduleActions.ts'
 import { formatAction, SNAPSHOT_TOOL } from './scheduleDisplay.tsx'
 import { TimingFields } from './TimingFields.tsx'
-import { DEFAULT_TIMING, toSchedule } from './timing.ts'
+import { DEFAULT_TIMING, type Frequency, toSchedule } from './timing.ts'
+import '../../actions/jobs/job-steps.css'
 import '../../tools/tools.css'
 
 /** The initial action and arguments. */
 export interface ScheduleDraft {
   readonly tool: string
   readonly args: Readonly<Record<string, unknown>>
+  readonly frequency?: Frequency
 }
 
 interface Props {
@@ -52,25 +55,71 @@ function withOneTarget(schema: JsonSchema, usesSelector: boolean): JsonSchema {
 }
 
 /** Throws a refusal, so that the form can show it. Otherwise opens the plan for confirmation. */
-async function showPlan(request: ToolRequest): Promise<void> {
-  const preview = await planToolCall(request)
-  const { verdict, plan, seen: planDigest, destructive } = preview
-  if (!verdict.startsWith('NEEDS') || !plan) {
-    const { message, commands } = describeRefusedPlan(preview)
-    throw Object.assign(new Error(message), { commands })
-  }
-  setActionDialog({ kind: 'confirm', request, plan, planDigest, destructive })
-}
+const showPlan = async (request: ToolRequest): Promise<void> =>
+  setActionDialog(await planConfirmation(request))
 
 export function CreateScheduleDialog(props: Props) {
   const tools = useTools()
   const role = useSessionStore((session) => session.role)
+  if (props.draft.tool === JOB_TOOL) {
+    return (
+      <TitledDialog title="Create schedule" onClose={props.onClose}>
+        <JobScheduleForm {...props} />
+      </TitledDialog>
+    )
+  }
   return (
     <TitledDialog title="Create schedule" onClose={props.onClose}>
       <QueryBoundary subject="actions" query={tools}>
         {(items) => <ScheduleForm {...props} tools={items.filter((tool) => isSchedulable(tool, role))} />}
       </QueryBoundary>
     </TitledDialog>
+  )
+}
+
+function TimeZoneField({
+  value,
+  onChange,
+}: {
+  readonly value: string
+  readonly onChange: (value: string) => void
+}) {
+  return (
+    <Field
+      label="Time zone"
+      required
+      maxLength={64}
+      spellCheck={false}
+      value={value}
+      onChange={(event) => onChange(event.target.value)}
+    />
+  )
+}
+
+/** Asks only for the timing. The steps are shown, and can be edited, in the plan that follows. */
+function JobScheduleForm({ draft: { tool, args, frequency = DEFAULT_TIMING.frequency }, onClose }: Props) {
+  const [timing, setTiming] = useState({ ...DEFAULT_TIMING, frequency })
+  const [timeZone, setTimeZone] = useState(getTimeZone)
+  const review = useMutation({ mutationFn: showPlan, onSuccess: onClose })
+  const submit = () =>
+    review.mutate({
+      title: `Create schedule: ${formatAction(tool)}`,
+      tool: 'create_schedule',
+      args: { tool, args, schedule: toSchedule(timing), time_zone: timeZone.trim() },
+    })
+  return (
+    <Form
+      submitLabel="Review schedule"
+      busyLabel="Checking…"
+      busy={review.isPending}
+      error={review.error}
+      onSubmit={submit}
+      onCancel={onClose}
+    >
+      <p className="job-text">Job {formatToolArguments(tool, args)}</p>
+      <TimingFields timing={timing} timeZone={timeZone.trim()} onChange={setTiming} />
+      <TimeZoneField value={timeZone} onChange={setTimeZone} />
+    </Form>
   )
 }
 
@@ -160,14 +209,7 @@ function ScheduleForm({ cluster, draft, tools, onClose }: Props & { readonly too
       {isBackup && timing.frequency !== 'once' && (
         <BackupJobOffer cluster={clusterKey} guest={values.guest} schedule={toSchedule(timing)} />
       )}
-      <Field
-        label="Time zone"
-        required
-        maxLength={64}
-        spellCheck={false}
-        value={timeZone}
-        onChange={(event) => setTimeZone(event.target.value)}
-      />
+      <TimeZoneField value={timeZone} onChange={setTimeZone} />
     </Form>
   )
 }

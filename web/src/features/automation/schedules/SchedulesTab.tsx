@@ -11,6 +11,7 @@ import type { ScheduleView } from '../../../contract/rest.gen.ts'
 import { capitalize, formatTimestamp } from '../../../lib/format.ts'
 import { navigate } from '../../../lib/routing/navigation.ts'
 import type { PageProps } from '../../../lib/routing/pageProps.ts'
+import { readJob } from '../../actions/jobs/jobCall.ts'
 import { useOnToolRunFinished } from '../../actions/runs/useOnToolRunFinished.ts'
 import { useTools } from '../../actions/useTools.ts'
 import { useHasRole } from '../../auth/store.ts'
@@ -19,6 +20,7 @@ import { deleteSchedule, setSchedulePaused, useSchedules } from './api.ts'
 import { CreateScheduleDialog, type ScheduleDraft } from './CreateScheduleDialog.tsx'
 import {
   describeArguments,
+  describeJob,
   describeRunState,
   EXPIRY_TOOL,
   formatCall,
@@ -67,6 +69,10 @@ const COLUMNS: readonly Column<ScheduleView>[] = [
 /** Lists the arguments that differ from the tool's defaults. */
 function ScheduleArguments({ schedule }: { readonly schedule: ScheduleView }) {
   const tool = useTools().data?.find(({ name }) => name === schedule.tool)
+  const job = readJob(schedule.tool, schedule.args)
+  if (job) {
+    return <div className="dim">{describeJob(job)}</div>
+  }
   const { properties } = asSchema(tool?.schema)
   const args = Object.entries(schedule.args ?? {}).filter(
     ([name, value]) => value !== properties?.[name]?.default,

@@ -8,7 +8,10 @@ import { formatAction, SNAPSHOT_TOOL } from './scheduleDisplay.tsx'
 
 type GuestType = GuestView['type']
 
-/** The tools that the server refuses to schedule, and create_snapshot, which has a scheduled variant. */
+/**
+ * The tools that the server refuses to schedule, create_snapshot, which has a scheduled variant, and
+ * run_job, which is scheduled from its plan or report.
+ */
 const HIDDEN_TOOLS = new Set([
   'create_schedule',
   'create_snapshot',
@@ -17,6 +20,7 @@ const HIDDEN_TOOLS = new Set([
   'pause_schedule',
   'remember',
   'resume_schedule',
+  'run_job',
   'transfer_file',
   'upload_file',
   'upload_iso',

@@ -2,6 +2,7 @@ import { Badge, type BadgeTone } from '../../../components/status/Badge.tsx'
 import type { ScheduleRunStatus, ScheduleRunView } from '../../../contract/rest.gen.ts'
 import { capitalize, formatCount } from '../../../lib/format.ts'
 import { formatToolName } from '../../actions/formatTool.ts'
+import { escapeText, type Job } from '../../actions/jobs/jobCall.ts'
 import { formatFieldLabel } from '../../tools/schema.ts'
 
 export const SNAPSHOT_TOOL = 'create_scheduled_snapshot'
@@ -43,6 +44,10 @@ function describeArgument([name, value]: readonly [string, unknown]): string[] {
 /** A schedule's arguments in words. Its row names the cluster and the guest already. */
 export const describeArguments = (args: Readonly<Record<string, unknown>>): string =>
   Object.entries(args).flatMap(describeArgument).join(' · ')
+
+/** Such as "“Nightly”: Create snapshot, Back up guest". */
+export const describeJob = ({ title, steps }: Job): string =>
+  `“${escapeText(title)}”: ${steps.map(({ tool }) => formatAction(tool)).join(', ')}`
 
 type RunState = Pick<ScheduleRunView, 'status' | 'waitingUntil' | 'warning'>
 

@@ -164,7 +164,7 @@ const Proposals = ({ proposals, onReply }: ProposalsProps) => (
   <fieldset className="chat-proposals" aria-label="Proposed actions">
     {proposals.map(({ tool, args }) => (
       <p key={`${tool} ${JSON.stringify(args)}`}>
-        <b>{formatToolName(tool)}</b> <span className="dim">{formatToolArguments(args)}</span>
+        <b>{formatToolName(tool)}</b> <span className="dim">{formatToolArguments(tool, args)}</span>
       </p>
     ))}
     <button type="button" className="btn btn-strong" onClick={() => onReply('yes')}>

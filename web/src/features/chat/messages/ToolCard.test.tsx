@@ -2,7 +2,7 @@ import { act, cleanup, screen, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../../tests/support/render.tsx'
-import { buildApproval } from '../../../../tests/support/toolFixtures.ts'
+import { buildApproval, buildJobPlan, buildStep } from '../../../../tests/support/toolFixtures.ts'
 import type { ChatLine, ChatToolLine } from '../../../contract/rest.gen.ts'
 import { useClockStore } from '../../../lib/clockStore.ts'
 import { useGateStore } from '../../safety/store.ts'
@@ -56,6 +56,20 @@ it.each([
   await waitFor(() => expect(screen.getByText(label)).toBeTruthy())
   expect(screen.queryByRole('button', { name: 'Review request' })).toBeNull()
   expect(screen.getByRole('link').textContent).toBe('View result')
+})
+
+it('lists the steps of a job that awaits approval, and links to its report afterwards', async () => {
+  const plan = buildJobPlan([buildStep('Stop nas.'), buildStep('Start nas.')])
+  useGateStore.setState({ pendingApprovals: [buildApproval({ plan })] })
+  mockFetch({
+    'GET /api/approvals/one': { status: 200, body: buildApproval({ plan, state: 'consumed', run: 'j1' }) },
+  })
+  const call = buildCall({ name: 'run_job', args: JSON.parse(plan.arguments) })
+  renderWithProviders(<ToolCard tool={call} progress={null} />)
+  expect(screen.getByText('“Tidy up”, 2 steps')).toBeTruthy()
+  expect(screen.getByRole('list', { name: 'Steps' }).textContent).toBe('1Stop nas.2Start nas.')
+  act(() => useGateStore.setState({ pendingApprovals: [] }))
+  expect((await screen.findByRole('link', { name: 'View report' })).getAttribute('href')).toBe('/jobs/j1')
 })
 
 it('does not say that a call runs immediately while it asks', () => {

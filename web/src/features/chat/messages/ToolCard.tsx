@@ -5,9 +5,12 @@ import type { ChatToolLine } from '../../../contract/rest.gen.ts'
 import { formatElapsed } from '../../../lib/format.ts'
 import { buildPath } from '../../../lib/routing/urlPath.ts'
 import { formatToolArguments, formatToolName } from '../../actions/formatTool.ts'
+import { JOB_TOOL } from '../../actions/jobs/jobCall.ts'
+import { PlanDetails } from '../../actions/PlanDetails.tsx'
 import { openApprovalDialog } from '../../actions/store.ts'
 import { TierBadge } from '../../actions/TierBadge.tsx'
 import { VERIFICATION_LABELS } from '../../safety/verification.ts'
+import { JobReportLink } from './JobReportLink.tsx'
 import { RunProgress } from './RunProgress.tsx'
 import { type ApprovalStatus, useApprovalStatus } from './useApprovalStatus.ts'
 import './tool-card.css'
@@ -85,7 +88,7 @@ export function ToolCard({ tool, progress }: Props) {
           <StatusIcon shape={shape} tone={tone} />
           <b>{formatToolName(name)}</b>
           {tier !== null && showsTier(tool) && <TierBadge tier={tier} />}
-          <span className="chat-tool-arguments truncate">{formatToolArguments(args)}</span>
+          <span className="chat-tool-arguments truncate">{formatToolArguments(name, args)}</span>
           <span className="chat-tool-status">{status === null ? (progress ?? label) : label}</span>
           {milliseconds !== null && !isPending && (
             <span className="chat-tool-duration dim">{formatElapsed(milliseconds)}</span>
@@ -104,7 +107,7 @@ export function ToolCard({ tool, progress }: Props) {
         </Suspense>
       )}
       {status === 'running' && auditId && <RunProgress auditId={auditId} action={formatToolName(name)} />}
-      {approvalId !== null && <ApprovalRow id={approvalId} {...approvalStatus} />}
+      <ApprovalRows tool={tool} status={approvalStatus} />
     </li>
   )
 }
@@ -124,11 +127,30 @@ function ExternalLink({ args }: { readonly args: unknown }) {
   )
 }
 
+function ApprovalRows({ tool, status }: { readonly tool: ChatToolLine; readonly status: ApprovalStatus }) {
+  const { approvalId } = tool
+  if (approvalId === null) {
+    return null
+  }
+  const isAwaiting = tool.status === 'awaitingApproval'
+  if (tool.name === JOB_TOOL && (!isAwaiting || status.run !== null)) {
+    return <JobReportLink approvalId={approvalId} />
+  }
+  return (
+    isAwaiting && (
+      <>
+        {status.approval?.plan.steps && <PlanDetails plan={status.approval.plan} />}
+        <ApprovalRow id={approvalId} {...status} />
+      </>
+    )
+  )
+}
+
 const ApprovalRow = ({ id, approval, state }: ApprovalStatus & { readonly id: string }) => (
   <p className="chat-tool-row">
     {approval && (
       <>
-        {approval.plan.summary}{' '}
+        {!approval.plan.steps && approval.plan.summary}{' '}
         <button type="button" className="btn btn-strong" onClick={() => openApprovalDialog(approval)}>
           Review request
         </button>{' '}

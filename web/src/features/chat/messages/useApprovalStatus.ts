@@ -11,6 +11,8 @@ export interface ApprovalStatus {
   readonly approval: ApprovalView | null
   /** Null while the state is unknown. */
   readonly state: ApprovalState | 'gone' | null
+  /** The audit ID of the run that the approval has started. */
+  readonly run: string | null
 }
 
 /** The current state of an approval that an answer requested. */
@@ -34,8 +36,8 @@ export function useApprovalStatus(id: string | null): ApprovalStatus {
     ({ now }) => approval?.state === 'requested' && Date.parse(approval.expiresAt) <= now,
   )
   if (!approval) {
-    return { approval: null, state: describeError(error).status === 404 ? 'gone' : null }
+    return { approval: null, state: describeError(error).status === 404 ? 'gone' : null, run: null }
   }
   const state = isExpired ? 'expired' : approval.state
-  return { approval: state === 'requested' ? approval : null, state }
+  return { approval: state === 'requested' ? approval : null, state, run: approval.run }
 }

@@ -1,0 +1,90 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { JobReport, JobView, UndoCall } from '../../contract/rest.gen.ts'
+import { ActionError } from '../actions/ActionError.tsx'
+import { cancelRun } from '../actions/api.ts'
+import { JOB_TOOL } from '../actions/jobs/jobCall.ts'
+import { planConfirmation } from '../actions/runs/planConfirmation.ts'
+import { setActionDialog, type ToolRequest } from '../actions/store.ts'
+import { useHasRole } from '../auth/store.ts'
+import { CreateScheduleDialog } from '../automation/schedules/CreateScheduleDialog.tsx'
+import { RunbookEditorDialog } from '../custom-runbooks/RunbookEditorDialog.tsx'
+import { getRunbookDraft } from './api.ts'
+
+export function CancelJobButton({ id }: { readonly id: string }) {
+  const cancel = useMutation({ mutationFn: () => cancelRun(id) })
+  const isCancelling = cancel.isPending || cancel.isSuccess
+  return (
+    <>
+      <ActionError error={cancel.error} />
+      <div className="inline">
+        <button type="button" className="btn" disabled={isCancelling} onClick={() => cancel.mutate()}>
+          {isCancelling ? 'Cancelling…' : 'Cancel job'}
+        </button>
+      </div>
+    </>
+  )
+}
+
+const createUndoRequest = (
+  { tool, args }: UndoCall,
+  { steps, stepsWithoutUndo }: JobReport,
+): ToolRequest => ({
+  title: 'Undo the job',
+  tool,
+  args: args as ToolRequest['args'],
+  confirmLabel: 'Undo job',
+  warnings: steps
+    .filter(({ number }) => stepsWithoutUndo.includes(number))
+    .map(({ number, summary }) => `Step ${number} of the original job is not undone: ${summary}`),
+})
+
+export function FinishedJobActions({ job: { report, args } }: { readonly job: JobView }) {
+  const isAdmin = useHasRole('admin')
+  const [isScheduling, setScheduling] = useState(false)
+  const planUndo = useMutation({ mutationFn: planConfirmation })
+  const draftRunbook = useMutation({ mutationFn: () => getRunbookDraft(report.id) })
+  const { undo } = report
+  return (
+    <>
+      {!undo && report.stepsWithoutUndo.length > 0 && <p className="dim">No step can be undone from here.</p>}
+      <ActionError error={planUndo.error} />
+      <ActionError error={draftRunbook.error} />
+      <div className="inline">
+        {undo && (
+          <button
+            type="button"
+            className="btn"
+            disabled={planUndo.isPending}
+            onClick={() => planUndo.mutate(createUndoRequest(undo, report), { onSuccess: setActionDialog })}
+          >
+            {planUndo.isPending ? 'Planning…' : 'Undo job…'}
+          </button>
+        )}
+        <button type="button" className="btn" onClick={() => setScheduling(true)}>
+          Save as schedule…
+        </button>
+        {isAdmin && (
+          <button
+            type="button"
+            className="btn"
+            disabled={draftRunbook.isPending}
+            onClick={() => draftRunbook.mutate()}
+          >
+            Save as runbook…
+          </button>
+        )}
+      </div>
+      {isScheduling && (
+        <CreateScheduleDialog
+          cluster=""
+          draft={{ tool: JOB_TOOL, args: args as ToolRequest['args'] }}
+          onClose={() => setScheduling(false)}
+        />
+      )}
+      {draftRunbook.data && (
+        <RunbookEditorDialog name={null} initialYaml={draftRunbook.data.yaml} onClose={draftRunbook.reset} />
+      )}
+    </>
+  )
+}
