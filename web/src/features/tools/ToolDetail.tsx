@@ -16,6 +16,7 @@ import { TierBadge } from '../actions/TierBadge.tsx'
 import { useHasRole } from '../auth/store.ts'
 import { SchemaFields } from './SchemaFields.tsx'
 import { asSchema, type FormValues, type JsonSchema, toToolArguments } from './schema.ts'
+import { getShownTier } from './shownTier.ts'
 import './tools.css'
 
 const breadcrumb = [
@@ -42,7 +43,7 @@ export function ToolDetail({ tool }: { readonly tool: ToolView }) {
   return (
     <Page
       title={formatToolName(tool.name)}
-      status={<TierBadge tier={tool.tier} />}
+      status={<TierBadge tier={getShownTier(tool)} />}
       description={tool.description}
       breadcrumb={breadcrumb}
     >

@@ -14,6 +14,7 @@ import { formatToolName } from '../actions/formatTool.ts'
 import { TierBadge, tierMeanings } from '../actions/TierBadge.tsx'
 import { useTools } from '../actions/useTools.ts'
 import { hasRole, useSessionStore } from '../auth/store.ts'
+import { getShownTier } from './shownTier.ts'
 import { ToolDetail } from './ToolDetail.tsx'
 
 const breadcrumb = [{ label: 'Settings', to: '/settings' }]
@@ -35,8 +36,8 @@ const columns: readonly Column<ToolView>[] = [
   {
     id: 'tier',
     header: 'Tier',
-    value: ({ tier }) => tierMeanings[tier],
-    cell: ({ tier }) => <TierBadge tier={tier} />,
+    value: (tool) => tierMeanings[getShownTier(tool)],
+    cell: (tool) => <TierBadge tier={getShownTier(tool)} />,
     width: 160,
   },
   {
@@ -92,7 +93,7 @@ function ToolTable({ tools }: { readonly tools: readonly ToolView[] }) {
   const rows = useMemo(
     () =>
       fuzzySearch(
-        tools.filter((tool) => tier === '' || tool.tier === tier),
+        tools.filter((tool) => tier === '' || getShownTier(tool) === tier),
         search,
         tools.length,
         ({ name, description }) => [
