@@ -32,6 +32,8 @@ internal static class DependencyRules
         ["src/Server/Cameras/CameraTools.cs"] = "analyze_camera_snapshot",
         // The fix of a finding about an excluded disk. The tool refreshes the backup coverage.
         ["src/Server/Monitoring/HealthChecks/Audit/HardwareFixes.cs"] = "include_disk_in_backup",
+        // The undo of a new guest. The deletion is above the provisioning because it takes a final backup.
+        ["src/Server/Operations/UndoCall.cs"] = "delete_guest",
     };
 
     /// <summary>

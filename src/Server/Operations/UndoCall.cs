@@ -1,16 +1,39 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Operations;
 
-/// <summary>The tool call that restores the previous values. It passes the safety gate like any other call.</summary>
+/// <summary>The tool call that reverses a change. It passes the safety gate like any other call.</summary>
 public sealed record UndoCall(string Tool, JsonElement Args)
 {
-    internal static UndoCall Create(string tool, GuestHandle handle, JsonObject arguments)
+    internal static UndoCall Create(string tool, GuestHandle handle, JsonObject? arguments = null)
     {
+        arguments ??= [];
         arguments["guest"] = handle.Vmid;
-        arguments["cluster"] = handle.Cluster.Key;
+        return Create(tool, handle.Cluster, arguments);
+    }
+
+    internal static UndoCall Create(string tool, LiveCluster cluster, JsonObject arguments)
+    {
+        arguments["cluster"] = cluster.Key;
         return new(tool, JsonElement.Parse(arguments.ToJsonString()));
+    }
+
+    /// <summary>
+    /// Deletes a guest that was created, cloned or restored. The name keeps the call from deleting another guest that
+    /// has the VMID later, so there is no call if the configuration could not be read.
+    /// </summary>
+    internal static UndoCall? ForNewGuest(LiveCluster cluster, int vmid, GuestConfig? config)
+    {
+        if (config is null)
+        {
+            return null;
+        }
+
+        var name = config.Name is { Length: > 0 } ? config.Name : PlanText.FormatNumber(vmid);
+        return Create("delete_guest", cluster, new() { ["guest"] = vmid, ["confirm_name"] = name });
     }
 }

@@ -77,7 +77,7 @@ internal sealed class LastActionFinder(
         };
     }
 
-    /// <summary>Some results have the call that undoes them.</summary>
+    /// <summary>Some results have the call that undoes them. The chat cannot request a tool that is only for users.</summary>
     private ToolCallRequest? GetUndoCall(ChatToolLine call)
     {
         var auditId = call.AuditId ?? (call.ApprovalId is { } id ? kernel.Approvals.Find(id)?.AuditId : null);
@@ -85,6 +85,7 @@ internal sealed class LastActionFinder(
         return
             outcome is ToolOutcome.Completed { Output: { IsJson: true } output }
             && (JsonNode.Parse(output.Text) as JsonObject)?["undo"] is JsonObject undo
+            && kernel.Invoker.Catalogue.Find($"{undo["tool"]}") is { UserOnly: false }
             ? new($"{undo["tool"]}", undo["args"]!.DeepClone().AsObject())
             : null;
     }

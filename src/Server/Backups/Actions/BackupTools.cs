@@ -155,8 +155,8 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             run,
             cancellationToken
         );
-        await run.RequireNewGuestAsync(client, node.Value, vmid);
-        return new(vmid, report);
+        var config = await run.RequireNewGuestAsync(client, node.Value, vmid);
+        return new(vmid, report) { Undo = UndoCall.ForNewGuest(liveCluster, vmid, config) };
     }
 
     [
@@ -565,4 +565,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
 }
 
 /// <summary>The VMID of the restored guest and the result of the restore task.</summary>
-public sealed record RestoreReport([Unit(UnitKind.GuestId)] int Vmid, TaskReport Task);
+public sealed record RestoreReport([Unit(UnitKind.GuestId)] int Vmid, TaskReport Task)
+{
+    public UndoCall? Undo { get; init; }
+}

@@ -81,11 +81,11 @@ internal sealed class DeletedGuestTools(
             run,
             cancellationToken
         );
-        await run.RequireNewGuestAsync(client, restore.Node, vmid);
+        var config = await run.RequireNewGuestAsync(client, restore.Node, vmid);
         guest.RestoredAt = time.GetUtcNow();
         await store.SaveAsync(guest);
         await formerGuests.ReloadAsync(CancellationToken.None);
-        return new(vmid, report);
+        return new(vmid, report) { Undo = UndoCall.ForNewGuest(restore.Cluster, vmid, config) };
     }
 
     [Tool(

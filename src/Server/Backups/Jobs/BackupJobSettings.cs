@@ -10,7 +10,7 @@ namespace Jarvis.Server.Backups.Jobs;
 /// <summary>The editable settings of a backup job, by their Proxmox keys. Immutable.</summary>
 internal sealed class BackupJobSettings
 {
-    private static readonly string[] SelectionKeys = ["all", "exclude", "pool", "vmid"];
+    public static readonly string[] SelectionKeys = ["all", "exclude", "pool", "vmid"];
 
     /// <summary>Sent for a new job, but not editable, and therefore not read.</summary>
     private static readonly string[] CreationKeys = ["compress", "notes-template"];

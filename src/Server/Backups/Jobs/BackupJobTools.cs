@@ -6,13 +6,17 @@ using Jarvis.Safety;
 using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Pickers;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Backups.Jobs;
 
 /// <summary>The job that was created or changed.</summary>
-public sealed record BackupJobChangeReport(string Cluster, string Job);
+public sealed record BackupJobChangeReport(string Cluster, string Job)
+{
+    public UndoCall? Undo { get; init; }
+}
 
 /// <summary>Tools that list, create and edit the datacenter's backup jobs.</summary>
 internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService jobs, PrivilegeCheck privileges)
@@ -374,6 +378,6 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
             cancellationToken
         );
         await RequireJobAsync(run, client, job, before, after);
-        return new(liveCluster.Key, job);
+        return new(liveCluster.Key, job) { Undo = BackupJobUndo.Create(liveCluster, job, before, after) };
     }
 }

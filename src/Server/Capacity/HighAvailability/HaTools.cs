@@ -13,7 +13,10 @@ using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 namespace Jarvis.Server.Capacity.HighAvailability;
 
 /// <summary>An HA resource after a change. <c>RequestedState</c> is null once the guest is removed from HA.</summary>
-public sealed record HaResourceReport(string Cluster, [Unit(UnitKind.GuestId)] int Vmid, string? RequestedState);
+public sealed record HaResourceReport(string Cluster, [Unit(UnitKind.GuestId)] int Vmid, string? RequestedState)
+{
+    public UndoCall? Undo { get; init; }
+}
 
 /// <summary>Tools that add guests to HA and remove them. Neither changes a guest's power state or node.</summary>
 [RequiresIntegration(Integration.Ha)]
@@ -68,7 +71,7 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
                 )
                 : Verification.Contradicted($"HA does not manage {handle.Guest.DisplayName}")
         );
-        return new(handle.Cluster.Key, handle.Vmid, state);
+        return new(handle.Cluster.Key, handle.Vmid, state) { Undo = UndoCall.Create("remove_from_ha", handle) };
     }
 
     [
@@ -94,6 +97,7 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
+        var undo = await CreateAddCallAsync(handle, cancellationToken);
         await handle.Client.RemoveHaResourceAsync(handle.Sid, cancellationToken);
         await refresher.PublishAsync(handle.Cluster, handle.Client);
         await run.RequireAsync(async token =>
@@ -101,7 +105,26 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
                 ? Verification.Verified($"HA no longer manages {handle.Guest.DisplayName}")
                 : Verification.Contradicted($"HA still manages {handle.Guest.DisplayName}")
         );
-        return new(handle.Cluster.Key, handle.Vmid, null);
+        return new(handle.Cluster.Key, handle.Vmid, null) { Undo = undo };
+    }
+
+    /// <summary>Returns null if the resource has a state, an option or a rule that adding it again would not restore.</summary>
+    private static async Task<UndoCall?> CreateAddCallAsync(GuestHandle handle, CancellationToken cancellationToken)
+    {
+        if (await FindResourceAsync(handle, cancellationToken) is not { } resource)
+        {
+            return null;
+        }
+
+        var hasDefaults =
+            (HaScheduler.IsStarted(resource) || resource.State == Stopped)
+            && resource is { MaxRestart: null or 1, MaxRelocate: null or 1, Failback: null or true, Comment: null or "" };
+        if (!hasDefaults || HaPlacement.GetRules(handle.Sid, await NodeLossReader.ReadRulesAsync(handle.Client)).Any())
+        {
+            return null;
+        }
+
+        return UndoCall.Create("add_to_ha", handle, resource.Group is null ? null : new() { ["group"] = resource.Group });
     }
 
     private static async Task<HaResource?> FindResourceAsync(GuestHandle handle, CancellationToken cancellationToken) =>

@@ -13,7 +13,7 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Clusters.Actions;
 
 /// <summary>The result of a Proxmox task. The UPID is null if Proxmox performed the action synchronously.</summary>
-public sealed partial record TaskReport(
+public partial record TaskReport(
     string? Upid,
     string Outcome,
     string ExitStatus,

@@ -64,8 +64,11 @@ internal static class ReadBacks
         );
 
     /// <summary>Reads back a guest that was created, cloned or restored.</summary>
-    public static Task RequireNewGuestAsync(this ToolRun run, ProxmoxClient client, string node, int vmid) =>
-        run.RequireAsync(async token =>
+    /// <returns>Its configuration, or null if that could not be read.</returns>
+    public static async Task<GuestConfig?> RequireNewGuestAsync(this ToolRun run, ProxmoxClient client, string node, int vmid)
+    {
+        GuestConfig? config = null;
+        await run.RequireAsync(async token =>
         {
             if (await LocateAsync(client, vmid, token) is not { Node: { } actualNode } row)
             {
@@ -75,12 +78,14 @@ internal static class ReadBacks
             }
 
             var type = row.Type == "lxc" ? GuestType.Lxc : GuestType.Qemu;
-            var config = await client.GetGuestConfigNowAsync(actualNode, type, vmid, token);
+            config = await client.GetGuestConfigNowAsync(actualNode, type, vmid, token);
             var guest = config.Name is { } name ? ResourceRef.FormatGuest(name, vmid) : $"guest {vmid}";
             return config.Lock is "create" or "clone"
                 ? Verification.Contradicted($"{guest} is incomplete and still locked")
                 : Verification.FromRead(actualNode == node, $"{guest} exists on {actualNode}");
         });
+        return config;
+    }
 
     /// <summary>Reads back a file or backup that was added to or deleted from a storage.</summary>
     public static Task RequireVolumeAsync(

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
+using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations.Provisioning;
@@ -48,7 +49,7 @@ internal sealed class MigrateAndCloneTools(
     [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     [SucceedsOnce("the guest stays on the target node")]
     [NeedsPrivileges(AclPaths.Guest, "VM.Migrate")]
-    public async Task<TaskReport> MigrateGuestAsync(
+    public async Task<UndoableTaskReport> MigrateGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName targetNode,
         ToolRun run,
@@ -66,11 +67,15 @@ internal sealed class MigrateAndCloneTools(
             SnapshotDeletionPolicy.ForRun(snapshots, run, deleteSnapshots),
             cancellationToken
         );
-        return migration.IsRunning && !online
-            ? throw new InvalidOperationException(
+        if (migration.IsRunning && !online)
+        {
+            throw new InvalidOperationException(
                 $"Cannot migrate {migration.Handle.DisplayName} offline: it is now running."
-            )
-            : await migrator.MigrateAsync(migration, run, cancellationToken);
+            );
+        }
+
+        var report = await migrator.MigrateAsync(migration, run, cancellationToken);
+        return UndoableTaskReport.From(report, CreateUndo(migration));
     }
 
     [Tool(
@@ -117,6 +122,24 @@ internal sealed class MigrateAndCloneTools(
             run,
             cancellationToken
         );
+
+    /// <summary>One migration cannot return the disks to several storages.</summary>
+    private static UndoCall? CreateUndo(PreparedMigration migration)
+    {
+        JsonObject arguments = new() { ["target_node"] = migration.Handle.Guest.Node };
+        var storages = migration.LocalDisks.Select(disk => disk.Storage.Name).Distinct().ToList();
+        if (migration.TargetStorage is not null && storages.Count > 0)
+        {
+            if (storages.Count > 1)
+            {
+                return null;
+            }
+
+            arguments["target_storage"] = storages[0];
+        }
+
+        return UndoCall.Create("migrate_guest", migration.Handle, arguments);
+    }
 
     private async Task<Plan> PlanMigrateGuestAsync(
         GuestRef guest,
@@ -196,4 +219,7 @@ internal sealed class MigrateAndCloneTools(
 }
 
 /// <summary>The VMID of the clone and the result of the task.</summary>
-public sealed record CloneReport([Unit(UnitKind.GuestId)] int Vmid, TaskReport Task);
+public sealed record CloneReport([Unit(UnitKind.GuestId)] int Vmid, TaskReport Task)
+{
+    public UndoCall? Undo { get; init; }
+}

@@ -38,7 +38,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
-    public Task<TaskReport> StartVmAsync(
+    public Task<UndoableTaskReport> StartVmAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ToolRun run,
         ClusterKey? cluster = null,
@@ -70,7 +70,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
-    public Task<TaskReport> StartContainerAsync(
+    public Task<UndoableTaskReport> StartContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ToolRun run,
         ClusterKey? cluster = null,
@@ -102,7 +102,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
-    public Task<TaskReport> ShutdownVmAsync(
+    public Task<UndoableTaskReport> ShutdownVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
         [Range(10, 600)] int timeoutS = 60,
@@ -136,7 +136,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
-    public Task<TaskReport> ShutdownContainerAsync(
+    public Task<UndoableTaskReport> ShutdownContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
         [Range(10, 600)] int timeoutS = 60,
@@ -169,7 +169,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
-    public Task<TaskReport> StopVmAsync(
+    public Task<UndoableTaskReport> StopVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
         ClusterKey? cluster = null,
@@ -200,7 +200,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
-    public Task<TaskReport> StopContainerAsync(
+    public Task<UndoableTaskReport> StopContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
         ClusterKey? cluster = null,
@@ -291,7 +291,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     [Phrase("pause {guest}")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
-    public async Task<TaskReport> SuspendVmAsync(
+    public async Task<UndoableTaskReport> SuspendVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
         ClusterKey? cluster = null,
@@ -307,7 +307,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             cancellationToken
         );
         await run.RequirePowerStateAsync(handle, PowerTransition.Suspend.To);
-        return report;
+        return UndoableTaskReport.From(report, UndoCall.Create("resume_vm", handle));
     }
 
     [
@@ -332,7 +332,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
-    public async Task<TaskReport> ResumeVmAsync(
+    public async Task<UndoableTaskReport> ResumeVmAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ToolRun run,
         ClusterKey? cluster = null,
@@ -348,7 +348,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             cancellationToken
         );
         await run.RequirePowerStateAsync(handle, PowerTransition.Resume.To);
-        return report;
+        return UndoableTaskReport.From(report, UndoCall.Create("suspend_vm", handle));
     }
 
     private Task<Plan> PlanStartVmAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
@@ -451,23 +451,28 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             : plan;
     }
 
-    private Task<TaskReport> StartAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken) =>
-        taskRunner.RunAsync(
+    private async Task<UndoableTaskReport> StartAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
+    {
+        var report = await taskRunner.RunAsync(
             handle,
             $"Starting {handle.DisplayName}",
             token => handle.Client.StartGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, token),
             run,
             cancellationToken
         );
+        var shutdown = handle.Type is GuestType.Qemu ? "shutdown_vm" : "shutdown_container";
+        return UndoableTaskReport.From(report, UndoCall.Create(shutdown, handle));
+    }
 
-    private Task<TaskReport> ShutDownAsync(
+    private async Task<UndoableTaskReport> ShutDownAsync(
         GuestHandle handle,
         int seconds,
         bool force,
         ToolRun run,
         CancellationToken cancellationToken
-    ) =>
-        taskRunner.RunAsync(
+    )
+    {
+        var report = await taskRunner.RunAsync(
             handle,
             $"Shutting down {handle.DisplayName}",
             token =>
@@ -482,15 +487,23 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             run,
             cancellationToken
         );
+        return UndoableTaskReport.From(report, CreateStartCall(handle));
+    }
 
-    private Task<TaskReport> StopAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken) =>
-        taskRunner.RunAsync(
+    private async Task<UndoableTaskReport> StopAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
+    {
+        var report = await taskRunner.RunAsync(
             handle,
             $"Stopping {handle.DisplayName}",
             token => HardStop.StartAsync(handle, token),
             run,
             cancellationToken
         );
+        return UndoableTaskReport.From(report, CreateStartCall(handle));
+    }
+
+    private static UndoCall CreateStartCall(GuestHandle handle) =>
+        UndoCall.Create(handle.Type is GuestType.Qemu ? "start_vm" : "start_container", handle);
 
     private Task<TaskReport> RestartAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken) =>
         taskRunner.RunAsync(

@@ -203,7 +203,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
             run,
             cancellationToken
         );
-        await run.RequireNewGuestAsync(client, node, vmid);
+        var config = await run.RequireNewGuestAsync(client, node, vmid);
         var guest = new NewGuest(liveCluster, client, node, spec.Type, vmid) { Start = spec.Start };
         if (spec.Source.IsCloudImage)
         {
@@ -211,7 +211,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
         }
 
         await finisher.FinishAsync(guest, run, cancellationToken);
-        return new(vmid, report);
+        return new(vmid, report) { Undo = UndoCall.ForNewGuest(liveCluster, vmid, config) };
     }
 
     private async Task<Plan> PlanCreateContainerAsync(
@@ -322,4 +322,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
 }
 
 /// <summary>The VMID of the new guest and the result of the task.</summary>
-public sealed record CreateReport([Unit(UnitKind.GuestId)] int Vmid, TaskReport Task);
+public sealed record CreateReport([Unit(UnitKind.GuestId)] int Vmid, TaskReport Task)
+{
+    public UndoCall? Undo { get; init; }
+}

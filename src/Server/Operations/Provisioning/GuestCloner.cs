@@ -44,8 +44,8 @@ internal static class GuestCloner
             run,
             cancellationToken
         );
-        await run.RequireNewGuestAsync(handle.Client, request.Target ?? handle.Guest.Node, vmid);
-        return new(vmid, report);
+        var config = await run.RequireNewGuestAsync(handle.Client, request.Target ?? handle.Guest.Node, vmid);
+        return new(vmid, report) { Undo = UndoCall.ForNewGuest(handle.Cluster, vmid, config) };
     }
 
     /// <exception cref="WrongStateException">Proxmox would refuse the clone.</exception>

@@ -73,7 +73,7 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
             new(bridge, vlan, ipAddress, gateway),
             new(user, password, sshPublicKeys)
         );
-        var (vmid, report) = await GuestCloner.CloneAsync(
+        var clone = await GuestCloner.CloneAsync(
             taskRunner,
             handle,
             new(name, newVmid, targetNode, full, storage),
@@ -81,7 +81,7 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
             cancellationToken
         );
         await finisher.FinishAsync(
-            new(handle.Cluster, handle.Client, targetNode?.Value ?? handle.Guest.Node, GuestType.Qemu, vmid)
+            new(handle.Cluster, handle.Client, targetNode?.Value ?? handle.Guest.Node, GuestType.Qemu, clone.Vmid)
             {
                 GetSettings = config => GetSettings(config, overrides),
                 DiskGib = diskGib,
@@ -90,7 +90,7 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
             run,
             cancellationToken
         );
-        return new(vmid, report);
+        return new(clone.Vmid, clone.Task) { Undo = clone.Undo };
     }
 
     private async Task<Plan> PlanCreateVmFromTemplateAsync(

@@ -42,7 +42,7 @@ internal sealed class SnapshotTools(
     [Traits(ToolTraits.PublicPlan)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Snapshot")]
-    public async Task<TaskReport> CreateSnapshotAsync(
+    public async Task<UndoableTaskReport> CreateSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         SnapshotName name,
         ToolRun run,
@@ -70,7 +70,7 @@ internal sealed class SnapshotTools(
             cancellationToken
         );
         await run.RequireSnapshotAsync(handle, name.Value, exists: true);
-        return report;
+        return UndoableTaskReport.From(report, UndoCall.Create("delete_snapshot", handle, new() { ["name"] = name.Value }));
     }
 
     [

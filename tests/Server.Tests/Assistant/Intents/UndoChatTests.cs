@@ -25,6 +25,46 @@ public sealed class UndoChatTests
     }
 
     [Fact]
+    public async Task Undo_reverses_a_start_a_snapshot_and_a_migration()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        (string Message, string Undo, bool NeedsApproval)[] cases =
+        [
+            ("start files", "undo that", false),
+            ("snapshot ci", "undo", false),
+            ("migrate spare to pve2", "undo that", true),
+        ];
+        foreach (var (message, undo, needsApproval) in cases)
+        {
+            var before = await rig.Tools.GetGuestStatesAsync();
+            var answer = await rig.AskAsync(message);
+            if (needsApproval)
+            {
+                await rig.DecideAsync(answer, "approve");
+            }
+
+            Assert.NotEqual(before, await rig.Tools.GetGuestStatesAsync());
+
+            await rig.DecideAsync(await rig.AskAsync(undo, answer), "approve");
+
+            Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
+        }
+    }
+
+    [Fact]
+    public async Task Undo_does_not_offer_to_delete_a_guest()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var cloned = await rig.AskAsync("clone spare as copy");
+        await rig.DecideAsync(cloned, "approve");
+
+        var answer = await rig.AskAsync("undo that", cloned);
+
+        Assert.Empty(answer.GetProperty("tools").EnumerateArray());
+        Assert.StartsWith("I cannot undo “clone spare", answer.GetProperty("text").GetString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Undo_restores_changed_settings_and_unsets_new_ones()
     {
         await using var rig = await LlmRig.StartAsync();

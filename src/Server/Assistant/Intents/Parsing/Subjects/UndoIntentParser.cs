@@ -15,7 +15,7 @@ internal sealed record PastAction(string Tool, JsonElement Args, string Descript
     /// <summary>The ID of the memory that the call created.</summary>
     public long? MemoryId { get; init; }
 
-    /// <summary>The call that restores the previous settings, from the action's result.</summary>
+    /// <summary>The call that reverses the action, from its result.</summary>
     public ToolCallRequest? Undo { get; init; }
 }
 
@@ -94,38 +94,18 @@ internal static class UndoIntentParser
 
     private static (ToolCallRequest Call, ActionKind Action)? GetInverse(PastAction action)
     {
-        var isVm = action.Tool.EndsWith("_vm", StringComparison.Ordinal);
         return action.Tool switch
         {
-            _ when action.Undo is { } restore => (restore, ActionKind.Change),
+            _ when action.Undo is { } undoCall => (undoCall, ActionKind.Change),
             "remember" when action.MemoryId is { } id => (new("forget", new() { ["id"] = id }), ActionKind.Forget),
             "forget" when action.Args.TryGetProperty("undo", out var undo) && undo.ValueKind is JsonValueKind.True => (
-                new("forget", CopyArguments("id")),
+                new("forget", new() { ["id"] = GetId() }),
                 ActionKind.Forget
             ),
-            "forget" => (new("forget", new() { ["id"] = GetArgument("id"), ["undo"] = true }), ActionKind.Remember),
-            _ when GetArgument("guest") is null => null,
-            "start_vm" or "start_container" => (
-                new(isVm ? "shutdown_vm" : "shutdown_container", CopyArguments("guest", "cluster")),
-                ActionKind.Shutdown
-            ),
-            "shutdown_vm" or "shutdown_container" or "stop_vm" or "stop_container" => (
-                new(isVm ? "start_vm" : "start_container", CopyArguments("guest", "cluster")),
-                ActionKind.Start
-            ),
-            "suspend_vm" => (new("resume_vm", CopyArguments("guest", "cluster")), ActionKind.Resume),
-            "resume_vm" => (new("suspend_vm", CopyArguments("guest", "cluster")), ActionKind.Suspend),
-            "create_snapshot" => (
-                new("delete_snapshot", CopyArguments("guest", "cluster", "name")),
-                ActionKind.DeleteSnapshot
-            ),
+            "forget" => (new("forget", new() { ["id"] = GetId(), ["undo"] = true }), ActionKind.Remember),
             _ => null,
         };
 
-        JsonNode? GetArgument(string name) =>
-            action.Args.TryGetProperty(name, out var value) ? JsonNode.Parse(value.GetRawText()) : null;
-
-        JsonObject CopyArguments(params string[] names) =>
-            new(names.Select(n => KeyValuePair.Create(n, GetArgument(n))).Where(a => a.Value is not null));
+        JsonNode? GetId() => action.Args.TryGetProperty("id", out var value) ? JsonNode.Parse(value.GetRawText()) : null;
     }
 }
