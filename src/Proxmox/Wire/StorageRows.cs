@@ -43,6 +43,10 @@ public sealed record StorageConfig
     [JsonPropertyName("snapshot-as-volume-chain")]
     public bool? SnapshotAsVolumeChain { get; init; }
 
+    /// <summary>The limit of protected backups per guest, or -1 for none. If it is null, the user's privileges decide.</summary>
+    [JsonPropertyName("max-protected-backups")]
+    public int? MaxProtectedBackups { get; init; }
+
     public bool? Shared { get; init; }
 
     public bool? Disable { get; init; }

@@ -81,7 +81,7 @@ public sealed class PlanSurroundingsTests
             + "delete_backup delete_file delete_final_backup delete_install_media download_file download_image "
             + "download_template execute_command install_package manage_service refresh_container_updates refresh_updates "
             + "refresh_vm_updates restart_service restore_backup restore_deleted_guest run_pbs_job test_restore transfer_file "
-            + "update_backup_job upload_file upload_iso write_file",
+            + "protect_backup unprotect_backup update_backup_job upload_file upload_iso write_file",
         ["Its target is off, locked or paused, so it serves nothing"] =
             "convert_to_template delete_guest resume_vm start_cluster start_container start_vm unlock_guest wake_node",
         ["Has a test of its own below"] = "create_replication_job move_disk resume_rolling_update run_replication",

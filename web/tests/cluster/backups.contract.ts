@@ -67,6 +67,16 @@ test('test_restore boots a copy of a container and removes it', async ({ skip })
   expect((await proxmox.send('GET', `/nodes/${node}/lxc/${last}/config`)).reason).toContain('does not exist')
 })
 
+test('protect_backup protects a backup', async () => {
+  await jarvis.run('protect_backup', { volume: await getOnlyBackup(vm), node })
+  expect(await vm.getBackups()).toMatchObject([{ protected: 1 }])
+})
+
+test('unprotect_backup removes the protection', async () => {
+  await jarvis.run('unprotect_backup', { volume: await getOnlyBackup(vm), node })
+  expect(await vm.getBackups()).not.toMatchObject([{ protected: 1 }])
+})
+
 test('delete_backup deletes a backup', async () => {
   await jarvis.run('delete_backup', { volume: await getOnlyBackup(vm), node })
   expect(await vm.getBackups()).toEqual([])

@@ -131,7 +131,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     )
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
-        var backup = await FindAsync(liveCluster, volume, node.Value, cancellationToken);
+        var backup = await backups.GetAsync(liveCluster, volume, node.Value, cancellationToken);
         var vmid = newVmid?.Value ?? await client.GetNextIdAsync(cancellationToken);
         var settings = CreateRestoreSettings(volume.Value, backup.Type is GuestType.Container);
         var planned = run.Plan?.Binds.FirstOrDefault(b => b.StartsWith(StorageBinding, StringComparison.Ordinal));
@@ -189,7 +189,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     )
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
-        var backup = await FindAsync(liveCluster, volume, node?.Value, cancellationToken);
+        var backup = await backups.GetAsync(liveCluster, volume, node?.Value, cancellationToken);
         var report = await taskRunner.RunAsync(
             liveCluster,
             client,
@@ -348,7 +348,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     )
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
-        var backup = await FindAsync(liveCluster, volume, node.Value, cancellationToken);
+        var backup = await backups.GetAsync(liveCluster, volume, node.Value, cancellationToken);
         if (backup.Type is null)
         {
             throw new WrongStateException($"Cannot restore {volume}: it is not a backup of a VM or container.");
@@ -485,11 +485,11 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     )
     {
         var liveCluster = resolver.GetCluster(cluster).Cluster;
-        var backup = await FindAsync(liveCluster, volume, node?.Value, cancellationToken);
+        var backup = await backups.GetAsync(liveCluster, volume, node?.Value, cancellationToken);
         if (backup.Protected)
         {
             throw new WrongStateException(
-                $"Cannot delete {volume}: it is protected. Remove the protection in Proxmox first, or for a deleted "
+                $"Cannot delete {volume}: it is protected. Remove the protection first, or for a deleted "
                     + "guest's final backup, use Backups → Recently deleted."
             );
         }
@@ -502,16 +502,6 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             WarningDetails = [PlanWarning.DataLoss("A deleted backup cannot be recovered.")],
         };
     }
-
-    private async Task<BackupVolume> FindAsync(
-        LiveCluster liveCluster,
-        VolumeId volume,
-        string? node,
-        CancellationToken cancellationToken
-    ) =>
-        await backups.FindAsync(liveCluster, volume.Value, node, cancellationToken) is [var backup, ..]
-            ? backup
-            : throw new InvalidOperationException($"Backup {volume} no longer exists in cluster {liveCluster.Key}.");
 
     /// <summary>
     /// Returns the requested storage. Without one, prefers a Proxmox Backup Server, then a shared storage, then a local
@@ -543,7 +533,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         backup.Vmid is { } vmid && liveCluster.Current.Guest(vmid) is { Missing: false } guest ? guest : null;
 
     /// <summary>Returns null if the backup's guest is gone, also if another guest has its VMID now.</summary>
-    private static PlanSubject? GetSubject(LiveCluster liveCluster, BackupVolume backup) =>
+    internal static PlanSubject? GetSubject(LiveCluster liveCluster, BackupVolume backup) =>
         !backup.IsOfDeletedGuest && FindOriginalGuest(liveCluster, backup) is { } guest
             ? new(guest.Name, guest.Vmid)
             : null;

@@ -50,6 +50,17 @@ internal sealed class BackupVolumeReader(LiveStateReader guestReader, LookupServ
         return [.. listings.SelectMany(b => b).Where(b => b.VolId == volume)];
     }
 
+    /// <summary>Returns the backup that the safety gate resolved.</summary>
+    public async Task<BackupVolume> GetAsync(
+        LiveCluster cluster,
+        VolumeId volume,
+        string? node,
+        CancellationToken cancellationToken
+    ) =>
+        await FindAsync(cluster, volume.Value, node, cancellationToken) is [var backup, ..]
+            ? backup
+            : throw new InvalidOperationException($"Backup {volume} no longer exists in cluster {cluster.Key}.");
+
     /// <summary>Distinguishes a backup that Proxmox hides from the token from a backup that does not exist.</summary>
     /// <exception cref="InvalidOperationException">
     /// The token cannot list the backups on the volume's storage.

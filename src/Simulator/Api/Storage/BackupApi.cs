@@ -41,9 +41,7 @@ internal static class BackupApi
                     Compress = call.GetOptional("compress") ?? "zstd",
                     Notes = call.GetOptional("notes-template"),
                     Protected = call.GetFlag("protected"),
-                    MaxProtected = call.Permissions.Has("/storage/" + storage, Privileges.From("Datastore.Allocate"))
-                        ? null
-                        : 5,
+                    MayManageStorage = call.Permissions.Has("/storage/" + storage, Privileges.From("Datastore.Allocate")),
                     Prune = call.GetOptional("prune-backups"),
                     Remove = call.GetFlag("remove", true),
                     JobId = call.GetOptional("job-id"),

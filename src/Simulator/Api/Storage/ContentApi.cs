@@ -62,7 +62,8 @@ internal static class ContentApi
             call.Path["storage"],
             VolumeId(call),
             call.GetOptional("notes"),
-            call.Arguments.ContainsKey("protected") ? call.GetFlag("protected") : null
+            call.Arguments.ContainsKey("protected") ? call.GetFlag("protected") : null,
+            call.Permissions.Has(storagePath, Privileges.From("Datastore.Allocate"))
         );
     }
 

@@ -27,14 +27,17 @@ internal static class StorageApi
         json.WriteEndObject();
     }
 
-    /// <summary>Only the backup retention can be changed.</summary>
+    /// <summary>Only the backup retention and the limit of protected backups can be changed.</summary>
     public static void Update(ApiCall call, Utf8JsonWriter json)
     {
         call.Cluster.Quorum.Require(call.LocalNode);
         var storage = call.Cluster.GetStorage(call.Path["storage"]);
-        if (call.GetOptional("prune-backups") is { } retention)
+        foreach (var key in (string[])["prune-backups", "max-protected-backups"])
         {
-            storage.Settings = new Dictionary<string, string>(storage.Settings) { ["prune-backups"] = retention };
+            if (call.GetOptional(key) is { } value)
+            {
+                storage.Settings = new Dictionary<string, string>(storage.Settings) { [key] = value };
+            }
         }
 
         json.WriteStartObject();
@@ -129,7 +132,14 @@ internal static class StorageApi
 
         foreach (var (key, value) in storage.Settings)
         {
-            json.WriteString(key, value);
+            if (key == "max-protected-backups")
+            {
+                json.WriteNumber(key, storage.MaxProtectedBackups!.Value);
+            }
+            else
+            {
+                json.WriteString(key, value);
+            }
         }
     }
 }

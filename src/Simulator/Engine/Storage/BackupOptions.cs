@@ -12,8 +12,8 @@ internal sealed record BackupOptions
     public string? Notes { get; init; }
     public bool Protected { get; init; }
 
-    /// <summary>The limit of protected backups per guest, for a user who may not manage the storage.</summary>
-    public int? MaxProtected { get; init; }
+    /// <summary>Whether the user has Datastore.Allocate on the storage.</summary>
+    public bool MayManageStorage { get; init; } = true;
     public string? Prune { get; init; }
 
     /// <summary>Whether old backups are pruned afterwards. Without pruning, a backup beyond the retention limit fails.</summary>

@@ -523,14 +523,9 @@ internal sealed class BackupService(VirtualCluster cluster)
             return "stop mode is not possible for a started HA resource";
         }
 
-        var protectedCount = storage
-            .GetVolumesOn(guest.Node)
-            .Count(v =>
-                v is { Content: "backup", Protected: true } && v.VmId == guest.VmId && v.Subtype == guest.TypeName
-            );
-        if (options.Protected && protectedCount >= options.MaxProtected)
+        if (options.Protected && storage.FindProtectionError(guest.Node, guest.VmId, guest.TypeName, options.MayManageStorage) is { } protectionError)
         {
-            return $"The number of protected backups per guest is limited to {options.MaxProtected} on storage '{storage.Id}'";
+            return protectionError;
         }
 
         var rules = PruneRules.Parse(retention ?? "");

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Simulator.Engine.Storage;
@@ -25,6 +26,10 @@ internal sealed class VirtualStorage
 
     /// <summary>The storage's own <c>prune-backups</c> setting, such as keep-last=3.</summary>
     public string? Retention => Settings.GetValueOrDefault("prune-backups");
+
+    /// <summary>The storage's <c>max-protected-backups</c> setting. -1 means no limit.</summary>
+    public int? MaxProtectedBackups =>
+        Settings.TryGetValue("max-protected-backups", out var limit) ? int.Parse(limit, CultureInfo.InvariantCulture) : null;
 
     /// <summary>Capacity in bytes by node. Shared storage uses the key "".</summary>
     public Dictionary<string, long> Total { get; } = new(StringComparer.Ordinal);
@@ -114,5 +119,20 @@ internal sealed class VirtualStorage
     {
         var nodeKey = volume.Node ?? "";
         usedByVolumes[nodeKey] = usedByVolumes.GetValueOrDefault(nodeKey) + (sign * volume.Used);
+    }
+
+    /// <summary>Returns the error if the guest cannot get another protected backup here, or null.</summary>
+    /// <param name="node">The node that accesses the storage.</param>
+    /// <param name="vmid">The guest.</param>
+    /// <param name="subtype">The guest's type.</param>
+    /// <param name="mayManage">Whether the user has Datastore.Allocate, which lifts the default limit.</param>
+    public string? FindProtectionError(string node, int? vmid, string? subtype, bool mayManage)
+    {
+        var limit = MaxProtectedBackups ?? (mayManage ? -1 : 5);
+        var count = GetVolumesOn(node)
+            .Count(v => v is { Content: "backup", Protected: true } && v.VmId == vmid && v.Subtype == subtype);
+        return limit >= 0 && count >= limit
+            ? $"The number of protected backups per guest is limited to {limit} on storage '{Id}'"
+            : null;
     }
 }

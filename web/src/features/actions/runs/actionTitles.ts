@@ -24,6 +24,7 @@ const verbs: readonly (readonly [string, string, string])[] = [
   ['Move', 'Moving', 'Moved'],
   ['Pause', 'Pausing', 'Paused'],
   ['Power on', 'Powering on', 'Powered on'],
+  ['Protect', 'Protecting', 'Protected'],
   ['Reboot', 'Rebooting', 'Rebooted'],
   ['Refresh', 'Refreshing', 'Refreshed'],
   ['Remove', 'Removing', 'Removed'],

@@ -14,6 +14,7 @@ import { BackUpButton } from '../../backups/BackUpButton.tsx'
 import { toBackupCsvRows } from '../../backups/backupCsv.ts'
 import { BrowseFilesButton } from '../../backups/fileRestore/BrowseFilesButton.tsx'
 import { formatBackupTime } from '../../backups/formatBackupTime.ts'
+import { ProtectBackupButton } from '../../backups/ProtectBackupButton.tsx'
 import { UnavailableSources } from '../../backups/UnavailableSources.tsx'
 import type { GuestProps } from './guestProps.ts'
 import { useGuestQuery } from './useGuestQuery.ts'
@@ -68,12 +69,13 @@ const getRowId = ({ storage, volume }: BackupView) => `${storage} ${volume}`
 const getActionColumn = (cluster: string, vmid: number, node: string): Column<BackupView> => ({
   id: 'actions',
   header: 'Actions',
-  cell: ({ volume }) => (
+  cell: ({ volume, protected: isProtected }) => (
     <>
       <BrowseFilesButton cluster={cluster} volume={volume} />
       <ActionButton cluster={cluster} dialog={{ kind: 'restore', cluster, vmid, volume, node }}>
         Restore…
       </ActionButton>{' '}
+      <ProtectBackupButton cluster={cluster} volume={volume} isProtected={isProtected} />{' '}
       <ActionButton
         cluster={cluster}
         request={{ title: `Delete backup ${volume}`, tool: 'delete_backup', args: { volume, cluster } }}
@@ -83,7 +85,7 @@ const getActionColumn = (cluster: string, vmid: number, node: string): Column<Ba
       </ActionButton>
     </>
   ),
-  width: 340,
+  width: 480,
   wrap: true,
   align: 'right',
   hideHeader: true,
