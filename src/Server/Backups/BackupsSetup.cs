@@ -3,6 +3,7 @@ using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Backups.Jobs;
+using Jarvis.Server.Backups.Recovery;
 using Jarvis.Server.Monitoring.HealthChecks.Reports;
 using Jarvis.Server.Platform.Telemetry;
 
@@ -25,6 +26,7 @@ internal static class BackupsSetup
         builder.Services.AddSingleton<CoverageSourceReader>();
         builder.Services.AddSingleton<SharedNamespaceDetector>();
         builder.Services.AddSingleton<BackupJobService>();
+        builder.Services.AddSingleton<RestoreCandidateFinder>();
         builder.Services.AddSingleton<IWeeklyReportSection, BackupReportSection>();
         return builder;
     }

@@ -1,9 +1,11 @@
 using System.Text.Json;
 using Jarvis.Server.Tests.Backups.Deletion;
+using Jarvis.Server.Tests.Clusters;
 
 namespace Jarvis.Server.Tests.Operations;
 
 /// <summary>The <c>undo</c> call in a result returns the cluster to its state before the action.</summary>
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class UndoCallTests
 {
     private const string Job = "backup-3f6c1a70-41d2";
@@ -23,7 +25,7 @@ public sealed class UndoCallTests
             { """suspend_vm {"guest":104} >> resume_vm {"guest":104}""", "suspend_vm" },
             { """create_snapshot {"guest":104,"name":"before"}""", "delete_snapshot" },
             { """migrate_guest {"guest":105,"target_node":"pve2"}""", "migrate_guest" },
-            { """migrate_guest {"guest":105,"target_node":"pve1","target_storage":"tank"}""", "migrate_guest" },
+            { """migrate_guest {"guest":104,"target_node":"pve1","target_storage":"tank"}""", "migrate_guest" },
             { """clone_guest {"guest":105,"name":"copy"}""", "delete_guest" },
             { $$"""create_container {"node":"pve2","name":"notes","template":"{{Template}}"}""", "delete_guest" },
             { """create_vm_from_template {"template":900,"name":"copy"}""", "delete_guest" },
@@ -77,16 +79,25 @@ public sealed class UndoCallTests
     [Fact]
     public async Task A_change_that_no_call_reverses_has_no_undo()
     {
-        await using var rig = await ToolRig.StartAsync();
-        await rig.PostToProxmoxAsync("/cluster/ha/resources", ("sid", "ct:106"), ("state", "stopped"), ("max_restart", "3"));
-        await RunAsync(rig, """add_disk {"guest":105,"size_gib":1,"storage":"local-lvm"}""");
-        await RunAsync(rig, """migrate_guest {"guest":105,"target_node":"pve1"}""");
-        await RunAsync(rig, """move_disk {"guest":105,"disk":"scsi1","storage":"tank","delete_source":true}""");
+        await using ToolRig rig = new()
+        {
+            Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
+        };
+        await rig.PostToProxmoxAsync(
+            "/cluster/ha/resources",
+            ("sid", "ct:106"),
+            ("state", "stopped"),
+            ("max_restart", "3")
+        );
+        await RunAsync(rig, """add_disk {"guest":104,"size_gib":1,"storage":"local-lvm"}""");
+        await RunAsync(rig, """migrate_guest {"guest":104,"target_node":"pve1"}""");
+        await RunAsync(rig, """move_disk {"guest":104,"disk":"scsi1","storage":"tank","delete_source":true}""");
         string[] calls =
         [
             """restart_container {"guest":103}""",
             """remove_from_ha {"guest":106}""",
-            """migrate_guest {"guest":105,"target_node":"pve2","target_storage":"local-lvm"}""",
+            """migrate_guest {"guest":104,"target_node":"pve3","target_storage":"local-lvm"}""",
+            """migrate_guest {"guest":104,"target_node":"pve1","target_storage":"nfs"}""",
             $$"""update_backup_job {"job":"{{Job}}","comment":"weekly"}""",
         ];
         foreach (var call in calls)

@@ -11245,6 +11245,15 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        /** @description A guest that exists only as backups, for example after a reinstallation. */
+        readonly AbsentGuest: {
+            readonly cluster: string;
+            /** Format: int32 */
+            readonly vmid: number;
+            readonly type: components["schemas"]["GuestType"];
+            /** Format: date-time */
+            readonly lastBackupAt: string;
+        };
         readonly AcceptKeyRequest: {
             /** @description The fingerprint as `ssh-keygen -l` prints it: `SHA256:…`. */
             readonly fingerprint: string;
@@ -11796,6 +11805,8 @@ export interface components {
         readonly BackupCoverage: {
             readonly items: readonly components["schemas"]["GuestBackupCoverage"][];
             readonly unavailable: readonly components["schemas"]["UnavailableBackupSource"][];
+            /** @description The guests that have backups but do not exist. Empty for a user whose scope is a part of the cluster. */
+            readonly absentGuests: readonly components["schemas"]["AbsentGuest"][];
         };
         /**
          * @description Ordered from worst to best.
@@ -17404,6 +17415,7 @@ export interface components {
     headers: never;
     pathItems: never;
 }
+export type AbsentGuest = components['schemas']['AbsentGuest'];
 export type AcceptKeyRequest = components['schemas']['AcceptKeyRequest'];
 export type AccessScope = components['schemas']['AccessScope'];
 export type AccessScopeInput = components['schemas']['AccessScopeInput'];

@@ -32,6 +32,7 @@ export const toolTitles: Readonly<Record<string, string>> = {
   start_cluster: "Start after shutdown",
   suspend_vm: "Pause VM",
   test_restore: "Run restore test",
+  unprotect_backup: "Remove backup protection",
   update_backup_job: "Change backup job",
   update_disk: "Change disk options",
   update_guest: "Change guest settings",

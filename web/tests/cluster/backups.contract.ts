@@ -42,6 +42,15 @@ describe.each([
       .toMatchObject({ items: [{ volume, storage, restorable: true }] })
   })
 
+  test('plan_guest_restores leaves it out, because it exists', async () => {
+    await expect
+      .poll(() => jarvis.run('plan_guest_restores', { guests: [guest.vmid] }))
+      .toMatchObject({
+        steps: [],
+        leftOut: [{ vmid: guest.vmid, reason: expect.stringContaining('It exists as') }],
+      })
+  })
+
   test('restore_backup restores it as a new, stopped guest', async () => {
     const volume = await getOnlyBackup(guest)
     await jarvis.run('restore_backup', { volume, node, new_vmid: restored.vmid, storage: guest.storage })

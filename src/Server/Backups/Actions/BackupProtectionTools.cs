@@ -100,7 +100,9 @@ internal sealed class BackupProtectionTools(
         }
 
         var volumes = await client.GetGuestBackupsNowAsync(backup.Node, storage, vmid, cancellationToken);
-        var count = volumes.Count(volume => volume.Protected is true && BackupOwner.GetGuestType(volume) == backup.Type);
+        var count = volumes.Count(volume =>
+            volume.Protected is true && BackupOwner.GetGuestType(volume) == backup.Type
+        );
         return count < limit
             ? null
             : $"{storage} allows {Plural.Format(limit.Value, "protected backup")} per guest. "
@@ -143,8 +145,9 @@ internal sealed class BackupProtectionTools(
             Summary = $"Protect {description} from pruning and deletion.",
             Subject = BackupTools.GetSubject(liveCluster, backup),
             Changes = [new(volume.Value, "not protected", "protected")],
-            WarningDetails =
-                error is null ? [] : [$"Could not check the limit of protected backups on {backup.Storage.Name}: {error}"],
+            WarningDetails = error is null
+                ? []
+                : [$"Could not check the limit of protected backups on {backup.Storage.Name}: {error}"],
             Undo = "remove the protection",
         };
     }

@@ -30,7 +30,12 @@ public enum BackupCompression
 }
 
 /// <summary>Tools that create, restore and delete backups.</summary>
-internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader backups, ProxmoxTaskRunner taskRunner)
+internal sealed class BackupTools(
+    TargetResolver resolver,
+    BackupVolumeReader backups,
+    ProxmoxTaskRunner taskRunner,
+    NewGuestFinisher finisher
+)
 {
     private const int TwelveHours = 43_200;
 
@@ -106,7 +111,9 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         TimeoutSeconds = TwelveHours,
         Plan = nameof(PlanRestoreBackupAsync)
     )]
-    [Description("Restores a backup as a new, stopped guest under a free VMID. Never overwrites an existing guest.")]
+    [Description(
+        "Restores a backup as a new guest under a free VMID. Never overwrites an existing guest. Starts it only if start is set."
+    )]
     [Examples(
         "restore {guest} from backup",
         "recover {guest} from last night's backup",
@@ -126,6 +133,8 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         ToolRun run,
         [Description("default: the next free VMID")] VmId? newVmid = null,
         [Description("for its disks; default: the storage in the backup")] StorageId? storage = null,
+        [Description("also if another guest has the backup's VMID")] bool keepMacAddresses = false,
+        [Description("start when restored")] bool start = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -141,7 +150,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         }
 
         // The copy must not share MAC addresses with the original.
-        if (FindOriginalGuest(liveCluster, backup) is not null)
+        if (!keepMacAddresses && FindOriginalGuest(liveCluster, backup) is not null)
         {
             settings["unique"] = "1";
         }
@@ -156,6 +165,11 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             cancellationToken
         );
         var config = await run.RequireNewGuestAsync(client, node.Value, vmid);
+        await finisher.FinishAsync(
+            new(liveCluster, client, node.Value, type, vmid) { Start = start },
+            run,
+            cancellationToken
+        );
         return new(vmid, report) { Undo = UndoCall.ForNewGuest(liveCluster, vmid, config) };
     }
 
@@ -343,6 +357,8 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         NodeName node,
         VmId? newVmid,
         StorageId? storage,
+        bool keepMacAddresses,
+        bool start,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -366,6 +382,11 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             client.TimeoutClock,
             cancellationToken
         );
+        if (start && config is { Template: true })
+        {
+            throw new WrongStateException("The backup is of a template, which cannot be started.", "start");
+        }
+
         var volumes = config is null ? [] : GuestVolume.From(config);
         var targetStorage =
             backup.Type is GuestType.Container
@@ -388,10 +409,14 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         {
             Summary =
                 $"Restore {DescribeBackup(liveCluster, backup)} as {kind} {vmid.ToString(CultureInfo.InvariantCulture)} on "
-                + $"{node}{(targetStorage is null ? "" : $", with its disks on {targetStorage}")}.",
+                + $"{node}{(targetStorage is null ? "" : $", with its disks on {targetStorage}")}."
+                + (start ? " Then start it." : ""),
             Subject = GetSubject(liveCluster, backup),
             Binds = targetStorage is null ? [] : [StorageBinding + targetStorage],
-            Changes = [new($"{kind} {vmid.ToString(CultureInfo.InvariantCulture)}", null, "stopped")],
+            Changes =
+            [
+                new($"{kind} {vmid.ToString(CultureInfo.InvariantCulture)}", null, start ? "running" : "stopped"),
+            ],
             WarningDetails =
             [
                 .. newVmid is null
@@ -399,12 +424,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
                         [PlanWarning.Note("The VMID may differ: the next free one is used when the restore starts.")]
                     : [],
                 .. FindOriginalGuest(liveCluster, backup) is { } original
-                    ? (string[])
-                        [
-                            $"{ResourceRef.FormatGuest(original.Name, original.Vmid)} will not be changed. "
-                                + $"The copy gets new MAC addresses, but keeps any static IP address.",
-                            .. config is null ? [] : GuestCopyWarnings.Create(config),
-                        ]
+                    ? WarnOfOriginal(original, config, keepMacAddresses)
                     : [],
                 .. config is not null && DescribeDroppedSettings(config.Settings.Keys) is { } dropped
                     ? (string[])[dropped]
@@ -416,6 +436,24 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             ],
             Undo = "delete the new guest",
         };
+    }
+
+    private static string[] WarnOfOriginal(GuestView original, GuestConfig? config, bool keepMacAddresses)
+    {
+        var unchanged = $"{ResourceRef.FormatGuest(original.Name, original.Vmid)} will not be changed.";
+        if (keepMacAddresses)
+        {
+            return
+            [
+                $"{unchanged} The restored guest keeps its MAC and IP addresses, so it must not run beside a copy of itself.",
+            ];
+        }
+
+        return
+        [
+            $"{unchanged} The copy gets new MAC addresses, but keeps any static IP address.",
+            .. config is null ? [] : GuestCopyWarnings.Create(config),
+        ];
     }
 
     internal static Dictionary<string, string> CreateRestoreSettings(string volume, bool isContainer) =>

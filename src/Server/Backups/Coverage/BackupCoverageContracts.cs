@@ -9,9 +9,20 @@ public sealed record BackupCoverage(
     IReadOnlyList<UnavailableBackupSource> Unavailable
 )
 {
+    /// <summary>The guests that have backups but do not exist. Empty for a user whose scope is a part of the cluster.</summary>
+    public IReadOnlyList<AbsentGuest> AbsentGuests { get; init; } = [];
+
     /// <summary>When the storages were listed, for the cluster with the oldest listing.</summary>
     internal DateTimeOffset? ListedAt { get; init; }
 }
+
+/// <summary>A guest that exists only as backups, for example after a reinstallation.</summary>
+public sealed record AbsentGuest(
+    string Cluster,
+    [Unit(UnitKind.GuestId)] int Vmid,
+    GuestType Type,
+    DateTimeOffset LastBackupAt
+);
 
 /// <summary>A storage that could not be read. <c>Storage</c> is null if the whole cluster could not be read.</summary>
 public sealed record UnavailableBackupSource(string Cluster, string? Storage, string Reason);

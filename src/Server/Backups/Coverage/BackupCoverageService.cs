@@ -14,6 +14,7 @@ internal sealed class BackupCoverageService(CoverageSourceReader sourceReader, B
         );
         List<GuestBackupCoverage> items = [];
         List<UnavailableBackupSource> unavailable = [];
+        List<AbsentGuest> absent = [];
         foreach (var (cluster, sources) in clusters.Zip(allSources))
         {
             var evaluator = await evaluators.CreateAsync(cluster, sources, cancellationToken);
@@ -21,10 +22,16 @@ internal sealed class BackupCoverageService(CoverageSourceReader sourceReader, B
                 evaluator.EvaluateAll(cluster.Current.View).Select(verdict => LimitToScope(cluster, verdict.Coverage))
             );
             unavailable.AddRange(GetUnavailable(cluster, sources.Status));
+            absent.AddRange(
+                from backups in BackupGroup.List(cluster, sources.Status.Inventory)
+                where backups.Holder is null && !backups.IsOfDeletedGuest
+                select new AbsentGuest(cluster.Key, backups.Vmid, backups.Type, backups.Files[0].CreatedAt!.Value)
+            );
         }
 
         return new([.. items.OrderBy(item => item.State)], unavailable)
         {
+            AbsentGuests = absent,
             ListedAt = allSources.Min(sources => sources.Status.ListedAt),
         };
     }

@@ -58,7 +58,9 @@ internal static class BackupJobUndo
         }
 
         // A job cannot regain the ID of a deleted guest.
-        var allExist = before.Guests.Except(after.Guests).All(vmid => cluster.Current.Guest(vmid) is { Missing: false });
+        var allExist = before
+            .Guests.Except(after.Guests)
+            .All(vmid => cluster.Current.Guest(vmid) is { Missing: false });
         return ("guests", allExist && before.Guests.Count > 0 ? ToArray(before.Guests) : null);
     }
 

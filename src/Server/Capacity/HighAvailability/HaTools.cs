@@ -118,13 +118,18 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
 
         var hasDefaults =
             (HaScheduler.IsStarted(resource) || resource.State == Stopped)
-            && resource is { MaxRestart: null or 1, MaxRelocate: null or 1, Failback: null or true, Comment: null or "" };
+            && resource
+                is { MaxRestart: null or 1, MaxRelocate: null or 1, Failback: null or true, Comment: null or "" };
         if (!hasDefaults || HaPlacement.GetRules(handle.Sid, await NodeLossReader.ReadRulesAsync(handle.Client)).Any())
         {
             return null;
         }
 
-        return UndoCall.Create("add_to_ha", handle, resource.Group is null ? null : new() { ["group"] = resource.Group });
+        return UndoCall.Create(
+            "add_to_ha",
+            handle,
+            resource.Group is null ? null : new() { ["group"] = resource.Group }
+        );
     }
 
     private static async Task<HaResource?> FindResourceAsync(GuestHandle handle, CancellationToken cancellationToken) =>

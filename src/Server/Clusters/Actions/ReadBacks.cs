@@ -65,7 +65,12 @@ internal static class ReadBacks
 
     /// <summary>Reads back a guest that was created, cloned or restored.</summary>
     /// <returns>Its configuration, or null if that could not be read.</returns>
-    public static async Task<GuestConfig?> RequireNewGuestAsync(this ToolRun run, ProxmoxClient client, string node, int vmid)
+    public static async Task<GuestConfig?> RequireNewGuestAsync(
+        this ToolRun run,
+        ProxmoxClient client,
+        string node,
+        int vmid
+    )
     {
         GuestConfig? config = null;
         await run.RequireAsync(async token =>

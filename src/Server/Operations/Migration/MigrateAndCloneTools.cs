@@ -123,19 +123,20 @@ internal sealed class MigrateAndCloneTools(
             cancellationToken
         );
 
-    /// <summary>One migration cannot return the disks to several storages.</summary>
+    /// <summary>One migration cannot return the disks to several storages, or take them off a shared one.</summary>
     private static UndoCall? CreateUndo(PreparedMigration migration)
     {
         JsonObject arguments = new() { ["target_node"] = migration.Handle.Guest.Node };
-        var storages = migration.LocalDisks.Select(disk => disk.Storage.Name).Distinct().ToList();
-        if (migration.TargetStorage is not null && storages.Count > 0)
+        if (migration.TargetStorage is { } target)
         {
-            if (storages.Count > 1)
+            var sources = migration.LocalDisks.Select(disk => disk.Storage.Name).Distinct().ToList();
+            var isLocal = NodeStorages.Find(migration.Handle.Cluster, migration.Target, target) is { Shared: false };
+            if (sources.Count != 1 || !isLocal)
             {
                 return null;
             }
 
-            arguments["target_storage"] = storages[0];
+            arguments["target_storage"] = sources[0];
         }
 
         return UndoCall.Create("migrate_guest", migration.Handle, arguments);

@@ -451,7 +451,11 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
             : plan;
     }
 
-    private async Task<UndoableTaskReport> StartAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
+    private async Task<UndoableTaskReport> StartAsync(
+        GuestHandle handle,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
     {
         var report = await taskRunner.RunAsync(
             handle,
@@ -490,7 +494,11 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         return UndoableTaskReport.From(report, CreateStartCall(handle));
     }
 
-    private async Task<UndoableTaskReport> StopAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
+    private async Task<UndoableTaskReport> StopAsync(
+        GuestHandle handle,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
     {
         var report = await taskRunner.RunAsync(
             handle,

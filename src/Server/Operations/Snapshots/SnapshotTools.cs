@@ -70,7 +70,10 @@ internal sealed class SnapshotTools(
             cancellationToken
         );
         await run.RequireSnapshotAsync(handle, name.Value, exists: true);
-        return UndoableTaskReport.From(report, UndoCall.Create("delete_snapshot", handle, new() { ["name"] = name.Value }));
+        return UndoableTaskReport.From(
+            report,
+            UndoCall.Create("delete_snapshot", handle, new() { ["name"] = name.Value })
+        );
     }
 
     [

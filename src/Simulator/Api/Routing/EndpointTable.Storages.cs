@@ -85,7 +85,12 @@ internal static partial class EndpointTable
                 "filepath volume",
                 FileRestoreApi.Download
             ),
-            Put("/storage/{storage}", "/storage Datastore.Allocate", "max-protected-backups?:integer(-1..) prune-backups?", StorageApi.Update),
+            Put(
+                "/storage/{storage}",
+                "/storage Datastore.Allocate",
+                "max-protected-backups?:integer(-1..) prune-backups?",
+                StorageApi.Update
+            ),
             Get("/storage/{storage}", "/storage/{storage} Datastore.Allocate", "", StorageApi.ReadConfiguration),
         ];
 }

@@ -41,7 +41,10 @@ internal static class BackupApi
                     Compress = call.GetOptional("compress") ?? "zstd",
                     Notes = call.GetOptional("notes-template"),
                     Protected = call.GetFlag("protected"),
-                    MayManageStorage = call.Permissions.Has("/storage/" + storage, Privileges.From("Datastore.Allocate")),
+                    MayManageStorage = call.Permissions.Has(
+                        "/storage/" + storage,
+                        Privileges.From("Datastore.Allocate")
+                    ),
                     Prune = call.GetOptional("prune-backups"),
                     Remove = call.GetFlag("remove", true),
                     JobId = call.GetOptional("job-id"),

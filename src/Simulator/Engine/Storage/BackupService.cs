@@ -523,7 +523,11 @@ internal sealed class BackupService(VirtualCluster cluster)
             return "stop mode is not possible for a started HA resource";
         }
 
-        if (options.Protected && storage.FindProtectionError(guest.Node, guest.VmId, guest.TypeName, options.MayManageStorage) is { } protectionError)
+        if (
+            options.Protected
+            && storage.FindProtectionError(guest.Node, guest.VmId, guest.TypeName, options.MayManageStorage)
+                is { } protectionError
+        )
         {
             return protectionError;
         }

@@ -29,7 +29,9 @@ internal sealed class VirtualStorage
 
     /// <summary>The storage's <c>max-protected-backups</c> setting. -1 means no limit.</summary>
     public int? MaxProtectedBackups =>
-        Settings.TryGetValue("max-protected-backups", out var limit) ? int.Parse(limit, CultureInfo.InvariantCulture) : null;
+        Settings.TryGetValue("max-protected-backups", out var limit)
+            ? int.Parse(limit, CultureInfo.InvariantCulture)
+            : null;
 
     /// <summary>Capacity in bytes by node. Shared storage uses the key "".</summary>
     public Dictionary<string, long> Total { get; } = new(StringComparer.Ordinal);

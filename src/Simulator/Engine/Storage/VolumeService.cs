@@ -191,14 +191,24 @@ internal sealed class VolumeService(VirtualCluster cluster)
     }
 
     /// <summary>Sets a backup's notes and protection.</summary>
-    public void Update(string nodeName, string storageId, string volid, string? notes, bool? isProtected, bool mayManageStorage)
+    public void Update(
+        string nodeName,
+        string storageId,
+        string volid,
+        string? notes,
+        bool? isProtected,
+        bool mayManageStorage = true
+    )
     {
         cluster.Quorum.Require(nodeName);
         var storage = cluster.GetStorageOn(nodeName, storageId);
-        var volume = storage.Find(volid, nodeName)
-            ?? throw PveException.Failed($"volume '{volid}' does not exist");
+        var volume = storage.Find(volid, nodeName) ?? throw PveException.Failed($"volume '{volid}' does not exist");
         volume.Notes = notes ?? volume.Notes;
-        if (isProtected is true && !volume.Protected && storage.FindProtectionError(nodeName, volume.VmId, volume.Subtype, mayManageStorage) is { } error)
+        if (
+            isProtected is true
+            && !volume.Protected
+            && storage.FindProtectionError(nodeName, volume.VmId, volume.Subtype, mayManageStorage) is { } error
+        )
         {
             throw PveException.Failed(error);
         }

@@ -61,7 +61,11 @@ public sealed class UndoChatTests
         var answer = await rig.AskAsync("undo that", cloned);
 
         Assert.Empty(answer.GetProperty("tools").EnumerateArray());
-        Assert.StartsWith("I cannot undo “clone spare", answer.GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "I cannot undo “clone spare",
+            answer.GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Tests.Backups.Deletion;
+using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Backups.Actions;
@@ -37,6 +38,24 @@ public sealed class BackupProtectionTests
     }
 
     [Fact]
+    public async Task A_snapshot_on_a_backup_server_is_protected_too()
+    {
+        await using ToolRig rig = new()
+        {
+            Cluster = await ClusterRig.StartAsync([1], [], TestServices.RemoveMonitor, new() { Scenario = "homelab" }),
+        };
+        const string Content = "/nodes/atlas/storage/pbs/content?content=backup";
+        var volume = (await rig.GetFromProxmoxAsync(Content))[0].GetProperty("volid").GetString();
+
+        await rig.RunAsync("protect_backup", new { volume });
+
+        var snapshot = (await rig.GetFromProxmoxAsync(Content))
+            .EnumerateArray()
+            .Single(row => row.GetProperty("volid").GetString() == volume);
+        Assert.Equal(1, snapshot.GetProperty("protected").GetInt32());
+    }
+
+    [Fact]
     public async Task The_limit_of_the_storage_refuses_the_plan_as_Proxmox_refuses_the_call()
     {
         await using var rig = await ToolRig.StartAsync();
@@ -44,9 +63,16 @@ public sealed class BackupProtectionTests
         await rig.PutToProxmoxAsync("/storage/nfs", ("max-protected-backups", "1"));
         await rig.RunAsync("protect_backup", new { volume = volumes[0] });
 
-        await rig.AssertRefusedAsync("protect_backup", new { volume = volumes[1] }, "allows 1 protected backup per guest");
+        await rig.AssertRefusedAsync(
+            "protect_backup",
+            new { volume = volumes[1] },
+            "allows 1 protected backup per guest"
+        );
         var refusal = await Assert.ThrowsAnyAsync<Exception>(() =>
-            rig.PutToProxmoxAsync($"/nodes/pve1/storage/nfs/content/{Uri.EscapeDataString(volumes[1])}", ("protected", "1"))
+            rig.PutToProxmoxAsync(
+                $"/nodes/pve1/storage/nfs/content/{Uri.EscapeDataString(volumes[1])}",
+                ("protected", "1")
+            )
         );
         Assert.Contains("is limited to 1", refusal.Message, StringComparison.Ordinal);
 

@@ -38,7 +38,10 @@ const buildItem = (vmid: number, state: BackupProtection): GuestBackupCoverage =
   calendar: { lastDay: '2026-03-02', days: '-'.repeat(30) },
 })
 
-const respondWith = (...items: GuestBackupCoverage[]) => ({ status: 200, body: { items, unavailable: [] } })
+const respondWith = (...items: GuestBackupCoverage[]) => ({
+  status: 200,
+  body: { items, unavailable: [], absentGuests: [] },
+})
 const renderPage = () =>
   renderWithProviders(<BackupsPage cluster="lab" params={{}} />, { path: '/c/lab/backups' })
 const getStatuses = () =>
@@ -112,7 +115,7 @@ it('shows the cause with its fix, and dates the days of the calendar', async () 
 
 it('reports an unreadable cluster as unknown', async () => {
   const unavailable = [{ cluster: 'lab', storage: null, reason: 'Connection refused.' }]
-  mockFetch({ [COVERAGE]: { status: 200, body: { items: [], unavailable } } })
+  mockFetch({ [COVERAGE]: { status: 200, body: { items: [], unavailable, absentGuests: [] } } })
   renderPage()
   expect(await screen.findByText('Cluster lab: Connection refused.')).toBeTruthy()
   expect(screen.getByText('Backup status unknown')).toBeTruthy()

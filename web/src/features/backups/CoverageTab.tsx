@@ -17,6 +17,7 @@ import { CalendarLegend } from './CalendarStrip.tsx'
 import { getCoverageColumns } from './coverageColumns.tsx'
 import { AddToJobDialog, type AddToJobTarget } from './jobs/AddToJobDialog.tsx'
 import { MissingBackupsNotice } from './MissingBackupsNotice.tsx'
+import { AbsentGuestsNotice } from './recovery/AbsentGuestsNotice.tsx'
 import { UnavailableSources } from './UnavailableSources.tsx'
 import { useBackupCoverage } from './useBackupCoverage.ts'
 
@@ -91,6 +92,7 @@ function CoverageTable({
   return (
     <>
       <UnavailableSources sources={coverage.unavailable} />
+      <AbsentGuestsNotice guests={coverage.absentGuests} showCluster={showCluster} />
       <MissingBackupsNotice items={coverage.items} showCluster={showCluster} onAddToJob={setJobTarget} />
       <DataTable
         columnChooserKey="backup-coverage"

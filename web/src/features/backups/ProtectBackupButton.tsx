@@ -10,7 +10,12 @@ interface Props {
 export function ProtectBackupButton({ cluster, volume, isProtected }: Props) {
   const args = { volume, cluster }
   const request = isProtected
-    ? { title: `Remove the protection from ${volume}`, tool: 'unprotect_backup', args, confirmLabel: 'Remove protection' }
+    ? {
+        title: `Remove the protection from ${volume}`,
+        tool: 'unprotect_backup',
+        args,
+        confirmLabel: 'Remove protection',
+      }
     : { title: `Protect backup ${volume}`, tool: 'protect_backup', args }
   return (
     <ActionButton cluster={cluster} request={request}>

@@ -6,6 +6,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Platform.Formatting;
@@ -93,7 +94,7 @@ internal sealed class ShutdownSurveyor(
         );
 
         var startOrders = views
-            .Select(view => (view.Vmid, Order: GetStartupOption(map.FindConfig(view), "order")))
+            .Select(view => (view.Vmid, Order: GuestStartup.GetOption(map.FindConfig(view), "order")))
             .Where(entry => entry.Order is not null)
             .ToDictionary(entry => entry.Vmid, entry => entry.Order!.Value);
         var orderedNodes = nodes
@@ -155,22 +156,12 @@ internal sealed class ShutdownSurveyor(
             ServesDns = map.ServesDns(view),
             ServedStorages = [.. map.ListServedStorages(view).Select(storage => storage.Name).Distinct()],
             Storages = [.. map.ListUsedStorages(view).Select(storage => storage.Name)],
-            TimeoutSeconds = GetStartupOption(config, "down") ?? settings.TimeoutSeconds,
-            StartDelaySeconds = GetStartupOption(config, "up") ?? 0,
+            TimeoutSeconds = GuestStartup.GetOption(config, "down") ?? settings.TimeoutSeconds,
+            StartDelaySeconds = GuestStartup.GetOption(config, "up") ?? 0,
             StartAtBoot = config?.OnBoot,
             Identity = config is null ? null : GuestIdentity.FromSettings(config.Settings),
         };
     }
-
-    private static int? GetStartupOption(GuestConfig? config, string name) =>
-        int.TryParse(
-            PropertyString.Parse(config?["startup"] ?? "", "order")[name],
-            NumberStyles.None,
-            CultureInfo.InvariantCulture,
-            out var value
-        )
-            ? value
-            : null;
 
     private static async Task<bool> ReadStatusesAsync(
         ProxmoxClient client,

@@ -106,6 +106,7 @@ internal static class UndoIntentParser
             _ => null,
         };
 
-        JsonNode? GetId() => action.Args.TryGetProperty("id", out var value) ? JsonNode.Parse(value.GetRawText()) : null;
+        JsonNode? GetId() =>
+            action.Args.TryGetProperty("id", out var value) ? JsonNode.Parse(value.GetRawText()) : null;
     }
 }
