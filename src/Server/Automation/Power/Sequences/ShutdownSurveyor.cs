@@ -10,7 +10,6 @@ using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Platform.Formatting;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
 
 namespace Jarvis.Server.Automation.Power.Sequences;
 
