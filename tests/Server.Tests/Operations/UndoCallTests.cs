@@ -51,7 +51,7 @@ public sealed class UndoCallTests
     [MemberData(nameof(Calls))]
     public async Task The_undo_call_restores_the_state(string calls, string undoTool)
     {
-        await using var rig = await ToolRig.StartAsync();
+        await using var rig = await StartAsync();
         var steps = calls.Split(" >> ");
         foreach (var step in steps[..^1])
         {
@@ -79,10 +79,7 @@ public sealed class UndoCallTests
     [Fact]
     public async Task A_change_that_no_call_reverses_has_no_undo()
     {
-        await using ToolRig rig = new()
-        {
-            Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
-        };
+        await using var rig = await StartAsync();
         await rig.PostToProxmoxAsync(
             "/cluster/ha/resources",
             ("sid", "ct:106"),
@@ -106,6 +103,13 @@ public sealed class UndoCallTests
             Assert.True(!result.TryGetProperty("undo", out var undo) || undo.ValueKind is JsonValueKind.Null, call);
         }
     }
+
+    /// <summary>Two migrations with their disks outlast a default access token.</summary>
+    private static async Task<ToolRig> StartAsync() =>
+        new()
+        {
+            Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
+        };
 
     private static async Task<JsonElement> RunAsync(ToolRig rig, string call)
     {

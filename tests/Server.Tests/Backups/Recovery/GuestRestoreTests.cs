@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Jarvis.Server.Backups.Recovery;
 using Jarvis.Server.Tests.Backups.Deletion;
-using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Backups.Recovery;
@@ -184,10 +183,7 @@ public sealed class GuestRestoreTests
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task The_space_is_added_up_for_all_guests_and_those_beyond_the_limit_remain()
     {
-        await using ToolRig rig = new()
-        {
-            Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
-        };
+        await using var rig = await ToolRig.StartAsync();
         var vmids = Enumerable.Range(200, GuestRestorePlanner.MaxSteps + 1).ToArray();
         foreach (var vmid in vmids)
         {
@@ -201,6 +197,8 @@ public sealed class GuestRestoreTests
 
         await BackUpAsync(rig, "pve3", vmids);
         await LoseAsync(rig, vmids);
+        // The backups outlast the access token.
+        rig.Cluster.Signed = await rig.Cluster.Server.SignInAsync();
 
         var plan = await rig.ReadAsync(Tool, new { node = "pve3" });
 
