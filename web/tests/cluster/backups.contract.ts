@@ -42,6 +42,15 @@ describe.each([
       .toMatchObject({ items: [{ volume, storage, restorable: true }] })
   })
 
+  test('plan_guest_restores leaves it out, because it exists', async () => {
+    await expect
+      .poll(() => jarvis.run('plan_guest_restores', { guests: [guest.vmid] }))
+      .toMatchObject({
+        steps: [],
+        leftOut: [{ vmid: guest.vmid, reason: expect.stringContaining('It exists as') }],
+      })
+  })
+
   test('restore_backup restores it as a new, stopped guest', async () => {
     const volume = await getOnlyBackup(guest)
     await jarvis.run('restore_backup', { volume, node, new_vmid: restored.vmid, storage: guest.storage })
@@ -65,6 +74,16 @@ test('test_restore boots a copy of a container and removes it', async ({ skip })
   const tasks = await proxmox.get<{ type: string }[]>(`/nodes/${node}/tasks`, { vmid: last, limit: 4 })
   expect(pluck(tasks, 'type')).toEqual(['vzdestroy', 'vzrestore', 'vzstart', 'vzstop'])
   expect((await proxmox.send('GET', `/nodes/${node}/lxc/${last}/config`)).reason).toContain('does not exist')
+})
+
+test('protect_backup protects a backup', async () => {
+  await jarvis.run('protect_backup', { volume: await getOnlyBackup(vm), node })
+  expect(await vm.getBackups()).toMatchObject([{ protected: 1 }])
+})
+
+test('unprotect_backup removes the protection', async () => {
+  await jarvis.run('unprotect_backup', { volume: await getOnlyBackup(vm), node })
+  expect(await vm.getBackups()).not.toMatchObject([{ protected: 1 }])
 })
 
 test('delete_backup deletes a backup', async () => {

@@ -30,7 +30,12 @@ public enum BackupCompression
 }
 
 /// <summary>Tools that create, restore and delete backups.</summary>
-internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader backups, ProxmoxTaskRunner taskRunner)
+internal sealed class BackupTools(
+    TargetResolver resolver,
+    BackupVolumeReader backups,
+    ProxmoxTaskRunner taskRunner,
+    NewGuestFinisher finisher
+)
 {
     private const int TwelveHours = 43_200;
 
@@ -107,7 +112,9 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         TimeoutSeconds = TwelveHours,
         Plan = nameof(PlanRestoreBackupAsync)
     )]
-    [Description("Restores a backup as a new, stopped guest under a free VMID. Never overwrites an existing guest.")]
+    [Description(
+        "Restores a backup as a new guest under a free VMID. Never overwrites an existing guest. Starts it only if start is set."
+    )]
     [Examples(
         "restore {guest} from backup",
         "recover {guest} from last night's backup",
@@ -127,12 +134,14 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         ToolRun run,
         [Description("default: the next free VMID")] VmId? newVmid = null,
         [Description("for its disks; default: the storage in the backup")] StorageId? storage = null,
+        [Description("also if another guest has the backup's VMID")] bool keepMacAddresses = false,
+        [Description("start when restored")] bool start = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
-        var backup = await FindAsync(liveCluster, volume, node.Value, cancellationToken);
+        var backup = await backups.GetAsync(liveCluster, volume, node.Value, cancellationToken);
         var vmid = newVmid?.Value ?? await client.GetNextIdAsync(cancellationToken);
         var settings = CreateRestoreSettings(volume.Value, backup.Type is GuestType.Container);
         var planned = run.Plan?.Binds.FirstOrDefault(b => b.StartsWith(StorageBinding, StringComparison.Ordinal));
@@ -142,7 +151,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         }
 
         // The copy must not share MAC addresses with the original.
-        if (FindOriginalGuest(liveCluster, backup) is not null)
+        if (!keepMacAddresses && FindOriginalGuest(liveCluster, backup) is not null)
         {
             settings["unique"] = "1";
         }
@@ -156,8 +165,13 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             run,
             cancellationToken
         );
-        await run.RequireNewGuestAsync(client, node.Value, vmid);
-        return new(vmid, report);
+        var config = await run.RequireNewGuestAsync(client, node.Value, vmid);
+        await finisher.FinishAsync(
+            new(liveCluster, client, node.Value, type, vmid) { Start = start },
+            run,
+            cancellationToken
+        );
+        return new(vmid, report) { Undo = UndoCall.ForNewGuest(liveCluster, vmid, config) };
     }
 
     [
@@ -190,7 +204,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     )
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
-        var backup = await FindAsync(liveCluster, volume, node?.Value, cancellationToken);
+        var backup = await backups.GetAsync(liveCluster, volume, node?.Value, cancellationToken);
         var report = await taskRunner.RunAsync(
             liveCluster,
             client,
@@ -347,12 +361,14 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         NodeName node,
         VmId? newVmid,
         StorageId? storage,
+        bool keepMacAddresses,
+        bool start,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
-        var backup = await FindAsync(liveCluster, volume, node.Value, cancellationToken);
+        var backup = await backups.GetAsync(liveCluster, volume, node.Value, cancellationToken);
         if (backup.Type is null)
         {
             throw new WrongStateException($"Cannot restore {volume}: it is not a backup of a VM or container.");
@@ -370,6 +386,11 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             client.TimeoutClock,
             cancellationToken
         );
+        if (start && config is { Template: true })
+        {
+            throw new WrongStateException("The backup is of a template, which cannot be started.", "start");
+        }
+
         var volumes = config is null ? [] : GuestVolume.From(config);
         var targetStorage =
             backup.Type is GuestType.Container
@@ -392,10 +413,14 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         {
             Summary =
                 $"Restore {DescribeBackup(liveCluster, backup)} as {kind} {vmid.ToString(CultureInfo.InvariantCulture)} on "
-                + $"{node}{(targetStorage is null ? "" : $", with its disks on {targetStorage}")}.",
+                + $"{node}{(targetStorage is null ? "" : $", with its disks on {targetStorage}")}."
+                + (start ? " Then start it." : ""),
             Subject = GetSubject(liveCluster, backup),
             Binds = targetStorage is null ? [] : [StorageBinding + targetStorage],
-            Changes = [new($"{kind} {vmid.ToString(CultureInfo.InvariantCulture)}", null, "stopped")],
+            Changes =
+            [
+                new($"{kind} {vmid.ToString(CultureInfo.InvariantCulture)}", null, start ? "running" : "stopped"),
+            ],
             WarningDetails =
             [
                 .. newVmid is null
@@ -403,12 +428,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
                         [PlanWarning.Note("The VMID may differ: the next free one is used when the restore starts.")]
                     : [],
                 .. FindOriginalGuest(liveCluster, backup) is { } original
-                    ? (string[])
-                        [
-                            $"{ResourceRef.FormatGuest(original.Name, original.Vmid)} will not be changed. "
-                                + $"The copy gets new MAC addresses, but keeps any static IP address.",
-                            .. config is null ? [] : GuestCopyWarnings.Create(config),
-                        ]
+                    ? WarnOfOriginal(original, config, keepMacAddresses)
                     : [],
                 .. config is not null && DescribeDroppedSettings(config.Settings.Keys) is { } dropped
                     ? (string[])[dropped]
@@ -420,6 +440,24 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             ],
             Undo = "delete the new guest",
         };
+    }
+
+    private static string[] WarnOfOriginal(GuestView original, GuestConfig? config, bool keepMacAddresses)
+    {
+        var unchanged = $"{ResourceRef.FormatGuest(original.Name, original.Vmid)} will not be changed.";
+        if (keepMacAddresses)
+        {
+            return
+            [
+                $"{unchanged} The restored guest keeps its MAC and IP addresses, so it must not run beside a copy of itself.",
+            ];
+        }
+
+        return
+        [
+            $"{unchanged} The copy gets new MAC addresses, but keeps any static IP address.",
+            .. config is null ? [] : GuestCopyWarnings.Create(config),
+        ];
     }
 
     internal static Dictionary<string, string> CreateRestoreSettings(string volume, bool isContainer) =>
@@ -489,11 +527,11 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     )
     {
         var liveCluster = resolver.GetCluster(cluster).Cluster;
-        var backup = await FindAsync(liveCluster, volume, node?.Value, cancellationToken);
+        var backup = await backups.GetAsync(liveCluster, volume, node?.Value, cancellationToken);
         if (backup.Protected)
         {
             throw new WrongStateException(
-                $"Cannot delete {volume}: it is protected. Remove the protection in Proxmox first, or for a deleted "
+                $"Cannot delete {volume}: it is protected. Remove the protection first, or for a deleted "
                     + "guest's final backup, use Backups → Recently deleted."
             );
         }
@@ -506,16 +544,6 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             WarningDetails = [PlanWarning.DataLoss("A deleted backup cannot be recovered.")],
         };
     }
-
-    private async Task<BackupVolume> FindAsync(
-        LiveCluster liveCluster,
-        VolumeId volume,
-        string? node,
-        CancellationToken cancellationToken
-    ) =>
-        await backups.FindAsync(liveCluster, volume.Value, node, cancellationToken) is [var backup, ..]
-            ? backup
-            : throw new InvalidOperationException($"Backup {volume} no longer exists in cluster {liveCluster.Key}.");
 
     /// <summary>
     /// Returns the requested storage. Without one, prefers a Proxmox Backup Server, then a shared storage, then a local
@@ -547,7 +575,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
         backup.Vmid is { } vmid && liveCluster.Current.Guest(vmid) is { Missing: false } guest ? guest : null;
 
     /// <summary>Returns null if the backup's guest is gone, also if another guest has its VMID now.</summary>
-    private static PlanSubject? GetSubject(LiveCluster liveCluster, BackupVolume backup) =>
+    internal static PlanSubject? GetSubject(LiveCluster liveCluster, BackupVolume backup) =>
         !backup.IsOfDeletedGuest && FindOriginalGuest(liveCluster, backup) is { } guest
             ? new(guest.Name, guest.Vmid)
             : null;
@@ -569,4 +597,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
 }
 
 /// <summary>The VMID of the restored guest and the result of the restore task.</summary>
-public sealed record RestoreReport([Unit(UnitKind.GuestId)] int Vmid, TaskReport Task);
+public sealed record RestoreReport([Unit(UnitKind.GuestId)] int Vmid, TaskReport Task)
+{
+    public UndoCall? Undo { get; init; }
+}
