@@ -9,6 +9,7 @@ using Jarvis.Server.Assistant.Matching;
 using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Assistant.Prompting;
+using Jarvis.Server.Assistant.StandingRequests;
 using Jarvis.Server.LanguageModels.Providers.Pseudonymization;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
@@ -66,12 +67,13 @@ internal static class AssistantSetup
             .AddWorker<InterruptedRequestReporter>();
         builder.Services.AddWorker<ConversationSummarizer>();
         builder.Services.AddSingleton<ModelConfigService>().AddSingleton<ModelTester>();
-        return builder;
+        return builder.AddStandingRequests();
     }
 
     public static void MapAssistant(this WebApplication app)
     {
         app.MapChatApi();
         app.MapModels();
+        app.MapStandingRequests();
     }
 }

@@ -19,6 +19,10 @@ public sealed class AgentOptions
     [Range(0.0, 10_000.0)]
     public decimal RequestUsd { get; set; } = 1;
 
+    /// <summary>Cost in US dollars per UTC day after which the reports of standing requests use no paid model.</summary>
+    [Range(0.0, 10_000.0)]
+    public decimal StandingRequestsDailyUsd { get; set; } = 0.5m;
+
     /// <summary>Answers requests that the built-in assistant matches exactly without calling a model.</summary>
     public bool FastPath { get; set; } = true;
 

@@ -13,7 +13,7 @@ internal sealed class NotificationScheduler(
     NotificationOutbox outbox,
     ChannelStore store,
     Heartbeat heartbeat,
-    ReminderStore reminderStore,
+    IEnumerable<IReminderSource> reminderSources,
     EventLog events,
     EventsOptions eventOptions,
     TimeProvider time,
@@ -36,7 +36,11 @@ internal sealed class NotificationScheduler(
         }
 
         await consumer.EnqueueAsync(a => a.AddReminders(), null, cancellationToken);
-        await reminderStore.PublishDueAsync(cancellationToken);
+        foreach (var source in reminderSources)
+        {
+            await source.PublishDueAsync(cancellationToken);
+        }
+
         if (time.GetUtcNow().Minute == 0)
         {
             await outbox.ApplyRetentionAsync(

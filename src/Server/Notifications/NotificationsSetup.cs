@@ -38,6 +38,8 @@ internal static class NotificationsSetup
         builder
             .Services.AddSingleton<Heartbeat>()
             .AddAccountData<ReminderStore>()
+            .AddSingleton<IReminderSource>(s => s.GetRequiredService<ReminderStore>())
+            .AddSingleton<PersonalMessagePublisher>()
             .AddSingleton<NotificationConfigService>();
         builder
             .Services.AddSingleton<MessagePublisher>()

@@ -10,7 +10,7 @@ namespace Jarvis.Server.Notifications;
 public sealed record Reminder([Unit(UnitKind.Identifier)] long Id, DateTimeOffset At, string Text, string By);
 
 /// <summary>Stores reminders and publishes each as an event when it is due.</summary>
-internal sealed class ReminderStore(AppDb db, EventLog events, TimeProvider time) : IAccountData
+internal sealed class ReminderStore(AppDb db, EventLog events, TimeProvider time) : IAccountData, IReminderSource
 {
     internal const int MaxReminders = 200;
     internal const int MaxRemindersPerUser = 100;

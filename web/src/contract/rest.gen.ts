@@ -6533,6 +6533,114 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/standing-requests": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists your standing requests and reminders, the next one that is due first. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["StandingRequestList"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/standing-requests/{id}": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post?: never;
+        /** Cancels one of your standing requests. */
+        readonly delete: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly id: number;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/standing-requests/reminders/{id}": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        readonly post?: never;
+        /** Cancels one of your reminders. */
+        readonly delete: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly id: number;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/memory": {
         readonly parameters: {
             readonly query?: never;
@@ -16273,6 +16381,40 @@ export interface components {
          * @enum {string}
          */
         readonly SshState: "notSetUp" | "keyUnknown" | "keyChanged" | "ready" | "failed" | "untried";
+        /**
+         * @description Reminders have their own IDs. The two other kinds share theirs.
+         * @enum {string}
+         */
+        readonly StandingRequestKind: "condition" | "scheduled" | "reminder";
+        readonly StandingRequestList: {
+            readonly items: readonly components["schemas"]["StandingRequestView"][];
+        };
+        /** @description A standing request or reminder that has not ended. */
+        readonly StandingRequestView: {
+            /**
+             * Format: int64
+             * @description The number by which it is cancelled.
+             */
+            readonly id: number;
+            /** @description Whether it waits for a condition or a time, or is a reminder. */
+            readonly kind: components["schemas"]["StandingRequestKind"];
+            /** @description The request in words. */
+            readonly description: string;
+            /** @description What the checks of a condition have seen so far. */
+            readonly status: null | string;
+            /**
+             * Format: date-time
+             * @description When the next report or the reminder is due. Null for a condition.
+             */
+            readonly nextRunAt: null | string;
+            /**
+             * Format: date-time
+             * @description When the request ends.
+             */
+            readonly expiresAt: string;
+            /** @description The conversation that receives the reports, if there is one yet. */
+            readonly conversationId: null | string;
+        };
         readonly StorageNodeStatus: {
             readonly node: string;
             readonly status: components["schemas"]["StorageStatus"];
@@ -17870,6 +18012,9 @@ export type SshKeySource = components['schemas']['SshKeySource'];
 export type SshNodeAvailability = components['schemas']['SshNodeAvailability'];
 export type SshSetupRequest = components['schemas']['SshSetupRequest'];
 export type SshState = components['schemas']['SshState'];
+export type StandingRequestKind = components['schemas']['StandingRequestKind'];
+export type StandingRequestList = components['schemas']['StandingRequestList'];
+export type StandingRequestView = components['schemas']['StandingRequestView'];
 export type StorageNodeStatus = components['schemas']['StorageNodeStatus'];
 export type StorageOption = components['schemas']['StorageOption'];
 export type StorageOutlook = components['schemas']['StorageOutlook'];

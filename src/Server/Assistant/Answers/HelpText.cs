@@ -23,6 +23,11 @@ internal static class HelpText
                 FormatLine("schedule an action", "snapshot {guest} every night at 2"),
                 FormatLine("reboot, upgrade or drain a node", "upgrade {node}"),
                 FormatLine("use smart home devices and cameras", "who is at the door?"),
+                FormatLine(
+                    "report later",
+                    "tell me if {guest} goes down",
+                    "every Sunday, tell me what needs attention"
+                ),
                 FormatLine("save notes and reminders", "remind me in 2 hours to check the backups"),
                 "",
                 "For anything else, I look for the closest tool, page or manual page. Risky actions wait for your approval."

@@ -129,7 +129,10 @@ internal static partial class ClaimDetector
         ("covered", ["backup", "add_to_backup", "create_backup", "update_backup", "include_disk"]),
         ("taken", ["create_snapshot", "snapshot", "backup"]),
         ("back", ["rollback", "restore", "revert"]),
-        ("create", ["create", "clone", "restore", "backup", "snapshot", "add", "set_reminder"]),
+        (
+            "create",
+            ["create", "clone", "restore", "backup", "snapshot", "add", "set_reminder", "set_standing", "set_scheduled"]
+        ),
         ("delete", ["delete", "destroy", "remove", "wipe", "forget", "expire", "detach", "eject"]),
         (
             "change",

@@ -111,7 +111,7 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
 
     // An exact action is always fully parsed. A question must have no unknown words, because one of them may be the
     // important one.
-    private static bool IsExactMatch(Utterance message, Intent intent) =>
+    internal static bool IsExactMatch(Utterance message, Intent intent) =>
         intent switch
         {
             { IgnoredWords: not null } => false,

@@ -102,6 +102,8 @@ public sealed class LiveCluster
 
     internal NodeTemperatures Temperatures { get; } = new();
 
+    internal PoolScans PoolScans { get; } = new();
+
     internal TemporaryGuests TemporaryGuests { get; } = new();
 
     internal FormerGuests FormerGuests { get; } = new();

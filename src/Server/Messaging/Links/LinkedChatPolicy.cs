@@ -30,6 +30,20 @@ internal sealed class LinkedChatPolicy(IServiceProvider services, MessengerLinkS
         return await links.IsOwnerDeletedAsync(chatId, cancellationToken) ? (_, _) => null : null;
     }
 
+    public async Task<ChannelOwner?> FindOwnerAsync(StoredChannel channel, CancellationToken cancellationToken)
+    {
+        if (
+            FindChatId(channel) is not { } chatId
+            || await links.FindRecipientAsync(chatId, cancellationToken) is not { } user
+        )
+        {
+            return null;
+        }
+
+        var isRelayed = !user.IsSuspended && (await Connection.FindBotAsync(cancellationToken)).Bot is not null;
+        return new(user.Name, isRelayed ? user.Link.ConversationId : null);
+    }
+
     public async Task<bool> HasScopeAsync(StoredChannel channel, CancellationToken cancellationToken) =>
         FindChatId(channel) is { } chatId
         && (

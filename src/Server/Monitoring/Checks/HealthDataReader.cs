@@ -94,6 +94,7 @@ internal sealed partial class HealthDataReader(
             check.Kind is CheckKind.ZfsPool && pools.All(p => p.Name != check.Subject)
         );
         List<ComponentHealth> results = [];
+        Dictionary<string, PoolScan?> scans = [];
         foreach (var pool in pools)
         {
             var detail =
@@ -107,6 +108,11 @@ internal sealed partial class HealthDataReader(
                         cancellationToken
                     )
                     : null;
+            if (detail is not null)
+            {
+                scans[pool.Name] = PoolScan.Parse(detail.Scan);
+            }
+
             var health = ZfsHealth.Evaluate(pool, detail);
             if (health.HasProblem && detail is not null)
             {
@@ -121,6 +127,11 @@ internal sealed partial class HealthDataReader(
             }
 
             results.Add(health);
+        }
+
+        if (scans.Count == Math.Min(pools.Count, MaxPools))
+        {
+            cluster.PoolScans.Record(node, new(scans, clock.GetUtcNow()));
         }
 
         return results;

@@ -34,13 +34,22 @@ internal sealed partial class NotificationEventConsumer(
     public long LastProcessedId => Interlocked.Read(ref _lastReadId);
 
     /// <summary>Queues notifications and saves the cursor in one transaction.</summary>
+    public Task EnqueueAsync(
+        Action<NotificationAggregator> addNotifications,
+        long? cursor,
+        CancellationToken cancellationToken
+    ) => EnqueueAsync(addNotifications, cursor, static _ => true, cancellationToken);
+
+    /// <summary>The same, with routes that reach only the channels whose ID is included.</summary>
     public async Task EnqueueAsync(
         Action<NotificationAggregator> addNotifications,
         long? cursor,
+        Func<long, bool> includesChannel,
         CancellationToken cancellationToken
     )
     {
         var channels = (await store.ReadAsync(cancellationToken))
+            .Where(c => includesChannel(c.Id))
             .Select(c => KeyValuePair.Create(c.Id, sender.GetImplementation(c).UpdateMode))
             .ToList();
         IReadOnlyList<Notification> toSpeak = [];

@@ -15,6 +15,7 @@ internal static class DashboardLinks
     public const string CameraEvents = "/cameras/seen";
     public const string NotificationSettings = "/settings/notifications";
     public const string SshSettings = "/settings/ssh";
+    public const string StandingRequests = "/automation/requests";
     public const string OAuthConsent = "/oauth/authorize";
 
     /// <summary>The page looks up the incident's cluster.</summary>
@@ -24,6 +25,8 @@ internal static class DashboardLinks
     public static string Alert(string id) => $"{Incidents}?alert={Uri.EscapeDataString(id)}";
 
     public static string Approval(string id) => $"/approvals/{Uri.EscapeDataString(id)}";
+
+    public static string Conversation(string id) => $"/chat/{Uri.EscapeDataString(id)}";
 
     public static string Camera(string name) => $"{Cameras}/{Uri.EscapeDataString(name)}";
 

@@ -1,0 +1,64 @@
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Assistant.StandingRequests.Conditions;
+
+/// <summary>Waits until a guest, node or storage is up, or down.</summary>
+internal sealed class StateCheck(StandingRequestEntity request, IReadOnlyList<LiveCluster> clusters, DateTimeOffset now)
+    : ConditionCheck(request, clusters, now)
+{
+    /// <summary>A start time is derived from the uptime, so it varies by some seconds.</summary>
+    private static readonly TimeSpan StartTimeTolerance = TimeSpan.FromSeconds(15);
+
+    private bool WaitsForUp => Request.Condition is StandingCondition.Up;
+
+    private string UpWord =>
+        Target.Kind switch
+        {
+            ResourceKind.Guest => "running",
+            ResourceKind.Node => "online",
+            _ => "available",
+        };
+
+    public override void Prepare()
+    {
+        RequireTarget();
+        RequireNoPercent();
+    }
+
+    public override string Describe() =>
+        WaitsForUp ? $"Report when {TargetName} is {UpWord}" : $"Report if {TargetName} goes down";
+
+    protected override CheckResult Evaluate()
+    {
+        if (IsUp is not { } isUp)
+        {
+            return !WaitsForUp && HostStatus is NodeStatus.Offline
+                ? CheckResult.Met($"Node {Guest!.Node} is offline, so the state of {TargetName} is unknown.")
+                : CheckResult.Unknown;
+        }
+
+        if (isUp == WaitsForUp)
+        {
+            return CheckResult.Met($"{CapitalizedTargetName} is {(isUp ? UpWord : DescribeDownState())}.");
+        }
+
+        // A short outage can fall between two checks.
+        return
+            isUp && (Guest?.StartedAt ?? Node?.StartedAt) is { } start && start > Request.CreatedAt + StartTimeTolerance
+            ? CheckResult.Met(
+                $"{CapitalizedTargetName} is {UpWord}, but was restarted{(Guest is null ? "" : " or migrated")} on {Request.FormatTime(start)}."
+            )
+            : CheckResult.NotMet;
+    }
+
+    protected override string DescribeSeen() =>
+        $"{CapitalizedTargetName} was {(WaitsForUp ? "not " : "")}{UpWord} whenever it was checked.";
+
+    private string DescribeDownState() =>
+        Target.Kind switch
+        {
+            ResourceKind.Guest => Guest!.Status.ToString().ToLowerInvariant(),
+            ResourceKind.Node => "offline",
+            _ => "unavailable",
+        };
+}

@@ -1,0 +1,124 @@
+using System.Text.RegularExpressions;
+using System.Threading.Channels;
+using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Workers;
+
+namespace Jarvis.Server.Assistant.StandingRequests;
+
+/// <summary>
+/// Delivers the stored reports, one at a time and at least once: a server stop in between causes a duplicate, not a loss.
+/// It has no timer. A report can wait for a model, which the timer of the reminders must not.
+/// </summary>
+internal sealed partial class StandingReportWorker(
+    StandingRequestStore store,
+    StandingQuestionRunner questions,
+    ConversationStore conversations,
+    ChatAnnouncer announcer,
+    PersonalMessagePublisher publisher,
+    ICallerResolver callerResolver,
+    TimeProvider time,
+    WorkerSupervisor supervisor
+) : Worker(supervisor, "reports of standing requests")
+{
+    private readonly Channel<bool> _signals = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, SingleReader = true }
+    );
+
+    public void Signal() => _signals.Writer.TryWrite(true);
+
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
+    {
+        while (await _signals.Reader.ReadAsync(stoppingToken))
+        {
+            var pending = (await store.ListAsync(stoppingToken)).Where(request => request.PendingReport is not null);
+            foreach (var request in pending.OrderBy(request => request.Question is not null))
+            {
+                await RunStepAsync(token => DeliverAsync(request.Id, token), stoppingToken);
+            }
+        }
+    }
+
+    private async Task DeliverAsync(long id, CancellationToken cancellationToken)
+    {
+        // The request may have been cancelled while earlier reports were delivered.
+        if (await store.FindAsync(id, cancellationToken) is not { PendingReport: { } report } request)
+        {
+            return;
+        }
+
+        var owner = await callerResolver.ResolveByNameAsync(request.UserName, cancellationToken);
+        if (owner is null || (request.AccountId is { } account && account != owner.AccountId))
+        {
+            await store.RemoveAsync(id, cancellationToken);
+            return;
+        }
+
+        var conversation = await GetConversationAsync(request, cancellationToken);
+        if (request.Tainted)
+        {
+            await conversations.MarkTaintedAsync(conversation, cancellationToken);
+        }
+
+        await announcer.PostNoticeAsync(conversation, owner.User, report);
+        var answer = request.Question is null
+            ? ""
+            : await questions.AnswerAsync(request, report, owner, conversation, cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+        await publisher.PublishAsync(
+            CreateNotification(request, report, answer, conversation),
+            conversation,
+            mayUseSharedChannels: owner.Access is null,
+            cancellationToken
+        );
+        await store.CompleteReportAsync(id, CancellationToken.None);
+    }
+
+    /// <summary>Starts a conversation if the request has none, or if that was deleted.</summary>
+    private async Task<string> GetConversationAsync(StandingRequestEntity request, CancellationToken cancellationToken)
+    {
+        if (
+            request.ConversationId is { } id
+            && await conversations.GetOwnerAsync(id, cancellationToken) == request.UserName
+        )
+        {
+            return id;
+        }
+
+        var created = await conversations.CreateAsync(request.UserName, request.Description, cancellationToken);
+        await store.SetConversationAsync(request.Id, created, cancellationToken);
+        return created;
+    }
+
+    private Notification CreateNotification(
+        StandingRequestEntity request,
+        string report,
+        string answer,
+        string conversation
+    )
+    {
+        var titleEnd = report.IndexOf(". ", StringComparison.Ordinal) is > 0 and var end ? end + 1 : report.Length;
+        return new()
+        {
+            Thread = $"standing request {Guid.NewGuid():N}",
+            Kind = NotificationKind.Message,
+            Severity = Severity.Info,
+            Title = report[..titleEnd],
+            Text = $"{report[titleEnd..]}\n{Markup.Replace(answer, "${label}")}",
+            Path = DashboardLinks.Conversation(conversation),
+            Cluster = request.Cluster.Length > 0 ? request.Cluster : null,
+            At = time.GetUtcNow(),
+            NeedsNoReminder = true,
+            Owner = request.UserName,
+        };
+    }
+
+    /// <summary>The links and emphasis of Markdown, which channels would show as typed.</summary>
+    [GeneratedRegex(@"!?\[(?<label>[^\[\]]*)\]\([^()]*\)|\*\*|`", RegexOptions.ExplicitCapture)]
+    private static partial Regex Markup { get; }
+}

@@ -1,0 +1,89 @@
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.StandingRequests.Conditions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Scheduling;
+
+namespace Jarvis.Server.Assistant.StandingRequests;
+
+/// <summary>Finds the requests whose condition is met, whose time has come or that have expired, and stores their reports.</summary>
+internal sealed class StandingRequestChecker(
+    StandingRequestStore store,
+    StandingReportWorker reports,
+    ICallerResolver callerResolver,
+    LiveClusters clusters,
+    TimeProvider time
+) : IReminderSource
+{
+    /// <summary>An expiry that is noticed later than this has passed while the server was stopped.</summary>
+    private static readonly TimeSpan MaxDelay = 2 * NotificationScheduler.TickInterval;
+
+    /// <summary>The version of the store when it was last found empty.</summary>
+    private long? _emptyVersion;
+
+    public async Task PublishDueAsync(CancellationToken cancellationToken)
+    {
+        var version = store.Version;
+        if (version == _emptyVersion)
+        {
+            return;
+        }
+
+        var requests = await store.ListAsync(cancellationToken);
+        _emptyVersion = requests.Count == 0 ? version : null;
+        var now = time.GetUtcNow();
+        var due = requests.FindAll(r => r.PendingReport is null && (r.Condition is not null || r.NextRunAt <= now));
+        foreach (var ownRequests in due.GroupBy(request => request.UserName))
+        {
+            var owner = await callerResolver.ResolveByNameAsync(ownRequests.Key, cancellationToken);
+            using var scope = AmbientScope.Enter(owner is null ? AccessScope.Nothing : owner.Access);
+            foreach (var request in ownRequests)
+            {
+                request.PendingReport = request.Condition is null ? AdvanceSchedule(request, now) : Check(request, now);
+            }
+        }
+
+        if (due.Count > 0)
+        {
+            await store.SaveChecksAsync(due, cancellationToken);
+        }
+
+        if (requests.Exists(request => request.PendingReport is not null))
+        {
+            reports.Signal();
+        }
+    }
+
+    /// <summary>Runs that were missed while the server was stopped become one report.</summary>
+    private static string AdvanceSchedule(StandingRequestEntity request, DateTimeOffset now)
+    {
+        var timing = ScheduleTiming.FromStored(request.Schedule!, request.GetZone().Id);
+        request.NextRunAt = timing.GetNext(now) is { } next && next <= request.ExpiresAt ? next : null;
+        var ending = timing.IsRecurring && request.NextRunAt is null ? " The request ends with this report." : "";
+        return $"Scheduled report: {DisplayFormat.Capitalize(request.Question!).TrimEnd('.', '?')}.{ending}";
+    }
+
+    /// <summary>Returns the report, or null if the request goes on.</summary>
+    private string? Check(StandingRequestEntity request, DateTimeOffset now)
+    {
+        var isLate = now > request.ExpiresAt + MaxDelay;
+        var check = ConditionCheck.Create(request, clusters, isLate ? request.ExpiresAt : now);
+        if (check.IsTargetGone)
+        {
+            return End(request, "Its target no longer exists, or is outside your access.");
+        }
+
+        var report = isLate ? null : check.Run().Report;
+        request.ObservationsJson = check.Seen.ToJson();
+        return report is null && now >= request.ExpiresAt ? End(request, check.Summarize()) : report;
+    }
+
+    private static string End(StandingRequestEntity request, string reason)
+    {
+        // The question was meant for a condition that is met.
+        request.Question = null;
+        return $"The request “{request.Description}” has ended. {reason}";
+    }
+}

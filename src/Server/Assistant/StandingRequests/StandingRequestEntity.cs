@@ -1,0 +1,67 @@
+using Jarvis.Server.Assistant.StandingRequests.Conditions;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Scheduling;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata.Builders;
+
+namespace Jarvis.Server.Assistant.StandingRequests;
+
+/// <summary>A user's request for a report. It has either a <see cref="Condition"/> or a <see cref="Schedule"/>.</summary>
+internal sealed class StandingRequestEntity : IUserOwned, IClusterOwned
+{
+    public long Id { get; set; }
+    public string UserName { get; set; } = "";
+    public Guid? AccountId { get; set; }
+
+    /// <summary>Null until the first report, if the request was not made in a conversation.</summary>
+    public string? ConversationId { get; set; }
+
+    /// <summary>The request in words, such as "Report when db (102) is running".</summary>
+    public string Description { get; set; } = "";
+
+    /// <summary>Empty if the request is not about one cluster.</summary>
+    public string Cluster { get; set; } = "";
+
+    /// <summary>A guest, node or storage, as in <c>guest/100</c>.</summary>
+    public string? Target { get; set; }
+    public StandingCondition? Condition { get; set; }
+
+    /// <summary>The threshold of a usage condition. Without one, the request only reports the peak.</summary>
+    public int? Percent { get; set; }
+
+    /// <summary>A <see cref="ScheduleTiming.Text"/>.</summary>
+    public string? Schedule { get; set; }
+
+    /// <summary>What the assistant answers at the scheduled time, or when the condition is met.</summary>
+    public string? Question { get; set; }
+
+    /// <summary>Whether the question may come from untrusted text.</summary>
+    public bool Tainted { get; set; }
+    public required string TimeZone { get; set; }
+    public required DateTimeOffset CreatedAt { get; set; }
+    public required DateTimeOffset ExpiresAt { get; set; }
+
+    /// <summary>Null for a condition, and after the last run.</summary>
+    public DateTimeOffset? NextRunAt { get; set; }
+
+    /// <summary>The <see cref="Observations"/> as JSON.</summary>
+    public string? ObservationsJson { get; set; }
+
+    /// <summary>The report that is due and has not been delivered.</summary>
+    public string? PendingReport { get; set; }
+
+    public string FormatTime(DateTimeOffset time) => $"{Timestamps.FormatLocal(time, GetZone())} ({GetZone().Id})";
+
+    /// <summary>Falls back to UTC, because an update of the system can remove a time zone.</summary>
+    public TimeZoneInfo GetZone() => TimeZones.FindId(TimeZone) is { } id ? TimeZones.Parse(id) : TimeZoneInfo.Utc;
+
+    internal sealed class Configuration : IEntityTypeConfiguration<StandingRequestEntity>
+    {
+        public void Configure(EntityTypeBuilder<StandingRequestEntity> builder)
+        {
+            builder.ToTable("standing_requests");
+            builder.Property(e => e.Condition).HasConversion<string>();
+        }
+    }
+}

@@ -1,0 +1,151 @@
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.StandingRequests.Conditions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Scheduling;
+
+namespace Jarvis.Server.Assistant.StandingRequests;
+
+/// <summary>The arguments that both kinds of standing request have.</summary>
+internal sealed record RequestTerms(string? Question, string? Until, string? TimeZone);
+
+/// <summary>Validates the arguments of a new standing request. Every refusal is a <see cref="WrongStateException"/>.</summary>
+internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore channels, TimeProvider time)
+{
+    internal const int DefaultConditionDays = 7;
+    internal const int MaxConditionDays = 30;
+    internal const int MaxScheduleDays = 365;
+
+    /// <summary>Enough runs to cover a day of hourly ones, and the step to the next day.</summary>
+    private const int ComparedRuns = 26;
+    private static readonly TimeSpan MinInterval = TimeSpan.FromHours(1);
+
+    public async Task<StandingRequestEntity> CreateConditionAsync(
+        StandingCondition condition,
+        string? cluster,
+        ResourceRef? target,
+        int? percent,
+        RequestTerms terms,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = await CreateAsync(terms, DefaultConditionDays, MaxConditionDays, cancellationToken);
+        request.Condition = condition;
+        request.Cluster = cluster ?? clusters.Only?.Key ?? "";
+        request.Target = target?.ToString();
+        request.Percent = percent;
+        if (cluster is not null && clusters.Find(cluster) is null)
+        {
+            throw new WrongStateException($"There is no cluster {cluster}.", "cluster");
+        }
+
+        var check = ConditionCheck.Create(request, clusters, request.CreatedAt);
+        check.Prepare();
+        if (check.Run().Report is { } report)
+        {
+            throw new WrongStateException($"{report} There is nothing to wait for.");
+        }
+
+        request.ObservationsJson = check.Seen.ToJson();
+        request.Description =
+            check.Describe() + (request.Question is null ? "" : $", and then answer “{request.Question}”");
+        return request;
+    }
+
+    public async Task<StandingRequestEntity> CreateScheduledAsync(
+        string schedule,
+        RequestTerms terms,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = await CreateAsync(terms, MaxScheduleDays, MaxScheduleDays, cancellationToken);
+        var now = request.CreatedAt;
+        var timing = Parse("schedule", () => LooseTimeReader.ReadMessageTime(schedule, request.GetZone(), now));
+        var runs = Parse("schedule", () => timing.RequireRuns(now, ComparedRuns));
+        if (runs.Zip(runs.Skip(1)).Any(pair => pair.Second - pair.First < MinInterval))
+        {
+            throw new WrongStateException("A report can repeat at most once an hour.", "schedule");
+        }
+
+        if (runs[0] > request.ExpiresAt)
+        {
+            throw new WrongStateException(
+                $"The first report would be due after the request ends on {request.FormatTime(request.ExpiresAt)}.",
+                "schedule"
+            );
+        }
+
+        request.Schedule = timing.Text;
+        request.TimeZone = timing.Zone.Id;
+        request.NextRunAt = runs[0];
+        request.ExpiresAt = timing.IsRecurring ? request.ExpiresAt : runs[0];
+        request.Description = $"Answer “{request.Question}” {timing.Describe()} ({timing.Zone.Id})";
+        return request;
+    }
+
+    private static T Parse<T>(string argument, Func<T> parse)
+    {
+        try
+        {
+            return parse();
+        }
+        catch (FormatException e)
+        {
+            throw new WrongStateException(e.Message, argument);
+        }
+    }
+
+    private async Task<StandingRequestEntity> CreateAsync(
+        RequestTerms terms,
+        int defaultDays,
+        int maxDays,
+        CancellationToken cancellationToken
+    )
+    {
+        var now = time.GetUtcNow();
+        var zone = terms.TimeZone is { } name
+            ? Parse("time_zone", () => TimeZones.Parse(name))
+            : NotificationRouter.GetTimeZone(await channels.ReadSettingsAsync(cancellationToken));
+        var expiry = terms.Until is { } until
+            ? Parse("until", () => LooseTimeReader.ReadDeadline(until, zone, now))
+            : now.AddDays(defaultDays);
+        if (expiry > now.AddDays(maxDays))
+        {
+            throw new WrongStateException(
+                $"This request can last at most {maxDays} days. Choose an earlier end.",
+                "until"
+            );
+        }
+
+        return new()
+        {
+            Question = terms.Question is null ? null : ReadQuestion(terms.Question, now),
+            TimeZone = zone.Id,
+            CreatedAt = now,
+            ExpiresAt = expiry,
+        };
+    }
+
+    /// <summary>The gate would refuse an action at every run, so one that the parser recognizes is refused now.</summary>
+    private string ReadQuestion(string text, DateTimeOffset now)
+    {
+        var question = PlainText.Stripped(text).ReplaceLineEndings(" ").Trim();
+        if (question.Length == 0)
+        {
+            throw new WrongStateException("The question is empty.", "question");
+        }
+
+        var message = new Utterance(question, [.. clusters.All.Select(cluster => cluster.Current.View)]);
+        return
+            IntentParser.Parse(message, DialogueContext.Empty, now)
+                is Intent.ToolCalls { Action: not null }
+                    or Intent.Hypothetical
+            ? throw new WrongStateException(
+                "A standing request only reads and reports. To run an action later, create a schedule.",
+                "question"
+            )
+            : question;
+    }
+}

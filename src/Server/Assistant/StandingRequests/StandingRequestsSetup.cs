@@ -1,0 +1,24 @@
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
+
+namespace Jarvis.Server.Assistant.StandingRequests;
+
+internal static class StandingRequestsSetup
+{
+    public static IHostApplicationBuilder AddStandingRequests(this IHostApplicationBuilder builder)
+    {
+        builder.AddPersonalTable<StandingRequestEntity>();
+        builder
+            .Services.AddClusterTable<StandingRequestEntity>("Standing requests")
+            .AddGuestData<StandingRequestStore>()
+            .AddSingleton<StandingRequestFactory>()
+            .AddSingleton<StandingRequestService>()
+            .AddSingleton<StandingQuestionRunner>()
+            .AddSingleton<IIntentSource, StandingRequestIntentSource>()
+            .AddSingleton<IReminderSource, StandingRequestChecker>()
+            .AddWorker<StandingReportWorker>();
+        return builder;
+    }
+}
