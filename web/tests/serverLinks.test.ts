@@ -14,6 +14,7 @@ const expectedPages: Readonly<Record<string, readonly [pageId: string, part?: st
   Camera: ['cameras'],
   CameraEvents: ['cameras'],
   Cameras: ['cameras'],
+  Conversation: ['chat'],
   DeleteGuest: ['guest'],
   GuestUpdates: ['updates', 'History'],
   HostBackups: ['backups', 'Host configuration'],
@@ -30,6 +31,7 @@ const expectedPages: Readonly<Record<string, readonly [pageId: string, part?: st
   Setup: ['setup'],
   SmartHome: ['home'],
   SshSettings: ['settings', 'SSH'],
+  StandingRequests: ['automation', 'Standing requests'],
   Tool: ['tools'],
   WeeklyReport: ['report'],
 }

@@ -27,6 +27,13 @@ export const automationTabs: readonly AutomationTab[] = [
     allowScoped: true,
   },
   {
+    id: 'requests',
+    title: 'Standing requests',
+    examples: ['open the page of standing requests and reminders'],
+    component: lazy(() => import('./StandingRequestsTab.tsx')),
+    allowScoped: true,
+  },
+  {
     id: 'runbooks',
     title: 'Runbooks',
     examples: ['write a custom runbook', 'which automatic fixes exist'],

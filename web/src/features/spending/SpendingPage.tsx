@@ -24,6 +24,7 @@ const categoryLabels = new Map([
   ['', 'Model tests'],
   ['voice', 'Speech recognition and synthesis'],
   ['monitor', 'Health checks and problem analysis'],
+  ['standing-requests', 'Standing requests'],
   ['others', 'Other users and deleted conversations'],
 ])
 
