@@ -63,6 +63,7 @@ internal sealed partial class ScopeRequests(ScopeFixture fixture)
             "query" => vmid is InsideVm ? "hidden" : vmid.ToString(CultureInfo.InvariantCulture),
             "time" => Now,
             "metric" => "cpu",
+            "condition" => "down",
             "action" => "stop",
             "step" => "shut_down",
             "settings" when tool.Name.EndsWith("_power_plan", StringComparison.Ordinal) => new JsonObject

@@ -8,6 +8,8 @@ namespace Jarvis.Server.Assistant.StandingRequests;
 /// <summary>The condition in a message such as "tell me if db goes over 90%". Every word must be accounted for.</summary>
 internal sealed record ConditionPhrase(StandingCondition Condition, int? Percent)
 {
+    private const int FullPercent = 95;
+
     private static readonly FrozenSet<string> Fillers = WordLists.GetSet("standing-fillers");
 
     private static readonly (string Opener, Opening Kind)[] Openers =
@@ -35,6 +37,7 @@ internal sealed record ConditionPhrase(StandingCondition Condition, int? Percent
 
     private static readonly FrozenDictionary<string, StandingCondition> Predicates = CreateTable(
         ("standing-above", StandingCondition.AnyUsageAbove),
+        ("standing-full", StandingCondition.DiskAbove),
         ("standing-up", StandingCondition.Up),
         ("standing-down", StandingCondition.Down),
         ("standing-finished", StandingCondition.TaskFinished)
@@ -67,6 +70,11 @@ internal sealed record ConditionPhrase(StandingCondition Condition, int? Percent
     public static ConditionPhrase? Parse(Opening opening, List<string> words)
     {
         words = words.FindAll(word => word is not TokenizedText.NamePlaceholder && !Fillers.Contains(word));
+        if (words is [.., "%" or "percent", "full"])
+        {
+            words.RemoveAt(words.Count - 1);
+        }
+
         var metric = Take(words, Metrics);
         if (opening is Opening.Watch)
         {
@@ -94,6 +102,7 @@ internal sealed record ConditionPhrase(StandingCondition Condition, int? Percent
         return (predicate, metric, work, percent) switch
         {
             (StandingCondition.AnyUsageAbove, _, null, not null) => new(metric ?? predicate, percent),
+            (StandingCondition.DiskAbove, _, null, null) => new(metric ?? predicate, FullPercent),
             (StandingCondition.TaskFinished, null, _, null) => new(work ?? predicate, null),
             (StandingCondition.Up or StandingCondition.Down, null, null, null) => new(predicate, null),
             _ => null,

@@ -5,11 +5,12 @@ using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.StandingRequests.Conditions;
+using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Assistant.StandingRequests;
 
-/// <summary>Parses the messages that set or list standing requests.</summary>
+/// <summary>Parses the messages that set, list or cancel standing requests.</summary>
 internal static partial class StandingRequestParser
 {
     public const string ConditionTool = "set_standing_request";
@@ -32,6 +33,13 @@ internal static partial class StandingRequestParser
         if (WordLists.Get("standing-list").Contains(string.Join(' ', message.Tokenized.Words)))
         {
             return new Intent.ToolCalls([new(ListTool, [])], Topic.Memories, IsExact: true);
+        }
+
+        if (message.Tokenized.StartsWithAny(WordLists.Get("standing-cancel")))
+        {
+            return new Intent.DirectReply(
+                $"Nothing was changed. Cancel it under [Automation → Standing requests]({DashboardLinks.StandingRequests})."
+            );
         }
 
         return ParseCondition(message, previous) ?? ParseScheduled(message);
@@ -71,13 +79,29 @@ internal static partial class StandingRequestParser
             return null;
         }
 
-        // Every node has its own "local", and the tool asks for the node.
         if (target is { Or.Count: > 0 } && (target.Storage is null || target.Or.Any(m => m.Cluster != target.Cluster)))
         {
             return AmbiguousName.Ask(target, message.Clusters);
         }
 
+        if (target is { Guest: null, Storage: { } storage } && place is null && CountNodes(message, target) > 1)
+        {
+            return new Intent.DirectReply(
+                $"Several nodes have a storage {storage.Name}. Name the node too, as in “{storage.Name} on {storage.Node}”."
+            );
+        }
+
         var arguments = CreateTargetArguments(message, target, place);
+        // A storage is often named after its ZFS pool, and pools are followed by node.
+        if (
+            phrase.Condition is StandingCondition.ResilverFinished or StandingCondition.ScrubFinished
+            && target?.Storage?.Node is { } poolNode
+            && arguments.Remove("storage")
+        )
+        {
+            arguments["node"] = place ?? poolNode;
+        }
+
         arguments["condition"] = JsonNamingPolicy.SnakeCaseLower.ConvertName(phrase.Condition.ToString());
         if (phrase.Percent is { } percent)
         {
@@ -94,6 +118,9 @@ internal static partial class StandingRequestParser
             Target = target,
         };
     }
+
+    private static int CountNodes(Utterance message, Mention storage) =>
+        message.Clusters.First(c => c.Key == storage.Cluster).Storages.Count(s => s.Name == storage.Storage!.Name);
 
     private static JsonObject CreateTargetArguments(Utterance message, Mention? target, string? storageNode)
     {
@@ -158,9 +185,11 @@ internal static partial class StandingRequestParser
                     ["question"] = $"tell me {request.Groups["question"].Value}",
                     ["schedule"] = time,
                 };
-                // "Tell me which jobs run every night" has the same form, so it is only offered.
+                // A time at the end can belong to the question, as in "tell me which jobs run every night".
                 var isExact = isTimeFirst || message.Tokenized.StartsWithAny("send me");
-                return CreateIntent(message, ScheduledTool, arguments, isExact);
+                return isExact || !message.Tokenized.HasAny(WordLists.Get("standing-habits"))
+                    ? CreateIntent(message, ScheduledTool, arguments, isExact)
+                    : null;
             }
         }
 

@@ -34,7 +34,7 @@ internal sealed class StandingRequestTools(
         "watch the memory of {guest} for a day"
     )]
     [ReadBack("the stored requests")]
-    [Phrase("set a standing request[ for {targets}]")]
+    [Phrase("set a standing request[ for {guest}]")]
     [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable)]
     public async Task<StandingRequestResult> SetStandingRequestAsync(
         StandingCondition condition,

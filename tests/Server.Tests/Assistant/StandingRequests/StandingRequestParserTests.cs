@@ -22,6 +22,9 @@ public sealed class StandingRequestParserTests
     [InlineData("could you keep an eye on gitea for 2 hours?", "gitea down_or_any_usage_above for 2 hours")]
     [InlineData("let me know when the resilver is done", "resilver_finished")]
     [InlineData("tell me when the scrub on atlas has finished", "atlas scrub_finished")]
+    [InlineData("let me know when the scrub of tank is done", "atlas scrub_finished")]
+    [InlineData("tell me if tank gets full", "tank disk_above 95")]
+    [InlineData("tell me if tank gets over 80% full", "tank any_usage_above 80")]
     [InlineData("tell me when the backup is done", "backup_finished")]
     [InlineData("ping me once the migration of gitea finishes", "gitea migration_finished")]
     [InlineData("tell me when hermes is back up", "hermes up")]
@@ -56,10 +59,21 @@ public sealed class StandingRequestParserTests
     [InlineData("watch the front door")]
     [InlineData("tell me what happened on Sunday")]
     [InlineData("tell me what ran at 3am")]
+    [InlineData("tell me which backups run every night")]
     [InlineData("on Sunday, tell me what happened")]
     [InlineData("every Sunday, restart postgres")]
     public void Another_message_sets_nothing(string text) =>
         Assert.Null(StandingRequestParser.Parse(new(text, DemoLab.Clusters), previous: null));
+
+    [Theory]
+    [InlineData("alert me if local goes over 90%", "Name the node too")]
+    [InlineData("stop watching postgres", "(/automation/requests)")]
+    public void A_request_that_cannot_run_says_what_to_do(string text, string expected)
+    {
+        var reply = Assert.IsType<Intent.DirectReply>(StandingRequestParser.Parse(new(text, DemoLab.Clusters), null));
+
+        Assert.Contains(expected, reply.Text, StringComparison.Ordinal);
+    }
 
     [Theory]
     [InlineData("before Monday", "Mon 2026-11-30 00:00")]
