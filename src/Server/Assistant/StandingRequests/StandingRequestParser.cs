@@ -113,10 +113,7 @@ internal static partial class StandingRequestParser
             arguments["until"] = until;
         }
 
-        return CreateIntent(message, ConditionTool, arguments, isExact: true) with
-        {
-            Target = target,
-        };
+        return CreateIntent(message, ConditionTool, arguments, isExact: true, target);
     }
 
     private static int CountNodes(Utterance message, Mention storage) =>
@@ -196,14 +193,20 @@ internal static partial class StandingRequestParser
         return null;
     }
 
-    private static Intent.ToolCalls CreateIntent(Utterance message, string tool, JsonObject arguments, bool isExact)
+    private static Intent.ToolCalls CreateIntent(
+        Utterance message,
+        string tool,
+        JsonObject arguments,
+        bool isExact,
+        Mention? target = null
+    )
     {
         if (message.TimeZone is { } zone)
         {
             arguments["time_zone"] = zone;
         }
 
-        return new([new(tool, arguments)], Topic.Action, isExact) { Action = ActionKind.Remember };
+        return new([new(tool, arguments)], Topic.Action, isExact) { Action = ActionKind.Remember, Target = target };
     }
 
     private static string Trim(string text) => Ending.Replace(text.Trim(), "");
