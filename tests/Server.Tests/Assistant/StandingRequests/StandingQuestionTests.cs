@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Tests.Assistant.Support;
@@ -138,7 +139,7 @@ public sealed class StandingQuestionTests
         Assert.Contains("cache (103) is stopped.", rig.Chat.Llm.Requests.Last().NewMessages, StringComparison.Ordinal);
     }
 
-    private static Task ScheduleAsync(StandingRig rig, string question) =>
+    private static Task<JsonElement> ScheduleAsync(StandingRig rig, string question) =>
         rig.Tools.RunAsync("set_scheduled_report", new { question, schedule = "in 1 minute" });
 
     private static LlmReply Say(string text) => new(new LlmBlock.Output(text));
