@@ -89,6 +89,10 @@ internal sealed class PlanRenderer(OutputPolicy output)
     private ShownStep RenderStep(PreparedStep step, Caller caller, Turn turn)
     {
         var plan = Render(step.Call, caller, turn);
+        var changesNothing = plan.Tier is Tier.Green || step.Call.Tool.ChangesNothing;
+
+        // Deleting a guest that the job has created undoes whatever was done to it.
+        var isOnNewGuests = step.Call.Targets.Count > 0 && step.Call.Targets.All(touched => touched.State.IsPlanned);
         return new()
         {
             Tool = plan.Tool,
@@ -100,7 +104,7 @@ internal sealed class PlanRenderer(OutputPolicy output)
             Warnings = plan.WarningDetails,
             Duration = plan.Duration,
             Undo = plan.Undo,
-            IsIrreversible = plan.Undo is null && plan.Tier > Tier.Green && !step.Call.Tool.ChangesNothing,
+            IsIrreversible = plan.Undo is null && !changesNothing && !isOnNewGuests,
             IsDeferred = step.IsDeferred,
         };
     }

@@ -1,4 +1,6 @@
 using System.Text.Json;
+using Jarvis.Safety;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Consistency;
 
@@ -18,9 +20,9 @@ internal static class ActivityChecks
         List<string> errors = [];
         foreach (var action in actions)
         {
+            var id = FindJob(world, action) ?? action.GetText("id");
             var own = rows.FindAll(row =>
-                row.GetText("auditId") == action.GetText("id")
-                || row.GetProperty("tasks").ListStrings().Contains(action.GetText("upid"))
+                row.GetText("auditId") == id || row.GetProperty("tasks").ListStrings().Contains(action.GetText("upid"))
             );
             var subject = action.GetText("actor")!.Split(':') switch
             {
@@ -60,6 +62,15 @@ internal static class ActivityChecks
 
         static bool IsOutsideScope(string target) =>
             target.Split('/') is ["ups" or "pbs", ..] or ["guest", not ("100" or "102")];
+    }
+
+    /// <summary>The steps of a job share its row.</summary>
+    private static string? FindJob(ConsistencyWorld world, JsonElement action)
+    {
+        var audit = world.Rig.Cluster.Server.Services.GetRequiredService<SafetyKernel>().Audit;
+        return JsonElement.Parse(audit.Of(action.GetText("id")!)[0].Text!).TryGetProperty("job", out var job)
+            ? job.GetString()
+            : null;
     }
 
     private static bool IsPartOfAction(JsonElement row) =>

@@ -56,6 +56,7 @@ internal static class ConsistencySteps
         AppSteps.RestartAsync,
         HardwareSteps.MoveDiskAsync,
         HardwareSteps.ApplyRecommendationAsync,
+        JobSteps.EditWhileOffAsync,
     ];
 
     private static async Task<string?> TogglePowerAsync(ConsistencyWorld world)

@@ -128,7 +128,11 @@ public sealed class ConsistencyTests
         PlaySequenceAsync(ChatSteps.NameUnknownGuestAsync, ChatSteps.StartGuestInOneOfTwoClustersAsync);
 
     [Fact]
-    public async Task A_job_of_a_model_has_one_Activity_row_per_step_and_raises_no_alert()
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public Task A_job_has_one_Activity_row_and_raises_no_alert() => PlaySequenceAsync(JobSteps.EditWhileOffAsync);
+
+    [Fact]
+    public async Task Each_separate_action_of_a_model_has_one_Activity_row_and_raises_no_alert()
     {
         await using var llm = await FakeLlm.StartAsync();
         await using var world = await ConsistencyWorld.StartAsync(seed: 1, await LlmRig.CreateSettingsAsync(llm));

@@ -245,7 +245,7 @@ test.describe('on the real clock', () => {
     await dialog(page).getByRole('button', { name: 'Save' }).click()
     await page.getByRole('button', { name: 'Undo change' }).click()
     expect(await cores()).toBe(before + 1)
-    await dialog(page).getByRole('button', { name: 'Restore settings' }).click()
+    await dialog(page).getByRole('button', { name: 'Undo change' }).click()
     await expect.poll(cores).toBe(before)
 
     await page.goto(`${server.url}/c/lab/guest/104/backups`)

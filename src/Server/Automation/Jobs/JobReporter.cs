@@ -2,14 +2,14 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Activities;
-using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.Jobs;
 
 /// <summary>Builds the report of a job, and the job that undoes it, from the gate's records.</summary>
 /// <param name="getKernel">Resolved on use, so that a tool can use this class.</param>
-internal sealed class JobReporter(Func<SafetyKernel> getKernel)
+/// <param name="undoPlanner">Builds the undo.</param>
+internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner undoPlanner)
 {
     private const int MaxResultLength = 1500;
     private const string UndoField = "undo";
@@ -49,10 +49,10 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel)
                 (step.AuditId is null ? null : invoker.Find(step.AuditId) as ToolOutcome.Completed)?.Output
             )
             .ToList();
-        var undoCalls = outputs.ConvertAll(ReadUndoCall);
+        var undo = undoPlanner.Plan(title, outputs.ConvertAll(ReadUndoCall));
         var withoutUndo =
             from entry in job.Steps.Index()
-            where entry.Item.AuditId is not null && undoCalls[entry.Index] is null
+            where entry.Item.AuditId is not null && !undo.ReversedSteps.Contains(entry.Index)
             where invoker.Catalogue.Find(entry.Item.Tool) is not { OnlyReads: true }
             select entry.Index + 1;
         var steps = job.Steps.Select((step, index) => CreateStep(step, index + 1, outputs[index], status));
@@ -60,7 +60,7 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel)
         return new(job.Id, PlainText.Shown(title, JobTools.MaxTitleLength * 2), status, job.StartedAt, [.. steps])
         {
             StopReason = status is JobStatus.Stopped ? job.StopReason ?? "The job was interrupted." : null,
-            Undo = hasEnded ? CreateUndo(title, undoCalls) : null,
+            Undo = hasEnded ? undo.Call : null,
             StepsWithoutUndo = hasEnded ? [.. withoutUndo] : [],
         };
     }
@@ -103,15 +103,4 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel)
 
     private static string RemoveUndoCall(ToolOutput output) =>
         ReadObject(output) is { } result && result.Remove(UndoField) ? result.ToJsonString() : output.Text;
-
-    private static UndoCall? CreateUndo(string title, List<JsonNode?> undoCalls)
-    {
-        var steps = new JsonArray([.. undoCalls.OfType<JsonNode>().Reverse().Select(call => call.DeepClone())]);
-        var arguments = new JsonObject
-        {
-            ["title"] = ShortText.Truncate($"Undo: {title}", JobTools.MaxTitleLength - 1),
-            ["steps"] = steps,
-        };
-        return steps.Count == 0 ? null : new(JobTools.RunTool, JsonElement.Parse(arguments.ToJsonString()));
-    }
 }

@@ -5,7 +5,7 @@ internal static class JobsSetup
 {
     public static IHostApplicationBuilder AddJobs(this IHostApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<JobReporter>().AddHostedService<JobLifetime>();
+        builder.Services.AddSingleton<JobReporter>().AddSingleton<JobUndoPlanner>().AddHostedService<JobLifetime>();
         return builder;
     }
 }

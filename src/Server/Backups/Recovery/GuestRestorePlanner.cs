@@ -23,8 +23,6 @@ internal sealed class GuestRestorePlanner(
     IEnumerable<int> vmidsWithBackups
 )
 {
-    /// <summary>The limit of steps in a job.</summary>
-    public const int MaxSteps = 20;
     private const int MaxVmidChecks = 50;
 
     private readonly HashSet<int> _vmidsWithBackups = [.. vmidsWithBackups];
@@ -59,12 +57,12 @@ internal sealed class GuestRestorePlanner(
             }
         }
 
-        var planned = _placements.Take(MaxSteps).ToList();
+        var planned = _placements.Take(JobLimits.MaxSteps).ToList();
         return new(
             $"Restore {Plural.Format(planned.Count, "guest")}",
             planned.ConvertAll(CreateStep),
             planned.ConvertAll(Describe),
-            [.. _placements.Skip(MaxSteps).Select(Describe)],
+            [.. _placements.Skip(JobLimits.MaxSteps).Select(Describe)],
             [.. leftOut.OrderBy(guest => guest.Vmid)],
             [.. GetPlanWarnings()],
             unread
@@ -148,10 +146,10 @@ internal sealed class GuestRestorePlanner(
 
     private IEnumerable<string> GetPlanWarnings()
     {
-        if (_placements.Count > MaxSteps)
+        if (_placements.Count > JobLimits.MaxSteps)
         {
-            yield return $"A job has at most {MaxSteps} steps. Plan again afterwards for the remaining "
-                + $"{Plural.Format(_placements.Count - MaxSteps, "guest")}.";
+            yield return $"A job has at most {JobLimits.MaxSteps} steps. Plan again afterwards for the remaining "
+                + $"{Plural.Format(_placements.Count - JobLimits.MaxSteps, "guest")}.";
         }
 
         foreach (var disks in _placements.SelectMany(GetDisks).GroupBy(disk => disk.Storage.Id))

@@ -44,6 +44,35 @@ public sealed class JobFlowTests
         );
     }
 
+    [Fact]
+    public async Task Undo_shuts_down_and_deletes_a_guest_that_the_job_created_and_started()
+    {
+        await using var rig = await GuestUpdateRig.StartAsync();
+        var before = await rig.GetGuestStatesAsync();
+        var outcome = await rig.CompleteJobAsync(
+            Job(
+                (
+                    "create_container",
+                    new
+                    {
+                        node = "pve2",
+                        name = "notes",
+                        template = Template,
+                        start = true,
+                    }
+                ),
+                ("create_snapshot", new { guest = "notes", name = "fresh" }),
+                ("start_vm", new { guest = 105 })
+            )
+        );
+        var undo = (await rig.GetReportAsync(outcome)).GetProperty("undo").GetProperty("args");
+        Assert.Equal(["shutdown_vm", "delete_snapshot", "shutdown_container", "delete_guest"], undo.ListSteps("tool"));
+
+        await rig.CompleteJobAsync(undo);
+
+        Assert.Equal(before, await rig.GetGuestStatesAsync());
+    }
+
     [Theory]
     [MemberData(nameof(FlowNames))]
     [Trait(TestLevel.Name, TestLevel.Full)]

@@ -1,5 +1,6 @@
 using System.Text.Json;
-using Jarvis.Server.Backups.Recovery;
+using Jarvis.Safety;
+using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Backups.Deletion;
 using Jarvis.Server.Tests.Operations;
 
@@ -184,7 +185,7 @@ public sealed class GuestRestoreTests
     public async Task The_space_is_added_up_for_all_guests_and_those_beyond_the_limit_remain()
     {
         await using var rig = await ToolRig.StartAsync();
-        var vmids = Enumerable.Range(200, GuestRestorePlanner.MaxSteps + 1).ToArray();
+        var vmids = Enumerable.Range(200, JobLimits.MaxSteps + 1).ToArray();
         foreach (var vmid in vmids)
         {
             await rig.RunInProxmoxAsync(
@@ -202,7 +203,7 @@ public sealed class GuestRestoreTests
 
         var plan = await rig.ReadAsync(Tool, new { node = "pve3" });
 
-        Assert.Equal(GuestRestorePlanner.MaxSteps, plan.GetProperty("steps").GetArrayLength());
+        Assert.Equal(JobLimits.MaxSteps, plan.GetProperty("steps").GetArrayLength());
         Assert.Equal(vmids[..^1], GetIds(plan, "guests"));
         Assert.Equal([vmids[^1]], GetIds(plan, "remaining"));
         Assert.Collection(
@@ -223,14 +224,8 @@ public sealed class GuestRestoreTests
         Assert.Contains(reason, guest.GetProperty("reason").GetString(), StringComparison.Ordinal);
     }
 
-    private static async Task RunStepsAsync(ToolRig rig, JsonElement plan)
-    {
-        Assert.True(plan.GetProperty("steps").GetArrayLength() > 0, $"{plan}");
-        foreach (var step in plan.GetProperty("steps").EnumerateArray())
-        {
-            await rig.RunAsync(step.GetProperty("tool").GetString()!, step.GetProperty("args"), confirmed: true);
-        }
-    }
+    private static Task<JsonElement> RunStepsAsync(ToolRig rig, JsonElement plan) =>
+        rig.CompleteJobAsync(new { title = plan.GetProperty("title"), steps = plan.GetProperty("steps") });
 
     private static Task BackUpAsync(ToolRig rig, string node, params int[] vmids) =>
         rig.RunInProxmoxAsync(

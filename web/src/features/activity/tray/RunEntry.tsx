@@ -163,13 +163,7 @@ export function RunEntry({ run, hidden, isOpen, onShowLog }: Props) {
             <span className="tray-secondary">
               <EntryButton
                 label="Undo change"
-                onClick={() =>
-                  runTool({
-                    ...undo,
-                    title: 'Restore the previous settings',
-                    confirmLabel: 'Restore settings',
-                  })
-                }
+                onClick={() => runTool({ ...undo, title: `Undo “${run.title}”`, confirmLabel: 'Undo change' })}
               />
             </span>
           )}

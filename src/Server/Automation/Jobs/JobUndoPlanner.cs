@@ -1,0 +1,74 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Automation.Jobs;
+
+/// <summary>The job that reverses another one, and the indexes of the steps that it reverses.</summary>
+internal sealed record JobUndo(UndoCall? Call, IReadOnlySet<int> ReversedSteps);
+
+/// <summary>Builds a job from the undo calls in the results of another one's steps.</summary>
+internal sealed class JobUndoPlanner(LiveClusters clusters)
+{
+    /// <param name="title">The title of the original job.</param>
+    /// <param name="undoCalls">The undo call of each of its steps, or null.</param>
+    public JobUndo Plan(string title, IReadOnlyList<JsonNode?> undoCalls)
+    {
+        List<JsonNode> steps = [];
+        HashSet<int> reversed = [];
+        foreach (var (index, call) in undoCalls.Index().Reverse())
+        {
+            if (call is null)
+            {
+                continue;
+            }
+
+            JsonNode[] calls =
+                CreateShutdown(call) is { } shutdown && !steps.Exists(step => IsSameAction(step, shutdown))
+                    ? [shutdown, call.DeepClone()]
+                    : [call.DeepClone()];
+            if (steps.Count + calls.Length > JobLimits.MaxSteps)
+            {
+                break;
+            }
+
+            steps.AddRange(calls);
+            reversed.Add(index);
+        }
+
+        var arguments = new JsonObject
+        {
+            ["title"] = ShortText.Truncate($"Undo: {title}", JobTools.MaxTitleLength - 1),
+            ["steps"] = new JsonArray([.. steps]),
+        };
+        return new(
+            steps.Count == 0 ? null : new(JobTools.RunTool, JsonElement.Parse(arguments.ToJsonString())),
+            reversed
+        );
+    }
+
+    private static bool IsSameAction(JsonNode step, JsonNode other) =>
+        JsonNode.DeepEquals(step["tool"], other["tool"])
+        && JsonNode.DeepEquals(step["args"]!["guest"], other["args"]!["guest"]);
+
+    /// <summary>Returns the shutdown that the deletion of a running guest needs first. Null for any other call.</summary>
+    private JsonObject? CreateShutdown(JsonNode call)
+    {
+        if ((string?)call["tool"] is not "delete_guest")
+        {
+            return null;
+        }
+
+        var (cluster, vmid) = ((string)call["args"]!["cluster"]!, (int)call["args"]!["guest"]!);
+        return clusters.Find(cluster)?.Current.Guest(vmid) is { Status: GuestStatus.Running } guest
+            ? new()
+            {
+                ["tool"] = guest.Type is GuestType.Vm ? "shutdown_vm" : "shutdown_container",
+                ["args"] = new JsonObject { ["guest"] = vmid, ["cluster"] = cluster },
+            }
+            : null;
+    }
+}
