@@ -1,5 +1,6 @@
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.StandingRequests;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Scheduling;
 using Jarvis.Server.Tests.Assistant.Intents;
@@ -11,6 +12,18 @@ public sealed class StandingRequestParserTests
     /// <summary>A Wednesday.</summary>
     private static readonly DateTimeOffset Now = new(2026, 11, 25, 15, 30, 0, TimeSpan.Zero);
     private static readonly TimeZoneInfo Berlin = TimeZones.Parse("Europe/Berlin");
+    private static readonly ClusterView[] Labs =
+    [
+        DemoLab.Clusters[0] with
+        {
+            Storages =
+            [
+                CreateStorage("atlas", "local"),
+                CreateStorage("atlas", "tank"),
+                CreateStorage("hermes", "local"),
+            ],
+        },
+    ];
 
     [Theory]
     [InlineData("Tell me if postgres goes over 90 % before Monday", "postgres any_usage_above 90 before Monday")]
@@ -36,9 +49,9 @@ public sealed class StandingRequestParserTests
     [InlineData("tell me what needs attention every Sunday", "~ tell me what needs attention every Sunday")]
     public void A_request_has_its_arguments(string text, string expected)
     {
-        var previous = new Utterance("gitea", DemoLab.Clusters).NamedResources[0];
+        var previous = new Utterance("gitea", Labs).NamedResources[0];
 
-        var calls = Assert.IsType<Intent.ToolCalls>(StandingRequestParser.Parse(new(text, DemoLab.Clusters), previous));
+        var calls = Assert.IsType<Intent.ToolCalls>(StandingRequestParser.Parse(new(text, Labs), previous));
 
         var values = Assert.Single(calls.Requests).Arguments.Select(argument => argument.Value);
         Assert.Equal(expected, $"{(calls.IsExact ? "" : "~ ")}{string.Join(' ', values)}");
@@ -63,14 +76,14 @@ public sealed class StandingRequestParserTests
     [InlineData("on Sunday, tell me what happened")]
     [InlineData("every Sunday, restart postgres")]
     public void Another_message_sets_nothing(string text) =>
-        Assert.Null(StandingRequestParser.Parse(new(text, DemoLab.Clusters), previous: null));
+        Assert.Null(StandingRequestParser.Parse(new(text, Labs), previous: null));
 
     [Theory]
     [InlineData("alert me if local goes over 90%", "Name the node too")]
     [InlineData("stop watching postgres", "(/automation/requests)")]
     public void A_request_that_cannot_run_says_what_to_do(string text, string expected)
     {
-        var reply = Assert.IsType<Intent.DirectReply>(StandingRequestParser.Parse(new(text, DemoLab.Clusters), null));
+        var reply = Assert.IsType<Intent.DirectReply>(StandingRequestParser.Parse(new(text, Labs), null));
 
         Assert.Contains(expected, reply.Text, StringComparison.Ordinal);
     }
@@ -106,4 +119,15 @@ public sealed class StandingRequestParserTests
     [InlineData("every day at 7", "every day at 07:00")]
     public void A_message_without_a_time_of_day_is_not_sent_at_night(string text, string expected) =>
         Assert.Equal(expected, LooseTimeReader.ReadMessageTime(text, Berlin, Now).Describe());
+
+    private static StorageView CreateStorage(string node, string name) =>
+        new()
+        {
+            Id = $"{node}/{name}",
+            Name = name,
+            Node = node,
+            Shared = false,
+            Type = "dir",
+            Status = StorageStatus.Available,
+        };
 }
