@@ -8,7 +8,11 @@ internal sealed class JobTools
 {
     private static readonly PlanWarning Erases = PlanWarning.DataLoss("The disk is erased.");
 
-    public FakeCluster Cluster { get; set; } = null!;
+    public FakeCluster Cluster
+    {
+        get => field ?? throw new InvalidOperationException("The rig has not set its cluster.");
+        set;
+    }
 
     /// <summary>Runs with the index of each step, before the gate checks it.</summary>
     public Func<int, Task> BeforeStep { get; set; } = _ => Task.CompletedTask;

@@ -17051,7 +17051,7 @@ export interface components {
         readonly UncheckedPage: {
             readonly items: readonly components["schemas"]["UncheckedItem"][];
         };
-        /** @description The tool call that restores the previous values. It passes the safety gate like any other call. */
+        /** @description The tool call that reverses a change. It passes the safety gate like any other call. */
         readonly UndoCall: {
             readonly tool: string;
             readonly args: components["schemas"]["JsonElement"];

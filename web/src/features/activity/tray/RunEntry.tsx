@@ -163,7 +163,9 @@ export function RunEntry({ run, hidden, isOpen, onShowLog }: Props) {
             <span className="tray-secondary">
               <EntryButton
                 label="Undo change"
-                onClick={() => runTool({ ...undo, title: `Undo “${run.title}”`, confirmLabel: 'Undo change' })}
+                onClick={() =>
+                  runTool({ ...undo, title: `Undo “${run.title}”`, confirmLabel: 'Undo change' })
+                }
               />
             </span>
           )}
