@@ -39,12 +39,10 @@ internal static class CompactSchema
             argument.Remove("description");
         }
 
-        // Only a guest has alternatives: its VMID or its name.
-        foreach (var alternative in (argument["anyOf"] as JsonArray ?? []).OfType<JsonObject>())
+        // Only a guest has alternatives: its VMID or its name. A VMID is accepted with or without quotes.
+        if (argument.Remove("anyOf"))
         {
-            alternative.Remove("minimum");
-            alternative.Remove("maximum");
-            Shorten(alternative);
+            argument["type"] = "string";
         }
 
         if (argument["items"] is JsonObject items)

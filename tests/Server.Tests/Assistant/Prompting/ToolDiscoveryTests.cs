@@ -61,8 +61,8 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
     [Fact]
     public void A_declared_schema_keeps_its_arguments_without_spelling_rules() =>
         Assert.Equal(
-            """{"type":"object","properties":{"guest":{"description":"VMID or exact guest name","anyOf":"""
-                + """[{"type":"integer"},{"type":"string"}]},"cluster":{"type":"string"}},"required":["guest"],"additionalProperties":false}""",
+            """{"type":"object","properties":{"guest":{"description":"VMID or exact guest name","type":"string"},"cluster":"""
+                + """{"type":"string"}},"required":["guest"],"additionalProperties":false}""",
             CompactSchema.Create(Catalogue.Find("start_vm")!.Schema).GetRawText()
         );
 
