@@ -47,6 +47,7 @@ public sealed class PlanSurroundingsTests
         ("rollback_snapshot", """{"guest":103,"name":"kept"}"""),
         ("rolling_update", """{"nodes":["pve3"]}"""),
         ("run_backup_job", """{"job":"backup-3f6c1a70-41d2"}"""),
+        ("run_job", """{"title":"Reboot","steps":[{"tool":"restart_vm","args":{"guest":104}}]}"""),
         ("safe_update_guest", """{"guest":104}"""),
         ("set_container_features", """{"guest":103,"nesting":false}"""),
         ("set_firmware", """{"guest":104,"firmware":"uefi"}"""),

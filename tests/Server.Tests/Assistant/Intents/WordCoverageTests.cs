@@ -3,6 +3,7 @@ using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
+using Jarvis.Server.Assistant.StandingRequests;
 using Jarvis.Server.Tests.Assistant.Matching;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
@@ -124,8 +125,11 @@ public sealed class WordCoverageTests
 
         Assert.All(help, phrase => Assert.IsType<Intent.ToolCalls>(Resolve(phrase)));
 
-        // The chat tries the schedule parser in addition to the intent parser.
-        static Intent Resolve(string phrase) => ScheduleIntentTests.Parse(phrase) ?? DemoLab.Resolve(phrase);
+        // The chat tries the parsers of schedules and standing requests in addition to the intent parser.
+        static Intent Resolve(string phrase) =>
+            StandingRequestParser.Parse(new(phrase, DemoLab.Clusters), previous: null)
+            ?? ScheduleIntentTests.Parse(phrase)
+            ?? DemoLab.Resolve(phrase);
     }
 
     [Fact]

@@ -23,6 +23,7 @@ public sealed class ActionPhraseTests
         "own",
         "planned_guest",
         "settings",
+        "targets",
     ];
 
     private static readonly string[] FreeText =
