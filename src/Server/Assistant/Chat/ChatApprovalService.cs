@@ -4,6 +4,7 @@ using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.Automation.Jobs;
 
 namespace Jarvis.Server.Assistant.Chat;
 
@@ -85,10 +86,7 @@ internal sealed class ChatApprovalService(
         IReadOnlyList<ChatLine> lines
     )
     {
-        // A plain "no" replies only to the last answer and to approvals requested in the background since.
-        var includesEarlier =
-            retraction.IsExplicit && context.Proposal is null && context.Approvals.Count == 0
-            || retraction.Names.Count > 0;
+        var includesEarlier = retraction.IncludesEarlierRequests(context);
         var isRecent = CreateRecentFilter(lines, context.Approvals);
         var withdrawn = new List<string>();
         foreach (var approval in ListOpen(conversation).Where(approval => includesEarlier || isRecent(approval)))
@@ -101,6 +99,39 @@ internal sealed class ChatApprovalService(
         }
 
         return withdrawn;
+    }
+
+    /// <summary>Cancels the running jobs that the retraction refers to. Returns a message, or null if there are none.</summary>
+    public string? CancelJobs(
+        Caller caller,
+        Retraction retraction,
+        DialogueContext context,
+        IReadOnlyList<ChatLine> lines
+    )
+    {
+        var ids = lines
+            .SelectMany(line => line.Tools)
+            .Where(call => call.Name is JobTools.RunTool)
+            .Select(call => call.ApprovalId)
+            .OfType<string>()
+            .Distinct(StringComparer.Ordinal);
+        // This also cancels the running step, so a plain "no" is not enough.
+        bool IsMeant(Approval job) =>
+            retraction.Names.Count > 0
+                ? ConcernsAny(job.Plan, retraction.Names)
+                : retraction.IncludesEarlierRequests(context)
+                    || retraction.IsExplicit && context.Approvals.Contains(job.Id);
+
+        List<string> sentences = [];
+        foreach (var job in ids.Select(kernel.Approvals.Find).OfType<Approval>().Where(IsMeant))
+        {
+            if (job.Run is { } run && kernel.Invoker.Cancel(run, caller))
+            {
+                sentences.Add($"Cancelled: {Describe(job)}.");
+            }
+        }
+
+        return sentences.Count == 0 ? null : string.Join(' ', sentences);
     }
 
     /// <summary>Whether one of the names is that of a target, of its node or of the subject, or the value of an argument.</summary>

@@ -64,11 +64,12 @@ internal sealed class ChatMessageInterpreter(
         var retraction = Retraction.Find(message);
         if (retraction is not null)
         {
-            var cancellation = activeRequests.Cancel(id, retraction.Names);
+            var steps = activeRequests.Cancel(id, retraction.Names);
             var lines = await GetLinesAsync();
+            var jobs = approvals.CancelJobs(caller, retraction, context, lines);
             context = context with
             {
-                Cancellation = cancellation,
+                Cancellation = jobs is null ? steps : $"{jobs} {steps}".TrimEnd(),
                 Withdrawn = approvals.Withdraw(caller, id, retraction, context, lines),
             };
         }

@@ -1,11 +1,15 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.Automation.Jobs;
 using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Server.Operations;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Chat;
@@ -17,6 +21,7 @@ namespace Jarvis.Server.Assistant.Chat;
 internal sealed class LastActionFinder(
     ConversationStore conversationStore,
     SafetyKernel kernel,
+    JobReporter jobs,
     ActionHistoryRecorder actionHistory
 )
 {
@@ -42,7 +47,7 @@ internal sealed class LastActionFinder(
             lines.LastOrDefault(l => l.Role is "assistant" && l.Tools.Any(t => IsSameCall(t, last)))?.Tools ?? [last]
         )
             .Where(IsAction)
-            .Select(t => ToUndoCandidate(actions.Last(later => IsSameCall(later, t)), history))
+            .Select(t => ToUndoCandidate(actions.Last(later => IsSameCall(later, t)), history, userName))
             .ToList();
         // Ignore failed attempts if the model went on to succeed.
         return writes.FindAll(d => d.Status is not (ToolStatus.Refused or ToolStatus.Failed)) is [_, ..] started
@@ -56,39 +61,49 @@ internal sealed class LastActionFinder(
     private bool IsAction(ChatToolLine call) =>
         call.Tier > Tier.Green && kernel.Invoker.Catalogue.Find(call.Name) is not { OnlyReads: true };
 
-    private PastAction ToUndoCandidate(ChatToolLine call, ConversationHistory history)
+    private PastAction ToUndoCandidate(ChatToolLine call, ConversationHistory history, string userName)
     {
-        var approval = call.ApprovalId is { } id ? kernel.Approvals.Find(id)?.State : null;
+        var approval = call.ApprovalId is { } id ? kernel.Approvals.Find(id) : null;
         // The approval may have been decided before its outcome is posted.
         var status = call.Status is not ToolStatus.AwaitingApproval
             ? call.Status ?? ToolStatus.Unknown
-            : approval switch
+            : approval?.State switch
             {
                 ApprovalState.Requested => ToolStatus.AwaitingApproval,
                 ApprovalState.Denied or ApprovalState.Expired => ToolStatus.Refused,
                 null => ToolStatus.Unknown,
                 _ => ToolStatus.Running,
             };
+        var auditId = approval?.Run ?? call.AuditId;
+        var job =
+            call.Name is JobTools.RunTool && auditId is not null
+                ? jobs.Find(auditId, new Caller.Model { User = userName, Role = Role.Viewer })?.Report
+                : null;
+        var undo = job is null ? FindUndoCall(auditId) : job.Undo;
         return new(call.Name, call.Args, actionHistory.Describe(call.Name, call.Args), status)
         {
-            WasDenied = approval is ApprovalState.Denied,
+            WasDenied = approval?.State is ApprovalState.Denied,
             MemoryId = call.Name is "remember" ? GetMemoryId(call, history) : null,
-            Undo = GetUndoCall(call),
+            Undo = undo is not null && IsOpenToChat(undo) ? new(undo.Tool, JsonObject.Create(undo.Args)!) : null,
+            Job = job,
         };
     }
 
-    /// <summary>Some results have the call that undoes them. The chat cannot request a tool that is only for users.</summary>
-    private ToolCallRequest? GetUndoCall(ChatToolLine call)
-    {
-        var auditId = call.AuditId ?? (call.ApprovalId is { } id ? kernel.Approvals.Find(id)?.AuditId : null);
-        var outcome = auditId is null ? null : kernel.Invoker.Find(auditId);
-        return
-            outcome is ToolOutcome.Completed { Output: { IsJson: true } output }
-            && (JsonNode.Parse(output.Text) as JsonObject)?["undo"] is JsonObject undo
-            && kernel.Invoker.Catalogue.Find($"{undo["tool"]}") is { UserOnly: false }
-            ? new($"{undo["tool"]}", undo["args"]!.DeepClone().AsObject())
+    /// <summary>Some results have the call that undoes them.</summary>
+    private UndoCall? FindUndoCall(string? auditId) =>
+        auditId is not null
+        && kernel.Invoker.Find(auditId) is ToolOutcome.Completed { Output: { IsJson: true } output }
+        && JsonElement.Parse(output.Text).ReadElement("undo") is { } undo
+        && undo.ReadString("tool") is { } tool
+        && undo.ReadElement("args") is { } arguments
+            ? new(tool, arguments)
             : null;
-    }
+
+    /// <summary>The chat cannot request a tool that is only for users, also as a step of a job.</summary>
+    private bool IsOpenToChat(UndoCall call) =>
+        JobCalls
+            .ListSteps(call.Tool, call.Args)
+            .TrueForAll(step => kernel.Invoker.Catalogue.Find(step.Tool) is { UserOnly: false });
 
     private static long? GetMemoryId(ChatToolLine call, ConversationHistory history) =>
         history

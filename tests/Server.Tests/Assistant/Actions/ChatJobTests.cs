@@ -113,7 +113,7 @@ public sealed class ChatJobTests
         await using var rig = await LlmRig.StartAsync();
         rig.Llm.Add(new LlmReply(StopCi, BackUpCache, StartSpare), Say("Waiting."), Say(claim));
 
-        var lines = await RunJobWhoseBackupFailsAsync(rig);
+        var (_, lines) = await RunJobWhoseBackupFailsAsync(rig);
 
         Assert.Matches(
             @"^Approved by admin\. The job stopped at step 2 of 3\.\n1\. Stopped ci \(104\)\. Verified: .*\n"
@@ -135,7 +135,7 @@ public sealed class ChatJobTests
         await using var rig = await LlmRig.StartAsync();
         rig.Llm.Add(new LlmReply(StopCi, BackUpCache, StartSpare), Say("Waiting."), new LlmReply { Status = 400 });
 
-        var lines = await RunJobWhoseBackupFailsAsync(rig);
+        var (_, lines) = await RunJobWhoseBackupFailsAsync(rig);
 
         Assert.Equal(
             "The model did not finish the request. Done and verified: stop ci (104). "
@@ -205,6 +205,53 @@ public sealed class ChatJobTests
         Assert.Empty(GetApprovals(rig));
     }
 
+    [Theory]
+    [InlineData("cancel that")]
+    [InlineData("don't start spare")]
+    public async Task A_retraction_cancels_a_running_job_but_a_plain_no_does_not(string retraction)
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(new LlmReply(BackUpCache, StartSpare), Say("Waiting."), Say("The job was cancelled."));
+        var answer = await rig.AskAsync(Request, provider: "Claude");
+        await rig.AskAsync("yes", answer);
+
+        var plain = await rig.AskAsync("no", answer, "built-in");
+        var reply = await rig.AskAsync(retraction, answer, "built-in");
+
+        Assert.Equal("The job is still running. Say “cancel that” to stop it.", GetText(plain));
+        Assert.Equal("Cancelled: run a job of 2 steps on cache (103) and spare (105).", GetText(reply));
+        Assert.Contains(await rig.SettleAsync(answer), line =>
+            GetText(line)!.Contains("Not run: start spare (105).", StringComparison.Ordinal)
+        );
+        Assert.Contains(" stopped ", (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Undo_that_plans_the_reverse_of_a_completed_job()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var answer = await rig.AskAsync("stop ci and cache");
+        await rig.DecideAsync(answer, "approve");
+        await rig.SettleAsync(answer);
+
+        await rig.AskAsync("undo that", answer);
+
+        Assert.Equal(["start_container", "start_vm"], GetSteps(rig));
+    }
+
+    [Fact]
+    public async Task Undo_that_reverses_the_completed_steps_of_a_stopped_job_and_names_the_others()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(new LlmReply(StopCi, BackUpCache, StartSpare), Say("Waiting."), Say("The backup failed."));
+        var (answer, _) = await RunJobWhoseBackupFailsAsync(rig);
+
+        var reply = await rig.AskAsync("undo that", answer);
+
+        Assert.StartsWith("I cannot undo step 2. That needs your ", GetText(reply), StringComparison.Ordinal);
+        Assert.Equal(["start_vm"], GetSteps(rig));
+    }
+
     [Fact]
     public async Task A_job_that_continues_after_a_restart_is_reported_and_the_model_goes_on()
     {
@@ -230,7 +277,7 @@ public sealed class ChatJobTests
         Assert.Null(GetUnproven(lines[5]));
     }
 
-    private static async Task<List<JsonElement>> RunJobWhoseBackupFailsAsync(LlmRig rig)
+    private static async Task<(JsonElement Answer, List<JsonElement> Lines)> RunJobWhoseBackupFailsAsync(LlmRig rig)
     {
         await rig.Tools.Cluster.Simulators[0].AddFaultAsync("backup-fail", "103", null, ToolRig.Cancellation);
         var answer = await rig.AskAsync(Request, provider: "Claude");
@@ -239,7 +286,7 @@ public sealed class ChatJobTests
             approval,
             new { decision = "approve", seen = approval.GetProperty("seen").GetString() }
         );
-        return await rig.SettleAsync(answer);
+        return (answer, await rig.SettleAsync(answer));
     }
 
     private static IReadOnlyList<Approval> GetApprovals(LlmRig rig) =>

@@ -1,5 +1,6 @@
 using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Automation.Jobs;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing;
@@ -57,6 +58,10 @@ internal sealed record Retraction
         };
     }
 
+    /// <summary>Whether it also applies to older requests. A plain "no" replies only to the last answer.</summary>
+    public bool IncludesEarlierRequests(DialogueContext context) =>
+        IsExplicit && context.Proposal is null && context.Approvals.Count == 0 || Names.Count > 0;
+
     /// <summary>Says what the retraction did to the previous request; null if there was none to retract.</summary>
     public static string? DescribeEffect(DialogueContext context)
     {
@@ -73,6 +78,11 @@ internal sealed record Retraction
         if (context.Proposal is not null)
         {
             return "All right, no action was taken.";
+        }
+
+        if (context.LastActions is [{ Tool: JobTools.RunTool, Status: ToolStatus.Running }])
+        {
+            return "The job is still running. Say “cancel that” to stop it.";
         }
 
         var ran = context.LastActions.Where(d => d.Status is ToolStatus.Completed or ToolStatus.Running).ToList();

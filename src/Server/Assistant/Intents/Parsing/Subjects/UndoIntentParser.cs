@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Automation.Jobs;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
@@ -17,6 +18,9 @@ internal sealed record PastAction(string Tool, JsonElement Args, string Descript
 
     /// <summary>The call that reverses the action, from its result.</summary>
     public ToolCallRequest? Undo { get; init; }
+
+    /// <summary>The report of a job. Its completed steps can be undone even if it stopped.</summary>
+    public JobReport? Job { get; init; }
 }
 
 /// <summary>
@@ -59,7 +63,8 @@ internal static class UndoIntentParser
         var inverses = new List<(ToolCallRequest Call, ActionKind Action)>();
         foreach (var action in context.LastActions.Reverse())
         {
-            if (action.Status is not ToolStatus.Completed || GetInverse(action) is not { } inverse)
+            var hasEffect = action.Status is ToolStatus.Completed || action.Job?.Undo is not null;
+            if (!hasEffect || GetInverse(action) is not { } inverse)
             {
                 return new Intent.DirectReply(DescribeUndoObstacle(action)) { BypassesModel = isPlainUndo };
             }
@@ -71,6 +76,7 @@ internal static class UndoIntentParser
         {
             Target = context.Target,
             Action = inverses[0].Action,
+            Notice = DescribeStepsWithoutUndo(context.LastActions),
             BypassesModel = isPlainUndo,
         };
         return isHypothetical || input.HasQuestionMark && !input.StartsWithAny(PolitePrefixes)
@@ -78,9 +84,16 @@ internal static class UndoIntentParser
             : calls;
     }
 
+    private static string? DescribeStepsWithoutUndo(IReadOnlyList<PastAction> actions) =>
+        actions is [{ Job.StepsWithoutUndo: [_, ..] steps }]
+            ? $"I cannot undo {(steps.Count == 1 ? "step" : "steps")} {DisplayFormat.List(steps.Select(n => $"{n}"))}."
+            : null;
+
     private static string DescribeUndoObstacle(PastAction action) =>
         action.Status switch
         {
+            _ when action.Job?.Undo is not null =>
+                "Undoing that job has a step that only a user can request. Click “Undo job…” in the job's report.",
             ToolStatus.Completed => $"I cannot undo “{action.Description}” automatically. Tell me what to do instead.",
             ToolStatus.AwaitingApproval =>
                 $"“{DisplayFormat.Capitalize(action.Description)}” is still waiting for approval. Deny the request to cancel it.",
