@@ -175,7 +175,10 @@ public sealed class ScheduleIntentTests
             TimeZones.Parse($"{arguments["time_zone"]}"),
             Lab.Now
         );
-        var values = arguments["args"]!.AsObject().Select(argument => argument.Value);
-        return $"{arguments["tool"]} {string.Join(' ', values)} | {timing.Describe()}";
+        var calls = arguments["args"]!["steps"]?.AsArray().ToList() ?? [arguments];
+        var described = calls.Select(call =>
+            $"{call!["tool"]} {string.Join(' ', call["args"]!.AsObject().Select(argument => argument.Value))}"
+        );
+        return $"{string.Join("; ", described)} | {timing.Describe()}";
     }
 }

@@ -75,13 +75,8 @@ internal static class ActionRequestParser
             // "Stop and delete jellyfin", "snapshot db and restart it".
             if (targets.All(m => m.Guest is null && m.Node is null))
             {
-                targets =
-                [
-                    .. (
-                        i == 0 ? included : actions.SelectMany(d => d.OtherTargets.Prepend(d.Target)).OfType<Mention>()
-                    ).Select(m => i == 0 ? m : m with { At = 0, Length = 0 }),
-                    .. targets,
-                ];
+                var words = input.Words.Take(end).Skip(start).ToList();
+                targets = [.. i == 0 ? included : FindEarlierTargets(words, actions), .. targets];
             }
 
             if (
@@ -115,6 +110,19 @@ internal static class ActionRequestParser
                 Requests = [.. actions.SelectMany(d => d.Requests)],
                 IsExact = actions.All(d => d.IsExact),
             };
+    }
+
+    // A clause without a name continues with the one before it. Only a plural refers to all earlier clauses.
+    private static IEnumerable<Mention> FindEarlierTargets(List<string> words, List<Intent.ToolCalls> actions)
+    {
+        var isPlural = words.Exists(word => word is "them" or "both" or "all");
+        var targets = actions
+            .TakeLast(isPlural ? actions.Count : 1)
+            .SelectMany(action => action.OtherTargets.Prepend(action.Target))
+            .OfType<Mention>()
+            .DistinctBy(mention => (mention.Cluster, mention.Guest?.Vmid, mention.Called))
+            .Select(mention => mention with { At = 0, Length = 0 });
+        return !isPlural && words.Contains("it") ? targets.TakeLast(1) : targets;
     }
 
     // "Restart nginx on web" must not restart web, and "stop the backup of nas" must not stop nas.
@@ -170,21 +178,20 @@ internal static class ActionRequestParser
             }
 
             var next = Vocabulary.FindAction(input.Words, index)!.Value;
+            var previous = input.Words.Take(index).Skip(parts[^1].At).ToList();
+            var namesTarget = previous.Contains(TokenizedText.NamePlaceholder);
+            // In "snapshot db, stop it and start web", the stop has a target of its own.
+            var refersBack =
+                parts.Count > 1 && !namesTarget && previous.Exists(word => word is "it" or "them" or "both");
             var isRestart =
                 parts[^1].Action is ActionKind.Shutdown or ActionKind.Stop
                 && next.Action is ActionKind.Start or ActionKind.Restart
-                && (
-                    !input.Words.Skip(index).Contains(TokenizedText.NamePlaceholder)
-                    || !input
-                        .Words.Skip(parts[^1].At)
-                        .Take(index - parts[^1].At)
-                        .Contains(TokenizedText.NamePlaceholder)
-                );
+                && (!input.Words.Skip(index).Contains(TokenizedText.NamePlaceholder) || !(namesTarget || refersBack));
             if (isRestart)
             {
                 parts[^1] = (ActionKind.Restart, parts[^1].At);
             }
-            else if (next.Action != parts[^1].Action)
+            else if (next.Action != parts[^1].Action || refersBack)
             {
                 parts.Add(next);
             }

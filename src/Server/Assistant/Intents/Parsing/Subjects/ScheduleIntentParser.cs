@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
+using Jarvis.Server.Automation.Jobs;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
@@ -53,8 +55,8 @@ internal static partial class ScheduleIntentParser
                         Action: not (null or ActionKind.Remember or ActionKind.Forget),
                         IsExact: true,
                         BypassesModel: false,
-                        Requests.Count: 1,
                     } action
+                && (action.Requests.Count == 1 ? !Conjunction.IsMatch(sentence.Action) : CanBeJob(request, sentence))
             )
             {
                 return CreateIntent(message, whole, sentence, action, now, canCreateJobs);
@@ -72,13 +74,24 @@ internal static partial class ScheduleIntentParser
                 {
                     Reply =
                         $"I understood “{sentence.Time}”, but cannot schedule “{sentence.Action}”, so nothing was "
-                        + $"done. A schedule takes one action and one target{example}.",
+                        + $"done. Name only the actions and their targets{example}.",
                 };
             }
         }
 
         return fallback;
     }
+
+    /// <summary>Whether every clause is an action or a name, so that the time cannot belong to a remark.</summary>
+    private static bool CanBeJob(Utterance request, TimedSentence sentence) =>
+        sentence.Keep is null
+        && Conjunction
+            .Split(sentence.Action)
+            .Where(clause => !string.IsNullOrWhiteSpace(clause))
+            .Select(clause => request.WithText(clause).Masked.Words.Where(word => word is not ("" or "then")).ToList())
+            .All(words =>
+                words is [TokenizedText.NamePlaceholder] || (words.Count > 0 && Vocabulary.StartsAction(words, 0))
+            );
 
     /// <summary>Parses the update of a VM and the restore drill, which the action parser does not know.</summary>
     private static Intent.ToolCalls? ParseGuestTask(Utterance request)
@@ -123,11 +136,12 @@ internal static partial class ScheduleIntentParser
         try
         {
             var schedule = ScheduleReader.ReadFromSentence(sentence.Time, now);
-            var request = action.Requests[0];
-            var isBackup = request.Tool is "backup_guest" || request.Arguments["action"]?.ToString() is "backup";
-            var isRecurringBackup = isBackup && ScheduleReader.Read(schedule, TimeZoneInfo.Utc, now).IsRecurring;
+            var isBackup =
+                action.Requests is [var request]
+                && (request.Tool is "backup_guest" || request.Arguments["action"]?.ToString() is "backup");
+            var isRecurring = ScheduleReader.Read(schedule, TimeZoneInfo.Utc, now).IsRecurring;
             var job =
-                isRecurringBackup && canCreateJobs
+                isBackup && isRecurring && canCreateJobs
                     ? BackupJobRequest.Create(message, action, schedule, sentence.Keep)
                     : null;
             if (isBackup && job is null && sentence.Keep is not null)
@@ -143,7 +157,7 @@ internal static partial class ScheduleIntentParser
             // A template would let "same for paperless" repeat the action without its time.
             Intent scheduled = action with
             {
-                Requests = [job ?? CreateSchedule(message, request, sentence, schedule, isRecurringBackup)],
+                Requests = [job ?? CreateSchedule(message, action.Requests, sentence, schedule, isRecurring)],
                 Preamble = job is null ? null : BackupJobRequest.Explanation,
                 // A model that may create the job could also run the backup now.
                 BypassesModel = job is not null,
@@ -167,15 +181,38 @@ internal static partial class ScheduleIntentParser
 
     private static ToolCallRequest CreateSchedule(
         Utterance message,
-        ToolCallRequest request,
+        IReadOnlyList<ToolCallRequest> requests,
         TimedSentence sentence,
         string schedule,
-        bool isRecurringBackup
+        bool isRecurring
     )
+    {
+        var calls = requests.Select(request => CreateCall(request, sentence, isRecurring)).ToList();
+        var call = calls is [var only]
+            ? only
+            : new()
+            {
+                ["tool"] = JobTools.RunTool,
+                ["args"] = new JsonObject
+                {
+                    ["title"] = ShortText.Fit(DisplayFormat.Capitalize(sentence.Action), JobTools.MaxTitleLength),
+                    ["steps"] = new JsonArray([.. calls]),
+                },
+            };
+        call["schedule"] = schedule;
+        if (message.TimeZone is not null)
+        {
+            call["time_zone"] = message.TimeZone;
+        }
+
+        return new(Tool, call);
+    }
+
+    private static JsonObject CreateCall(ToolCallRequest request, TimedSentence sentence, bool isRecurring)
     {
         var (tool, arguments) = (request.Tool, request.Arguments.DeepClone().AsObject());
         // Without pruning, every run would be refused once the storage's retention is full.
-        if (isRecurringBackup && tool is "backup_guest")
+        if (isRecurring && tool is "backup_guest")
         {
             arguments["prune"] = true;
         }
@@ -208,18 +245,7 @@ internal static partial class ScheduleIntentParser
             throw new FormatException($"“Keep {sentence.Keep}” applies only to snapshots and backups.");
         }
 
-        var call = new JsonObject
-        {
-            ["tool"] = tool,
-            ["args"] = arguments,
-            ["schedule"] = schedule,
-        };
-        if (message.TimeZone is not null)
-        {
-            call["time_zone"] = message.TimeZone;
-        }
-
-        return new(Tool, call);
+        return new() { ["tool"] = tool, ["args"] = arguments };
     }
 
     [GeneratedRegex(
@@ -230,8 +256,12 @@ internal static partial class ScheduleIntentParser
 
     // In "restart the VM that crashed at 3", the time is not the time of the action.
     [GeneratedRegex(
-        @"[,;]|\b(?:that|which|because|since|as|but|and)\b| now\b",
+        @";|\b(?:that|which|because|since|as|but)\b| now\b",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
     private static partial Regex Description { get; }
+
+    // Beside a single action, the other clause can own the time: "restart db, it crashed at 3".
+    [GeneratedRegex(@",|\band\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Conjunction { get; }
 }
