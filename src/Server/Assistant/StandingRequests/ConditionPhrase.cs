@@ -59,6 +59,15 @@ internal sealed record ConditionPhrase(StandingCondition Condition, int? Percent
         var text = string.Join(' ', words.Where(word => word.Length > 0));
         var courtesy = Array.Find(WordLists.Get("standing-courtesy"), StartsWith);
         text = courtesy is null ? text : text[(courtesy.Length + 1)..];
+        // "When db is back, let me know".
+        if (
+            Array.Find(WordLists.Get("standing-notify"), verb => text.EndsWith($" {verb}", StringComparison.Ordinal)) is
+            { } last
+        )
+        {
+            text = $"{last} {text[..^(last.Length + 1)]}";
+        }
+
         return Array.Find(Openers, entry => StartsWith(entry.Opener)) is ({ } opener, var kind)
             ? (kind, [.. text[(opener.Length + 1)..].Split(' ')])
             : null;
@@ -83,13 +92,18 @@ internal sealed record ConditionPhrase(StandingCondition Condition, int? Percent
 
         var work = Take(words, Work);
         int? percent = null;
+        if (words is [.., _, "%" or "percent"])
+        {
+            words.RemoveAt(words.Count - 1);
+        }
+
         if (
-            words is [.., var number, "%" or "percent"]
+            words is [.., var number]
             && int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var value)
         )
         {
             percent = value;
-            words.RemoveRange(words.Count - 2, 2);
+            words.RemoveAt(words.Count - 1);
         }
 
         // "Tell me if db is down" asks about the present.
@@ -104,6 +118,8 @@ internal sealed record ConditionPhrase(StandingCondition Condition, int? Percent
             (StandingCondition.AnyUsageAbove, _, null, not null) => new(metric ?? predicate, percent),
             (StandingCondition.DiskAbove, _, null, null) => new(metric ?? predicate, FullPercent),
             (StandingCondition.TaskFinished, null, _, null) => new(work ?? predicate, null),
+            // "If the backup fails": the report has its result.
+            (StandingCondition.Down, null, { } task, null) => new(task, null),
             (StandingCondition.Up or StandingCondition.Down, null, null, null) => new(predicate, null),
             _ => null,
         };

@@ -5,6 +5,7 @@ using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.StandingRequests.Conditions;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Scheduling;
 
@@ -77,6 +78,17 @@ internal static partial class StandingRequestParser
         if (names.Count > (place is null ? 1 : 2) || (target is null && needsTarget))
         {
             return null;
+        }
+
+        // A VM has no disk usage, so a storage with its name is meant.
+        if (phrase.Condition is StandingCondition.DiskAbove && target is { Guest.Type: GuestType.Vm })
+        {
+            target = target.Storage is null
+                ? target.Or.FirstOrDefault(m => m.Storage is not null) ?? target
+                : target with
+                {
+                    Guest = null,
+                };
         }
 
         if (target is { Or.Count: > 0 } && (target.Storage is null || target.Or.Any(m => m.Cluster != target.Cluster)))
@@ -156,7 +168,8 @@ internal static partial class StandingRequestParser
             }
         }
 
-        return (text, null);
+        // What happens tonight can happen after midnight.
+        return words is [.. var rest, "tonight"] ? (string.Join(' ', rest), "until tomorrow morning") : (text, null);
     }
 
     private static Intent.ToolCalls? ParseScheduled(Utterance message)

@@ -65,7 +65,7 @@ public sealed class StandingConditionTests
     }
 
     [Fact]
-    public async Task An_unreachable_cluster_meets_no_condition_and_its_time_is_reported_as_not_checked()
+    public async Task A_briefly_unreachable_cluster_meets_no_condition_and_its_time_is_reported_as_not_checked()
     {
         await using var rig = await StandingRig.StartAsync();
         await rig.SetAsync(
@@ -83,6 +83,22 @@ public sealed class StandingConditionTests
 
         Assert.Matches(
             @"has ended\. cache \(103\) was running whenever it was checked\. It could not be checked for \d minutes\.$",
+            (await rig.WaitForEndAsync()).Text
+        );
+    }
+
+    [Fact]
+    public async Task A_cluster_that_stays_unreachable_is_reported_to_a_request_that_waits_for_an_outage()
+    {
+        await using var rig = await StandingRig.StartAsync();
+        await rig.SetAsync(new { condition = "down", guest = 103 });
+        foreach (var node in (string[])["pve1", "pve2", "pve3"])
+        {
+            await rig.FaultAsync("node-off", node);
+        }
+
+        Assert.Matches(
+            @"has been unreachable since .*, so the state of cache \(103\) is unknown\.$",
             (await rig.WaitForEndAsync()).Text
         );
     }

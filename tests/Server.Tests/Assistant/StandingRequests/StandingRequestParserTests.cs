@@ -21,6 +21,7 @@ public sealed class StandingRequestParserTests
                 CreateStorage("atlas", "local"),
                 CreateStorage("atlas", "tank"),
                 CreateStorage("hermes", "local"),
+                CreateStorage("hermes", "nas"),
             ],
         },
     ];
@@ -40,6 +41,9 @@ public sealed class StandingRequestParserTests
     [InlineData("tell me if tank gets over 80% full", "tank any_usage_above 80")]
     [InlineData("tell me when the backup is done", "backup_finished")]
     [InlineData("ping me once the migration of gitea finishes", "gitea migration_finished")]
+    [InlineData("tell me if the backup fails tonight", "backup_finished until tomorrow morning")]
+    [InlineData("notify me when atlas cpu is over 80", "atlas cpu_above 80")]
+    [InlineData("when postgres goes over 90% let me know", "postgres any_usage_above 90")]
     [InlineData("tell me when hermes is back up", "hermes up")]
     [InlineData("please tell me if jellyfin goes down", "jellyfin down")]
     [InlineData("let me know when it's back", "gitea up")]
@@ -55,6 +59,15 @@ public sealed class StandingRequestParserTests
 
         var values = Assert.Single(calls.Requests).Arguments.Select(argument => argument.Value);
         Assert.Equal(expected, $"{(calls.IsExact ? "" : "~ ")}{string.Join(' ', values)}");
+    }
+
+    [Fact]
+    public void A_storage_is_meant_if_a_VM_with_its_name_should_get_full()
+    {
+        var intent = StandingRequestParser.Parse(new("tell me if nas gets full", Labs), previous: null);
+
+        var request = Assert.Single(Assert.IsType<Intent.ToolCalls>(intent).Requests);
+        Assert.Equal("""{"storage":"nas","condition":"disk_above","percent":95}""", request.Arguments.ToJsonString());
     }
 
     [Theory]

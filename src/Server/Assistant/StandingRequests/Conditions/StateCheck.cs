@@ -9,6 +9,9 @@ internal sealed class StateCheck(StandingRequestEntity request, IReadOnlyList<Li
     /// <summary>A start time is derived from the uptime, so it varies by some seconds.</summary>
     private static readonly TimeSpan StartTimeTolerance = TimeSpan.FromSeconds(15);
 
+    /// <summary>A single node that is down leaves nothing to ask. A short network fault must not end the request.</summary>
+    private static readonly TimeSpan MaxUnreachableTime = TimeSpan.FromMinutes(5);
+
     private bool WaitsForUp => Request.Condition is StandingCondition.Up;
 
     private string UpWord =>
@@ -30,6 +33,17 @@ internal sealed class StateCheck(StandingRequestEntity request, IReadOnlyList<Li
 
     protected override CheckResult Evaluate()
     {
+        if (
+            !WaitsForUp
+            && Clusters is [{ Current.View.Header.UnreachableSince: { } since } cluster]
+            && Now - since >= MaxUnreachableTime
+        )
+        {
+            return CheckResult.Met(
+                $"{cluster.Entry.Name} has been unreachable since {Request.FormatTime(since)}, so the state of {TargetName} is unknown."
+            );
+        }
+
         if (IsUp is not { } isUp)
         {
             return !WaitsForUp && HostStatus is NodeStatus.Offline
