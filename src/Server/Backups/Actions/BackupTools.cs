@@ -412,7 +412,7 @@ internal sealed class BackupTools(
         return new()
         {
             Summary =
-                $"Restore {DescribeBackup(liveCluster, backup)} as {kind} {vmid.ToString(CultureInfo.InvariantCulture)} on "
+                $"Restore {DescribeBackup(liveCluster, backup, config?.Name)} as {kind} {vmid.ToString(CultureInfo.InvariantCulture)} on "
                 + $"{node}{(targetStorage is null ? "" : $", with its disks on {targetStorage}")}."
                 + (start ? " Then start it." : ""),
             Subject = GetSubject(liveCluster, backup),
@@ -572,7 +572,11 @@ internal sealed class BackupTools(
     }
 
     private static GuestView? FindOriginalGuest(LiveCluster liveCluster, BackupVolume backup) =>
-        backup.Vmid is { } vmid && liveCluster.Current.Guest(vmid) is { Missing: false } guest ? guest : null;
+        backup.Vmid is { } vmid
+        && liveCluster.Current.Guest(vmid) is { Missing: false } guest
+        && guest.Type == (backup.Type ?? guest.Type)
+            ? guest
+            : null;
 
     /// <summary>Returns null if the backup's guest is gone, also if another guest has its VMID now.</summary>
     internal static PlanSubject? GetSubject(LiveCluster liveCluster, BackupVolume backup) =>
@@ -580,7 +584,10 @@ internal sealed class BackupTools(
             ? new(guest.Name, guest.Vmid)
             : null;
 
-    internal static string DescribeBackup(LiveCluster liveCluster, BackupVolume backup)
+    /// <param name="liveCluster">The backup's cluster.</param>
+    /// <param name="backup">The backup.</param>
+    /// <param name="storedName">The guest's name in the backup, if that was read. Another guest can have its VMID now.</param>
+    internal static string DescribeBackup(LiveCluster liveCluster, BackupVolume backup, string? storedName = null)
     {
         if (backup is not { Vmid: { } vmid, At: { } createdAt })
         {
@@ -588,10 +595,11 @@ internal sealed class BackupTools(
         }
 
         var id = PlanText.FormatNumber(vmid);
-        var guest =
-            !backup.IsOfDeletedGuest && FindOriginalGuest(liveCluster, backup) is { } original
-                ? original.DisplayName
-                : $"guest {id}";
+        var name =
+            storedName is not null && GuestIdentityRules.IsValidName(storedName)
+                ? storedName
+                : GetSubject(liveCluster, backup)?.Name;
+        var guest = name is null ? $"guest {id}" : ResourceRef.FormatGuest(name, vmid);
         return $"the backup of {guest} from {Timestamps.FormatLong(createdAt)} (storage {backup.Storage.Name})";
     }
 }

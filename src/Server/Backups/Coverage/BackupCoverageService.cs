@@ -25,6 +25,7 @@ internal sealed class BackupCoverageService(CoverageSourceReader sourceReader, B
             absent.AddRange(
                 from backups in BackupGroup.List(cluster, sources.Status.Inventory)
                 where backups.Holder is null && !backups.IsOfDeletedGuest
+                where !cluster.Current.View.Guests.Any(guest => !guest.Missing && backups.IsNamedAfter(guest))
                 select new AbsentGuest(cluster.Key, backups.Vmid, backups.Type, backups.Files[0].CreatedAt!.Value)
             );
         }

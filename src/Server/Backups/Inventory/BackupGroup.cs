@@ -11,6 +11,9 @@ internal sealed record BackupGroup(int Vmid, GuestType Type, IReadOnlyList<Backu
     /// <summary>Whether a user deleted the guest in Jarvis.</summary>
     public bool IsOfDeletedGuest { get; init; }
 
+    /// <summary>Whether the newest backup's notes are the guest's name, which is Proxmox's default for them.</summary>
+    public bool IsNamedAfter(GuestView guest) => guest.Type == Type && Files[0].Volume.Notes?.Trim() == guest.Name;
+
     /// <summary>Returns the groups that the caller may see, by VMID.</summary>
     public static List<BackupGroup> List(LiveCluster cluster, BackupInventory inventory)
     {

@@ -6,6 +6,7 @@ using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
@@ -213,11 +214,21 @@ internal sealed class GuestRestorePlanner(
             .OrderBy(node => CountMissingStorages(candidate, node))
             .ThenByDescending(GetFreeMemory);
         string? firstObstacle = null;
+        Placement? withoutDevice = null;
         foreach (var node in nodes)
         {
             try
             {
-                return await PlaceOnAsync(candidate, vmid, node, cancellationToken);
+                var placement = await PlaceOnAsync(candidate, vmid, node, cancellationToken);
+                if (await FindMissingMappingAsync(candidate.Config, node.Name, cancellationToken) is not { } mapping)
+                {
+                    return placement;
+                }
+
+                withoutDevice ??= placement with
+                {
+                    StartObstacle = $"{node.Name} has no device for the mapping {mapping}",
+                };
             }
             catch (WrongStateException e)
             {
@@ -225,10 +236,36 @@ internal sealed class GuestRestorePlanner(
             }
         }
 
-        throw new WrongStateException(
-            firstObstacle
-                ?? $"Its backup is on {candidate.Storage.Id}, which {request.Node?.Value ?? "the online nodes"} cannot read."
-        );
+        return withoutDevice
+            ?? throw new WrongStateException(
+                firstObstacle
+                    ?? $"Its backup is on {candidate.Storage.Id}, which {request.Node?.Value ?? "the online nodes"} cannot read."
+            );
+    }
+
+    private async Task<string?> FindMissingMappingAsync(
+        GuestConfig config,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var (key, value) in config.Settings)
+        {
+            var kind = GuestDevice.GetKind(key);
+            if (kind is not ("usb" or "hostpci") || PropertyString.Parse(value, "host")["mapping"] is not { } name)
+            {
+                continue;
+            }
+
+            var type = kind is "usb" ? PassthroughType.Usb : PassthroughType.Pci;
+            var mappings = await PassthroughChanges.ReadMappingsAsync(client, type, cancellationToken);
+            if (!mappings.Any(mapping => mapping.Id == name && PassthroughChanges.IsOnNode(mapping, node)))
+            {
+                return name;
+            }
+        }
+
+        return null;
     }
 
     /// <summary>A container whose storage is missing would get another one, so a node that has its own is better.</summary>

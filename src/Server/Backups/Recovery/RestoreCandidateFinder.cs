@@ -24,6 +24,9 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
     /// <summary>Each guest costs a call that opens its backup.</summary>
     public const int MaxGuests = 200;
 
+    /// <summary>The number of existing guests whose backups are opened to see if they belong to an earlier guest.</summary>
+    private const int MaxCheckedHolders = 20;
+
     /// <summary>A backup does not change, and the dashboard plans again with each change of the selection.</summary>
     private static readonly TimeSpan BackupConfigAge = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan GuestConfigAge = TimeSpan.FromSeconds(10);
@@ -47,7 +50,13 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
         var selected = groups
             .Where(group => requested?.Contains(group.Vmid) ?? MayBeLost(cluster, group))
             .OrderByDescending(group => group.Files[0].CreatedAt);
-        foreach (var (index, group) in selected.Index())
+        // After a reinstallation, new guests get the IDs of lost ones.
+        var doubtful = groups
+            .Where(group => requested is null && !group.IsOfDeletedGuest && !MayBeLost(cluster, group))
+            .Where(group => !group.IsNamedAfter(group.Holder!))
+            .Take(MaxCheckedHolders)
+            .ToList();
+        foreach (var (index, group) in selected.Concat(doubtful).Index())
         {
             var backup = group.Files.FirstOrDefault(file => IsUsable(file, sources));
             var storage = cluster.Current.Storage(backup?.StorageId ?? "");
@@ -104,6 +113,7 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
             }
         }
 
+        leftOut.RemoveAll(guest => doubtful.Exists(group => group.Vmid == guest.Vmid && group.Type == guest.Type));
         return (candidates, leftOut);
     }
 

@@ -10,7 +10,7 @@ internal static partial class GuestIdentityRules
     /// <exception cref="WrongStateException">The name is not a valid guest name.</exception>
     public static void ValidateName(string name)
     {
-        if (!HostNamePattern().IsMatch(name))
+        if (!IsValidName(name))
         {
             throw new WrongStateException(
                 "A guest name must have at most 63 letters, digits, dots and dashes, and must start and end "
@@ -19,6 +19,8 @@ internal static partial class GuestIdentityRules
             );
         }
     }
+
+    public static bool IsValidName(string name) => HostNamePattern().IsMatch(name);
 
     /// <exception cref="WrongStateException">The VMID is in use.</exception>
     public static void RequireFreeVmid(LiveCluster cluster, VmId? vmid)

@@ -67,9 +67,17 @@ public sealed class GuestRestoreTests
         var before = await rig.GetGuestStatesAsync();
         var args = JsonElement.Parse("""{"guests":[101]}""");
 
+        Assert.Contains(101, GetIds(await rig.ReadAsync(Tool), "guests"));
+
         var plan = await rig.ReadAsync(Tool, args);
+        var job = await rig.PlanJobAsync(new { title = "Restore", steps = plan.GetProperty("steps") });
         await RunStepsAsync(rig, plan);
 
+        Assert.StartsWith(
+            "Restore the backup of dns (101) ",
+            job.ListSteps("summary").Single(),
+            StringComparison.Ordinal
+        );
         // 105 is free too, but it has backups.
         Assert.Contains("so the guest gets the ID 107", $"{plan.GetProperty("guests")[0]}", StringComparison.Ordinal);
         var after = await rig.GetGuestStatesAsync();
@@ -78,6 +86,7 @@ public sealed class GuestRestoreTests
         Assert.Equal(networks, await ReadNetworksAsync(rig, 107));
         await rig.AdvanceOneMinuteAsync();
         AssertLeftOut(await rig.ReadAsync(Tool, args), 101, "It exists as dns (107).");
+        Assert.Equal([105], GetIds(await rig.Cluster.RequestAsync("/api/backups/coverage"), "absentGuests"));
     }
 
     [Fact]
@@ -178,6 +187,25 @@ public sealed class GuestRestoreTests
             StringComparison.Ordinal
         );
         Assert.StartsWith("pve3 stopped ", (await rig.GetGuestStatesAsync())[105], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_VM_is_not_started_on_a_node_without_its_mapped_device()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.PutToProxmoxAsync("/nodes/pve3/qemu/105/config", ("usb0", "mapping=dongle"));
+        await BackUpAsync(rig, "pve3", 105);
+        await LoseAsync(rig, 105);
+
+        var anywhere = (await rig.ReadAsync(Tool, new { start = true })).GetProperty("guests")[0];
+        var elsewhere = (await rig.ReadAsync(Tool, new { node = "pve2", start = true })).GetProperty("guests")[0];
+
+        Assert.Empty(anywhere.GetProperty("warnings").EnumerateArray());
+        Assert.Contains(
+            "not be started: pve2 has no device for the mapping dongle",
+            $"{elsewhere}",
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
