@@ -51,15 +51,19 @@ internal sealed class ScheduleTools(
         ToolRun run,
         [Length(1, 64), Description("IANA name; default: the server's setting")] string? timeZone = null,
         CancellationToken cancellationToken = default
-    ) =>
-        // The approval is bound to the timing in the plan, in which a relative time is already resolved.
-        run.Plan?.Binds
-            is [var text, var zone, ..]
-            ? await run.VerifyCreatedAsync(
-                schedules,
-                await schedules.CreateAsync(ScheduleTiming.FromStored(text, zone), run, cancellationToken)
-            )
-            : throw new InvalidOperationException("The schedule has no plan.");
+    )
+    {
+        // The approval is bound to the timing in the plan, in which a word such as "tomorrow" is already resolved.
+        if (run.Plan?.Binds is not [var text, var zone, ..])
+        {
+            throw new InvalidOperationException("The schedule has no plan.");
+        }
+
+        var timing = ScheduleReader.IsDelay(schedule)
+            ? ScheduleReader.Read(schedule, TimeZones.Parse(zone), time.GetUtcNow())
+            : ScheduleTiming.FromStored(text, zone);
+        return await run.VerifyCreatedAsync(schedules, await schedules.CreateAsync(timing, run, cancellationToken));
+    }
 
     [
         Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
@@ -163,6 +167,7 @@ internal sealed class ScheduleTools(
         var timing = ParseArgument("schedule", () => ScheduleReader.Read(schedule, zone, now));
         var runs = ParseArgument("schedule", () => timing.RequireRuns(now, RunLabels.Length))
             .Select(timing.FormatLocal);
+        var isDelay = ScheduleReader.IsDelay(schedule);
         var action = SelectAction(tool, args.Json);
         var (arguments, advice) =
             tool is JobTools.RunTool
@@ -178,10 +183,13 @@ internal sealed class ScheduleTools(
                     ? "This approval covers every run until the schedule is deleted."
                     : PlanWarning.Note("The run starts without asking again."),
                 .. ScheduleReader.HasBothDayFields(schedule) ? (string[])[BothDayFieldsWarning] : [],
+                .. isDelay
+                    ? (string[])["The delay counts from the approval, so the run can start later than shown."]
+                    : [],
                 .. advice,
             ],
             Undo = "delete the schedule under Automation",
-            Binds = [timing.Text, timing.Zone.Id],
+            Binds = [isDelay ? schedule : timing.Text, timing.Zone.Id],
             Schedules = new(action.Tool, arguments) { Title = $"“{ToolTitles.Describe(action.Tool)}”" },
         };
     }

@@ -79,6 +79,9 @@ internal static partial class ScheduleReader
         return Cron.IsMatch(text) && Recurrence.FromCrontab(text).Split(';').Length > text.Split(';').Length;
     }
 
+    /// <summary>Whether the text is a time such as "in 2 hours", which moves with every reading.</summary>
+    public static bool IsDelay(string text) => TimePhraseParser.Parse(Normalize(text)) is { IsDelayOnly: true };
+
     /// <summary>Whether a part of a sentence consists only of a time, even if that time is incomplete or unsupported.</summary>
     public static bool IsTime(string text) =>
         FindNotation(text) is not null || TimePhraseParser.Parse(text) is not null;
@@ -116,7 +119,7 @@ internal static partial class ScheduleReader
     {
         // A reminder needs no exact time of day.
         text = text.Equals("tomorrow", StringComparison.OrdinalIgnoreCase) ? "in 1 day" : text;
-        if (timeZone is null && TimePhraseParser.Parse(text) is not { IsDelayOnly: true })
+        if (timeZone is null && !IsDelay(text))
         {
             throw new FormatException("Your time zone is unknown. Give a delay, such as “in 2 hours”.");
         }

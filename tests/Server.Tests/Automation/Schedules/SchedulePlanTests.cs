@@ -104,6 +104,24 @@ public sealed class SchedulePlanTests(SharedServers shared) : IClassFixture<Shar
     }
 
     [Fact]
+    public async Task A_delay_counts_from_the_approval()
+    {
+        await using var rig = await StartAsync();
+        var (_, waiting) = await rig.CallAsync(
+            "create_schedule",
+            Request("start_vm", new { guest = 105 }, "in 2 hours")
+        );
+        await rig.Cluster.Server.Time.StepAsync(TimeSpan.FromSeconds(5));
+        var approvedAt = rig.GetNow();
+
+        await rig.DecideAsync(waiting.GetProperty("approval"), new { decision = "approve" });
+
+        var schedule = Assert.Single(await rig.ListAsync("/api/schedules"));
+        var delay = schedule.GetProperty("upcoming")[0].GetDateTimeOffset() - approvedAt;
+        Assert.Equal(7200, delay.TotalSeconds, tolerance: 1);
+    }
+
+    [Fact]
     public async Task A_stored_schedule_with_both_day_fields_keeps_its_runs_and_its_plan_says_so()
     {
         var rig = await shared.GetToolRigAsync();
