@@ -233,7 +233,7 @@ test('a user removes a step from their own job and starts it later', async ({ pa
 
   await page.goto(`${server.url}/c/lab/automation/schedules`)
   await expect(page.getByRole('table', { name: 'Schedules' })).toContainText(
-    '“Night work”: Create snapshot, Reboot VM',
+    '“Night work (edited)”: Create snapshot, Reboot VM',
   )
   await capture(page, 'schedules')
 })
