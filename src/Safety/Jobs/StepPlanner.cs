@@ -200,6 +200,8 @@ internal sealed class StepPlanner(
         var note = (isDeferred, isDependent) switch
         {
             (false, _) => null,
+            (true, true) when call.StateErrorKind is StateErrorKind.Changeable && !isOutdated =>
+                $"This step is checked when its turn comes. An earlier step must resolve this: {call.StateError}",
             (true, true) => "This step depends on an earlier one, so it is checked when its turn comes.",
             (true, false) => "There is nothing to do right now. The step is skipped if that still holds at its turn.",
         };

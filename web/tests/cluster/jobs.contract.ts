@@ -22,6 +22,7 @@ test('run_job creates, configures, starts and backs up a container', async () =>
     },
     { tool: 'update_guest', args: { guest: name, memory_mib: 320 } },
     { tool: 'start_container', args: { guest: name } },
+    { tool: 'wait_seconds', args: { seconds: 1 } },
     { tool: 'backup_guest', args: { guest: name, storage: backupStorage } },
     { tool: 'wait_for_tasks', args: { guest: name } },
     { tool: 'stop_container', args: { guest: name } },
@@ -29,7 +30,7 @@ test('run_job creates, configures, starts and backs up a container', async () =>
 
   const report = await jarvis.run<JobReport>('run_job', { title: 'Set up a container', steps })
 
-  const changes = report.steps.filter(({ tool }) => tool !== 'wait_for_tasks')
+  const changes = report.steps.filter(({ tool }) => !tool.startsWith('wait_'))
   expect(changes.map(({ verification }) => verification?.state)).toEqual(Array(5).fill('verified'))
   expect(Number((await container.getConfig()).memory)).toBe(320)
   expect(await container.getBackups()).toHaveLength(1)

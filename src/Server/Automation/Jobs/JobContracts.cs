@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.Jobs;
 
@@ -35,11 +36,17 @@ public sealed record JobReport(
     public UndoCall? Undo { get; init; }
 
     /// <summary>The numbers of the steps that changed something, or may have, and that the undo leaves out.</summary>
+    [Unit(UnitKind.Identifier)]
     public IReadOnlyList<int> StepsWithoutUndo { get; init; } = [];
 }
 
 /// <summary>A step of a job. The first one has the number 1.</summary>
-public sealed record JobStepReport(int Number, string Tool, string Summary, JobStepState State)
+public sealed record JobStepReport(
+    [Unit(UnitKind.Identifier)] int Number,
+    string Tool,
+    string Summary,
+    JobStepState State
+)
 {
     /// <summary>Why the step was skipped or refused, or did not succeed.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

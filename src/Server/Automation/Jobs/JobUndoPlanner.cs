@@ -26,6 +26,13 @@ internal sealed class JobUndoPlanner(LiveClusters clusters)
                 continue;
             }
 
+            if (steps is [.., var last] && CancelsOut(last, call))
+            {
+                steps.RemoveAt(steps.Count - 1);
+                reversed.Add(index);
+                continue;
+            }
+
             JsonNode[] calls =
                 CreateShutdown(call) is { } shutdown && !steps.Exists(step => IsSameAction(step, shutdown))
                     ? [shutdown, call.DeepClone()]
@@ -49,6 +56,20 @@ internal sealed class JobUndoPlanner(LiveClusters clusters)
             reversed
         );
     }
+
+    /// <summary>Whether the calls only turn a guest off and on again, or the reverse.</summary>
+    private static bool CancelsOut(JsonNode first, JsonNode second) =>
+        GetPowerChange(first) * GetPowerChange(second) < 0
+        && JsonNode.DeepEquals(first["args"]!["guest"], second["args"]!["guest"])
+        && JsonNode.DeepEquals(first["args"]!["cluster"], second["args"]!["cluster"]);
+
+    private static int GetPowerChange(JsonNode call) =>
+        (string?)call["tool"] switch
+        {
+            "start_vm" or "start_container" => 1,
+            "shutdown_vm" or "shutdown_container" => -1,
+            _ => 0,
+        };
 
     private static bool IsSameAction(JsonNode step, JsonNode other) =>
         JsonNode.DeepEquals(step["tool"], other["tool"])

@@ -90,6 +90,35 @@ internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks che
         return $"All service checks of {handle.Guest.DisplayName} pass.";
     }
 
+    [Tool(
+        Tier.Green,
+        Outside = false,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = ToolTimeoutSeconds,
+        Waits = WaitKind.Check,
+        Plan = nameof(PlanWaitSeconds)
+    )]
+    [Description("A step for run_job: waits for a fixed time before the next step.")]
+    [Examples(
+        "add a step that waits {number} seconds",
+        "put a delay between two steps of the job",
+        "hold the next step for {number} seconds",
+        "make the job wait between its steps"
+    )]
+    [Phrase("wait {seconds} seconds")]
+    public async Task<string> WaitSecondsAsync(
+        [Range(1, MaxWaitSeconds)] int seconds,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var duration = TimeSpan.FromSeconds(seconds);
+        await Task.Delay(duration, time, cancellationToken);
+        return $"Waited {Durations.FormatSeconds(duration)}.";
+    }
+
+    private static Plan PlanWaitSeconds(int seconds) =>
+        new() { Summary = $"Wait {Durations.FormatSeconds(TimeSpan.FromSeconds(seconds))}." };
+
     /// <summary>Returns what the guest is busy with, or null, and adds its running tasks to the set.</summary>
     private static string? FindRunningWork(GuestHandle handle, HashSet<string> awaited)
     {
@@ -117,10 +146,7 @@ internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks che
     }
 
     private static WrongStateException NoChecks(GuestHandle handle) =>
-        new($"{handle.Guest.DisplayName} has no service check. Add one on its page.")
-        {
-            Kind = StateErrorKind.Permanent,
-        };
+        StateErrors.Permanent($"{handle.Guest.DisplayName} has no service check. Add one on its page.");
 
     private async Task<string?> FindFailingCheckAsync(GuestHandle handle, CancellationToken cancellationToken)
     {
@@ -161,10 +187,7 @@ internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks che
     {
         var handle = resolver.GetGuest(guest, cluster);
         return FindRunningWork(handle, []) is null
-            ? throw new WrongStateException($"{handle.Guest.DisplayName} has no running task.")
-            {
-                Kind = StateErrorKind.AlreadyDone,
-            }
+            ? throw StateErrors.AlreadyDone($"{handle.Guest.DisplayName} has no running task.")
             : CreatePlan($"the running tasks of {handle.Guest.DisplayName} have ended", timeoutS);
     }
 

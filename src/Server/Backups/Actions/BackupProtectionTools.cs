@@ -121,7 +121,7 @@ internal sealed class BackupProtectionTools(
         var description = BackupTools.DescribeBackup(liveCluster, backup);
         if (backup.Protected)
         {
-            throw new WrongStateException($"{DisplayFormat.Capitalize(description)} is already protected.");
+            throw StateErrors.AlreadyDone($"{DisplayFormat.Capitalize(description)} is already protected.");
         }
 
         if (backup.IsUnfinished)
@@ -164,7 +164,7 @@ internal sealed class BackupProtectionTools(
         var description = BackupTools.DescribeBackup(liveCluster, backup);
         if (!backup.Protected)
         {
-            throw new WrongStateException($"{DisplayFormat.Capitalize(description)} is not protected.");
+            throw StateErrors.AlreadyDone($"{DisplayFormat.Capitalize(description)} is not protected.");
         }
 
         // Otherwise two approvals would delete it without the passphrase. Several clusters can share its storage.

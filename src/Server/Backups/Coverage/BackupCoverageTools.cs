@@ -144,7 +144,7 @@ internal sealed class BackupCoverageTools(
 
         if (drive.IsBackedUp)
         {
-            throw new WrongStateException(
+            throw StateErrors.AlreadyDone(
                 $"{disk} of {handle.Guest.DisplayName} is already included in backups.",
                 "disk"
             );

@@ -51,7 +51,13 @@ internal sealed class DeleteGuestTools(TargetResolver resolver, DeletionPlanner 
     }
 
     private static StepOutline OutlineDeleteGuest(bool finalBackup) =>
-        new() { Warnings = finalBackup ? [] : [DeletionPlanner.NoFinalBackup] };
+        finalBackup
+            ? new()
+            {
+                Warnings = ["The guest, its disks and its snapshots will be deleted after a final backup."],
+                Undo = "restore it under Backups → Recently deleted",
+            }
+            : new() { Warnings = [DeletionPlanner.NoFinalBackup] };
 
     private Task<Plan> PlanDeleteGuestAsync(
         GuestRef guest,

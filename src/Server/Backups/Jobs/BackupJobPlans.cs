@@ -7,6 +7,7 @@ using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Backups.Jobs;
 
@@ -62,7 +63,7 @@ internal static class BackupJobPlans
         var changed = after.GetChangedKeys(before);
         if (changed.Count == 0)
         {
-            throw new WrongStateException("The backup job already has these settings and guests.");
+            throw StateErrors.AlreadyDone("The backup job already has these settings and guests.");
         }
 
         var covered = after.Enabled ? after.SelectGuests(view) : [];

@@ -26,7 +26,13 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
     private const string Stopped = "stopped";
 
     [
-        Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanAddAsync)),
+        Tool(
+            Tier.Red,
+            Outside = false,
+            Scope = ScopeAccess.WholeClusters,
+            Plan = nameof(PlanAddAsync),
+            Outline = nameof(OutlineAdd)
+        ),
         Description(
             "Adds a guest to high availability (HA), so that it restarts on another node if its node fails. "
                 + "A running guest keeps running, and a stopped guest stays stopped."
@@ -188,6 +194,8 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
         }
     }
 
+    private static StepOutline OutlineAdd() => new() { Undo = "remove the guest from HA" };
+
     private async Task<Plan> PlanAddAsync(
         GuestRef guest,
         string? group,
@@ -281,7 +289,7 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
         var name = handle.Guest.DisplayName;
         RequireQuorum(handle);
         var resource = await FindResourceAsync(handle, cancellationToken)
-            ?? throw new WrongStateException($"{name} is not an HA resource.");
+            ?? throw StateErrors.AlreadyDone($"{name} is not an HA resource.");
         if (handle.Guest.HaState is "migrate" or "relocate" or "fence")
         {
             throw new WrongStateException($"HA is moving {name} to another node. Try again when it has finished.");

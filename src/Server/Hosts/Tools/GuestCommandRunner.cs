@@ -23,7 +23,33 @@ internal sealed record GuestCommand(IReadOnlyList<string> Arguments, TimeSpan Ti
 /// <summary>Runs a command in a VM through its guest agent, or in a container through SSH to its node.</summary>
 internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProvider time)
 {
+    /// <summary>How long after the start of a VM its guest agent is still expected.</summary>
+    public const int MaxBootSeconds = 180;
+
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(3);
+
+    /// <summary>Waits for the guest agent of a VM that has just started. The next command reports one that stays silent.</summary>
+    public async Task WaitForAgentAsync(GuestHandle handle, CancellationToken cancellationToken)
+    {
+        if (handle.Type is not GuestType.Qemu || !await IsAgentSilentAsync(handle, cancellationToken))
+        {
+            return;
+        }
+
+        var status = await handle.Client.GetGuestStatusNowAsync(
+            handle.Guest.Node,
+            handle.Type,
+            handle.Vmid,
+            cancellationToken
+        );
+        var remaining = TimeSpan.FromSeconds(MaxBootSeconds - (status.Uptime ?? 0));
+        var startedAt = time.GetTimestamp();
+        while (time.GetElapsedTime(startedAt) < remaining && await IsAgentSilentAsync(handle, cancellationToken))
+        {
+            await Task.Delay(PingInterval, time, cancellationToken);
+        }
+    }
 
     public Task<CommandOutput> RunAsync(
         GuestHandle handle,
@@ -116,6 +142,20 @@ internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProv
                     )
                 );
             }
+        }
+    }
+
+    private static async Task<bool> IsAgentSilentAsync(GuestHandle handle, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await handle.Client.PingAgentAsync(handle.Guest.Node, handle.Vmid, cancellationToken);
+            return false;
+        }
+        catch (ProxmoxException e)
+        {
+            // Waiting cures no other error. The command reports it.
+            return e.Reason?.Contains("agent is not running", StringComparison.OrdinalIgnoreCase) is true;
         }
     }
 

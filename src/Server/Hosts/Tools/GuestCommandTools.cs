@@ -64,7 +64,7 @@ internal sealed class GuestCommandTools(
         Tier.Orange,
         Outside = true,
         Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = 660,
+        TimeoutSeconds = 660 + GuestCommandRunner.MaxBootSeconds,
         Plan = nameof(PlanExecuteInGuestAsync),
         Raise = nameof(RaiseExecuteInGuest)
     )]
@@ -83,7 +83,7 @@ internal sealed class GuestCommandTools(
     [NoReadBack("Jarvis does not know what the command is meant to change")]
     [Title("Run shell command in guest")]
     [Phrase("run a shell command in {guest}")]
-    public Task<CommandOutput> ExecuteInGuestAsync(
+    public async Task<CommandOutput> ExecuteInGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Length(1, 10_000)] string command,
         ToolRun run,
@@ -95,12 +95,9 @@ internal sealed class GuestCommandTools(
         var arguments = run.Plan?.Binds.Contains(PowerShellBinding) is true
             ? PowerShellCommand.Create(command)
             : ["sh", "-c", command];
-        return commands.RunAsync(
-            resolver.GetGuest(guest, cluster),
-            arguments,
-            TimeSpan.FromSeconds(timeoutS),
-            cancellationToken
-        );
+        var handle = resolver.GetGuest(guest, cluster);
+        await commands.WaitForAgentAsync(handle, cancellationToken);
+        return await commands.RunAsync(handle, arguments, TimeSpan.FromSeconds(timeoutS), cancellationToken);
     }
 
     private static Raised? RaiseExecuteInGuest(string command) => ShellTools.RaiseExecuteCommand(command);

@@ -16,7 +16,8 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
         Outside = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanUpdateDiskAsync)
+        Plan = nameof(PlanUpdateDiskAsync),
+        Outline = nameof(OutlineUpdateDisk)
     )]
     [Description("Changes the options of a VM's disk or a container's mount point. Omitted options stay as they are.")]
     [Examples(
@@ -119,6 +120,8 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
         var change = DiskAttachments.Attach(edited, disk, device, mountPath, backup);
         return await runner.ApplyAsync(edited, change, run, cancellationToken);
     }
+
+    private static StepOutline OutlineUpdateDisk() => new() { Undo = "restore the previous options" };
 
     private async Task<Plan> PlanUpdateDiskAsync(
         GuestRef guest,

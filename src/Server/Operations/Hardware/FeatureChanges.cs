@@ -3,6 +3,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Hardware;
 
@@ -35,7 +36,7 @@ internal static class FeatureChanges
         var changed = Array.FindAll(requested, feature => feature.IsOn == !IsEnabled(before, feature.Name));
         if (changed.Length == 0)
         {
-            throw new WrongStateException($"Nothing to change: {guest.Name} already has these features.");
+            throw StateErrors.AlreadyDone($"Nothing to change: {guest.Name} already has these features.");
         }
 
         var after = changed.Aggregate(before, (text, feature) => With(text, feature.Name, feature.IsOn is true));

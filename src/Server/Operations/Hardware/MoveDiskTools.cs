@@ -26,7 +26,8 @@ internal sealed class MoveDiskTools(
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = SixHours,
-        Plan = nameof(PlanMoveDiskAsync)
+        Plan = nameof(PlanMoveDiskAsync),
+        Outline = nameof(OutlineMoveDisk)
     )]
     [Description(
         "Moves a guest's disk to another storage of its node. A VM keeps running; a container must be stopped. "
@@ -84,6 +85,8 @@ internal sealed class MoveDiskTools(
         });
         return report;
     }
+
+    private static StepOutline OutlineMoveDisk() => new() { Undo = "move the disk back" };
 
     private async Task<Plan> PlanMoveDiskAsync(
         GuestRef guest,
@@ -187,7 +190,7 @@ internal sealed class MoveDiskTools(
         );
         if (target.Name == volume.Storage)
         {
-            throw new WrongStateException($"{disk} of {guest.Name} is already on {target.Name}.", "storage");
+            throw StateErrors.AlreadyDone($"{disk} of {guest.Name} is already on {target.Name}.", "storage");
         }
 
         // The pending value names the source, so the next start would switch back to the old data.

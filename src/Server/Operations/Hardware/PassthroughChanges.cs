@@ -4,6 +4,7 @@ using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Hardware;
 
@@ -213,7 +214,7 @@ internal static partial class PassthroughChanges
     {
         var mappings = await ReadMappingsAsync(guest.Handle.Client, request.Type, cancellationToken);
         var mapping = mappings.FirstOrDefault(candidate => candidate.Id == request.Mapping)
-            ?? throw new WrongStateException(
+            ?? throw StateErrors.Permanent(
                 $"There is no resource mapping {request.Mapping} of this type. Create it in Proxmox under Datacenter → "
                     + $"Resource Mappings. Available: {PlanText.FormatList(mappings.Select(m => m.Id).Order(StringComparer.Ordinal))}.",
                 "mapping"
@@ -234,7 +235,7 @@ internal static partial class PassthroughChanges
         );
         if (useCount >= deviceCount)
         {
-            throw new WrongStateException($"{guest.Name} already has the device {mapping.Id}.", "mapping");
+            throw StateErrors.AlreadyDone($"{guest.Name} already has the device {mapping.Id}.", "mapping");
         }
     }
 

@@ -16,7 +16,8 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanAddDeviceAsync)
+        Plan = nameof(PlanAddDeviceAsync),
+        Outline = nameof(OutlineAddDevice)
     )]
     [Description(
         "Passes a USB or PCI device through to a VM by its resource mapping. Only root@pam may add an unmapped device, "
@@ -53,7 +54,8 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanRemoveDeviceAsync)
+        Plan = nameof(PlanRemoveDeviceAsync),
+        Outline = nameof(OutlineRemoveDevice)
     )]
     [Description("Removes a passed-through USB or PCI device, or a CD drive, from a guest.")]
     [Examples(
@@ -85,7 +87,8 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanSetContainerFeaturesAsync)
+        Plan = nameof(PlanSetContainerFeaturesAsync),
+        Outline = nameof(OutlineSetContainerFeatures)
     )]
     [Description(
         "Turns a container's features on or off; omitted ones stay as they are. An API token may change only nesting, "
@@ -118,6 +121,8 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
         return await runner.ApplyAsync(edited, change, run, cancellationToken);
     }
 
+    private static StepOutline OutlineAddDevice() => new() { Undo = "remove the device" };
+
     private async Task<Plan> PlanAddDeviceAsync(
         GuestRef guest,
         PassthroughType type,
@@ -133,6 +138,8 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
         return DeviceChangeRunner.GetPlan(edited, change);
     }
 
+    private static StepOutline OutlineRemoveDevice() => new() { Undo = "add the device again" };
+
     private async Task<Plan> PlanRemoveDeviceAsync(
         GuestRef guest,
         string device,
@@ -143,6 +150,8 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         return DeviceChangeRunner.GetPlan(edited, PassthroughChanges.Remove(edited, device));
     }
+
+    private static StepOutline OutlineSetContainerFeatures() => new() { Undo = "restore the previous features" };
 
     private async Task<Plan> PlanSetContainerFeaturesAsync(
         GuestRef guest,

@@ -134,7 +134,7 @@ internal sealed class PendingChangeTools(DeviceChangeRunner runner)
         var pending = all.Where(PendingChanges.IsPending).OrderBy(row => row.Key, StringComparer.Ordinal).ToList();
         if (pending.Count == 0)
         {
-            throw new WrongStateException($"{guest.Name} has no pending changes.");
+            throw StateErrors.AlreadyDone($"{guest.Name} has no pending changes.");
         }
 
         if (settings?.FirstOrDefault(key => !pending.Exists(row => row.Key == key)) is { } unknown)

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Hardware;
 
@@ -39,7 +40,7 @@ internal sealed partial record SystemSettings(
         ];
         if (!guest.IsVm && Array.Find(vmOnly, setting => setting.Value is not null) is { Value: not null } misplaced)
         {
-            throw new WrongStateException(
+            throw StateErrors.Permanent(
                 $"{guest.Name} is a container, and only a VM has {misplaced.Label}.",
                 misplaced.Argument
             );
@@ -55,7 +56,7 @@ internal sealed partial record SystemSettings(
     {
         if (value is not null && !allowed.Contains(value, StringComparer.Ordinal))
         {
-            throw new WrongStateException(
+            throw StateErrors.Permanent(
                 $"Unknown {label} {value}. Available: {PlanText.FormatList(allowed)}.",
                 argument
             );

@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using GuestType = Jarvis.Proxmox.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
@@ -54,7 +55,9 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
     {
         if (target == handle.Guest.Node)
         {
-            throw new WrongStateException($"{handle.DisplayName} is already on that node.", "target_node");
+            // Skipping the step would leave the disks on their storage.
+            var message = $"{handle.DisplayName} is already on that node.";
+            throw storage is null ? StateErrors.AlreadyDone(message, "target_node") : new(message, "target_node");
         }
 
         if (handle.Cluster.Current.Node(target) is not { Status: NodeStatus.Online } node)

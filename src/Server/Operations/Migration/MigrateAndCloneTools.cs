@@ -84,7 +84,8 @@ internal sealed class MigrateAndCloneTools(
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = SixHours,
-        Plan = nameof(PlanCloneGuestAsync)
+        Plan = nameof(PlanCloneGuestAsync),
+        Outline = nameof(OutlineCloneGuest)
     )]
     [Description(
         "Clones a guest under a new VMID and name. Does not start the copy. "
@@ -206,6 +207,8 @@ internal sealed class MigrateAndCloneTools(
         };
         return policy.AddToPlan(plan, [migration]);
     }
+
+    private static StepOutline OutlineCloneGuest() => new() { Undo = "delete the clone" };
 
     private Task<Plan> PlanCloneGuestAsync(
         GuestRef guest,

@@ -104,7 +104,7 @@ internal sealed class WakeTools(
     {
         var (liveCluster, _) = resolver.GetNode(node, cluster);
         return IsNodeOnline(liveCluster, node.Value, DateTimeOffset.MinValue)
-            ? throw new WrongStateException($"{node} is already online.")
+            ? throw StateErrors.AlreadyDone($"{node} is already online.")
             : new()
             {
                 Summary = $"Power on {node} with Wake-on-LAN.",

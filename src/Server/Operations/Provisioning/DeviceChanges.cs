@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Server.Platform.Tools;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Proxmox.GuestType;
 using StorageView = Jarvis.Server.Clusters.State.StorageView;
@@ -136,7 +137,7 @@ internal static partial class DeviceChanges
 
         if (settings.Count == 0)
         {
-            throw new WrongStateException($"Nothing to change: {device} of {handle.DisplayName} has these settings.");
+            throw StateErrors.AlreadyDone($"Nothing to change: {device} of {handle.DisplayName} has these settings.");
         }
 
         var after = Describe(state);

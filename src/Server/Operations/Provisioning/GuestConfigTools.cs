@@ -24,7 +24,8 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         Outside = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanUpdateGuestAsync)
+        Plan = nameof(PlanUpdateGuestAsync),
+        Outline = nameof(OutlineUpdateGuest)
     )]
     [Description(
         "Changes a guest's settings; omitted ones stay as they are. "
@@ -213,6 +214,8 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             : report;
     }
 
+    private static StepOutline OutlineUpdateGuest() => new() { Undo = "restore the previous values" };
+
     private async Task<Plan> PlanUpdateGuestAsync(
         GuestRef guest,
         int? cores,
@@ -243,7 +246,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         var config = edited.Config;
         if (balloonMib is not null && handle.Type is GuestType.Lxc)
         {
-            throw new WrongStateException(
+            throw StateErrors.Permanent(
                 $"Cannot set a balloon size for {handle.DisplayName}: containers do not use ballooning.",
                 "balloon_mib"
             );
@@ -251,12 +254,12 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
 
         if (sockets is not null && handle.Type is GuestType.Lxc)
         {
-            throw new WrongStateException("Containers have no CPU sockets. Set the cores instead.", "sockets");
+            throw StateErrors.Permanent("Containers have no CPU sockets. Set the cores instead.", "sockets");
         }
 
         if (swapMib is not null && handle.Type is GuestType.Qemu)
         {
-            throw new WrongStateException("A VM manages its own swap space. Change it inside the guest.", "swap_mib");
+            throw StateErrors.Permanent("A VM manages its own swap space. Change it inside the guest.", "swap_mib");
         }
 
         if (name is not null)
@@ -327,7 +330,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
 
         if (changes.Count == 0)
         {
-            throw new WrongStateException(
+            throw StateErrors.AlreadyDone(
                 $"Nothing to change: {handle.DisplayName} already has these settings, or none were specified."
             );
         }

@@ -16,7 +16,8 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
         Outside = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanAddDiskAsync)
+        Plan = nameof(PlanAddDiskAsync),
+        Outline = nameof(OutlineAddDisk)
     )]
     [Description("Adds an empty disk to a virtual machine, or a mount point to a container.")]
     [Examples(
@@ -58,7 +59,8 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanSetNetworkInterfaceAsync)
+        Plan = nameof(PlanSetNetworkInterfaceAsync),
+        Outline = nameof(OutlineSetNetworkInterface)
     )]
     [Description("Changes a guest's network interface, or adds one. Omitted settings stay as they are.")]
     [Examples(
@@ -112,7 +114,8 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanRemoveNetworkInterfaceAsync)
+        Plan = nameof(PlanRemoveNetworkInterfaceAsync),
+        Outline = nameof(OutlineRemoveNetworkInterface)
     )]
     [Description("Removes a network interface from a guest.")]
     [Examples(
@@ -140,6 +143,8 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
         return await runner.ApplyAsync(edited, change, run, cancellationToken);
     }
 
+    private static StepOutline OutlineAddDisk() => new() { Undo = "detach the disk, and remove it in Proxmox" };
+
     private async Task<Plan> PlanAddDiskAsync(
         GuestRef guest,
         int sizeGib,
@@ -159,6 +164,11 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
         );
         return change.Plan;
     }
+
+    private static StepOutline OutlineSetNetworkInterface(string? device) =>
+        device is null
+            ? new() { Undo = "remove the interface" }
+            : new() { Effect = Effect.Interrupts, Undo = "restore the previous settings" };
 
     private async Task<Plan> PlanSetNetworkInterfaceAsync(
         GuestRef guest,
@@ -186,6 +196,8 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
         var plan = DeviceChanges.SetInterface(edited.Handle, edited.Config, request).Plan;
         return plan with { WarningDetails = [.. plan.WarningDetails, .. warnings] };
     }
+
+    private static StepOutline OutlineRemoveNetworkInterface() => new() { Undo = "add the interface again" };
 
     private async Task<Plan> PlanRemoveNetworkInterfaceAsync(
         GuestRef guest,

@@ -118,6 +118,23 @@ public sealed class JobFlowTests
                 100,
                 "pve1 running"
             ),
+            ["clone a guest, disconnect the copy and start it"] = (
+                Job(
+                    ("clone_guest", new { guest = 900, name = "copy" }),
+                    (
+                        "set_network_interface",
+                        new
+                        {
+                            guest = "copy",
+                            device = "net0",
+                            connected = false,
+                        }
+                    ),
+                    ("start_vm", new { guest = "copy" })
+                ),
+                107,
+                "pve1 running"
+            ),
             ["leave HA and migrate"] = (
                 Job(
                     ("remove_from_ha", new { guest = 100 }),

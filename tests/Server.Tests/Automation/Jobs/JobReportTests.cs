@@ -155,6 +155,82 @@ public sealed class JobReportTests
     }
 
     [Fact]
+    public async Task A_command_waits_for_the_guest_agent_of_a_VM_that_the_job_has_started()
+    {
+        await using var rig = await GuestUpdateRig.StartAsync();
+        var job = Job(
+            ("shutdown_vm", new { guest = 102 }),
+            ("start_vm", new { guest = 102 }),
+            ("execute_in_guest", new { guest = 102, command = "hostname" })
+        );
+
+        var outcome = await rig.RunJobAsync(job);
+
+        Assert.Equal(Enumerable.Repeat("completed", 3), (await rig.GetReportAsync(outcome)).ListSteps("state"));
+    }
+
+    [Fact]
+    public async Task Undo_leaves_a_guest_running_that_the_job_only_turned_off_and_on()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var job = Job(
+            ("create_snapshot", new { guest = 104, name = "before" }),
+            ("shutdown_vm", new { guest = 104 }),
+            ("start_vm", new { guest = 104 })
+        );
+
+        var report = await rig.GetReportAsync(await rig.CompleteJobAsync(job));
+
+        Assert.Equal(["delete_snapshot"], report.GetProperty("undo").GetProperty("args").ListSteps("tool"));
+        Assert.Empty(report.GetProperty("stepsWithoutUndo").EnumerateArray());
+    }
+
+    [Fact]
+    public async Task Steps_whose_result_already_holds_are_skipped()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var job = Job(
+            ("update_guest", new { guest = 105, name = "spare" }),
+            ("migrate_guest", new { guest = 105, target_node = "pve3" }),
+            ("remove_from_ha", new { guest = 105 }),
+            Start
+        );
+
+        var outcome = await rig.CompleteJobAsync(job);
+
+        Assert.Equal(["skipped", "skipped", "skipped", "completed"], outcome.GetProperty("result").ListSteps("state"));
+    }
+
+    [Fact]
+    public async Task The_plan_names_what_blocks_a_deferred_step_now()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var job = Job(("shutdown_container", new { guest = 103 }), ("clone_guest", new { guest = 103, name = "copy" }));
+
+        var plan = await rig.PlanJobAsync(job);
+
+        Assert.Contains(
+            "An earlier step must resolve this: Cannot create a full clone of cache (103)",
+            plan.ListSteps("warnings").Last(),
+            StringComparison.Ordinal
+        );
+        Assert.Equal(["False", "False"], plan.ListSteps("isIrreversible"));
+    }
+
+    [Fact]
+    [CoversTools("wait_seconds")]
+    public async Task A_timed_wait_delays_the_next_step()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var startedAt = rig.GetNow();
+
+        await rig.CompleteJobAsync(Job(("wait_seconds", new { seconds = 120 }), Start));
+
+        var tasks = await rig.GetFromProxmoxAsync("/nodes/pve3/tasks?vmid=105&typefilter=qmstart");
+        Assert.True(tasks[0].GetProperty("starttime").GetInt64() >= startedAt.ToUnixTimeSeconds() + 120);
+    }
+
+    [Fact]
     public async Task A_step_that_could_never_run_refuses_the_job_before_anything_changes()
     {
         await using var rig = await GuestUpdateRig.StartAsync();
@@ -163,6 +239,22 @@ public sealed class JobReportTests
             Tool,
             Job(MoreCores, ("start_container", new { guest = 105 })),
             "Step 2: spare (105) on pve3 is not a container."
+        );
+        await rig.AssertRefusedAsync(
+            Tool,
+            Job(
+                MoreCores,
+                (
+                    "add_device",
+                    new
+                    {
+                        guest = 105,
+                        type = "usb",
+                        mapping = "zigbee",
+                    }
+                )
+            ),
+            "Step 2: There is no resource mapping zigbee"
         );
         await rig.AssertRefusedAsync(
             Tool,

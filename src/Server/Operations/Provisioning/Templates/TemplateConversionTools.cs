@@ -73,7 +73,7 @@ internal sealed class TemplateConversionTools(
         var config = await handle.ReadConfigAsync(cancellationToken);
         if (config["template"] == "1")
         {
-            throw new WrongStateException($"{name} is already a template.");
+            throw StateErrors.AlreadyDone($"{name} is already a template.");
         }
 
         if (status.Status != "stopped")
