@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
