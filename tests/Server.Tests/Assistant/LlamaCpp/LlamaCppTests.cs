@@ -20,12 +20,14 @@ public sealed partial class LlamaCppTests(ITestOutputHelper output)
         await using var llama = await LlamaServer.StartAsync();
         var catalogue = ProductCatalogue.Instance;
 
-        var (status, body) = await SendAsync(llama, catalogue.Tools, tool => ToolCalling.Declare(tool).JsonSchema);
+        // All tools together do not fit in the model's context.
+        foreach (var tools in catalogue.Tools.Chunk(100))
+        {
+            var (status, body) = await SendAsync(llama, tools, tool => ToolCalling.Declare(tool).JsonSchema);
 
-        Assert.True(status == HttpStatusCode.OK, body);
-        Assert.DoesNotMatch(GrammarError, llama.Log);
-        var tokens = JsonElement.Parse(body).GetProperty("usage").GetProperty("prompt_tokens");
-        output.WriteLine($"All {catalogue.Tools.Count} tools: {tokens} tokens");
+            Assert.True(status == HttpStatusCode.OK, body);
+            Assert.DoesNotMatch(GrammarError, llama.Log);
+        }
 
         // Control: the gate's own schemas fail in both ways, so the assertions above can detect a bad schema.
         var (boundsStatus, _) = await SendAsync(llama, [catalogue.Find("read_file")!], tool => tool.Schema);
