@@ -77,13 +77,13 @@ test('test_restore boots a copy of a container and removes it', async ({ skip })
 })
 
 test('protect_backup protects a backup', async () => {
-  await jarvis.run('protect_backup', { volume: await getOnlyBackup(vm), node })
-  expect(await vm.getBackups()).toMatchObject([{ protected: 1 }])
+  await jarvis.run('protect_backup', { volume: await getOnlyBackup(container), node })
+  expect(await container.getBackups()).toMatchObject([{ protected: 1 }])
 })
 
 test('unprotect_backup removes the protection', async () => {
-  await jarvis.run('unprotect_backup', { volume: await getOnlyBackup(vm), node })
-  expect(await vm.getBackups()).not.toMatchObject([{ protected: 1 }])
+  await jarvis.run('unprotect_backup', { volume: await getOnlyBackup(container), node })
+  expect(await container.getBackups()).not.toMatchObject([{ protected: 1 }])
 })
 
 test('delete_backup deletes a backup', async () => {

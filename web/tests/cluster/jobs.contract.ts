@@ -23,7 +23,8 @@ test('run_job creates, configures, starts and backs up a container', async () =>
     { tool: 'update_guest', args: { guest: name, memory_mib: 320 } },
     { tool: 'start_container', args: { guest: name } },
     { tool: 'wait_seconds', args: { seconds: 1 } },
-    { tool: 'backup_guest', args: { guest: name, storage: backupStorage } },
+    // The default mode needs a storage with container snapshots.
+    { tool: 'backup_guest', args: { guest: name, storage: backupStorage, mode: 'stop' } },
     { tool: 'wait_for_tasks', args: { guest: name } },
     { tool: 'stop_container', args: { guest: name } },
   ]
@@ -35,5 +36,7 @@ test('run_job creates, configures, starts and backs up a container', async () =>
   expect(Number((await container.getConfig()).memory)).toBe(320)
   expect(await container.getBackups()).toHaveLength(1)
   expect(await container.getStatus()).toBe('stopped')
-  expect(await jarvis.run('get_job_report', { id: report.id })).toMatchObject({ status: 'completed' })
+  expect(await jarvis.request('GET', `/api/jobs/${report.id}`)).toMatchObject({
+    report: { status: 'completed' },
+  })
 })
