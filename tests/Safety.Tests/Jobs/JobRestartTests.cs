@@ -106,6 +106,8 @@ public sealed class JobRestartTests
         var image = Image.Take(rig);
         using var restarted = new JobRig();
         image.Restore(restarted);
+        // A repeated migration must show in the effects, not wait forever.
+        restarted.Cluster.Release.SetResult();
         restarted.Cluster.ReconcileResult = new(task, "the task's result");
         var reconciled = new TaskCompletionSource();
         restarted.After(0, () => reconciled.Task);

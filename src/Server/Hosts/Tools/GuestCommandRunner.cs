@@ -154,7 +154,7 @@ internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProv
         }
         catch (ProxmoxException e)
         {
-            // Waiting cures no other error. The command reports it.
+            // Waiting does not help with any other error. The command reports it.
             return e.Reason?.Contains("agent is not running", StringComparison.OrdinalIgnoreCase) is true;
         }
     }
