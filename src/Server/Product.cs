@@ -5,6 +5,7 @@ using Jarvis.Server.Assistant.Hubs;
 using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
+using Jarvis.Server.Automation.DiskSpace;
 using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Automation.Jobs;
 using Jarvis.Server.Automation.Power;
@@ -181,6 +182,7 @@ internal static class Product
         builder.AddRollingUpdates();
         builder.AddPower();
         builder.AddGuestUpdates();
+        builder.AddDiskSpace();
         builder.AddSchedules();
         builder.AddJobs();
         builder.AddAssistant();

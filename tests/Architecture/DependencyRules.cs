@@ -70,6 +70,7 @@ internal static class DependencyRules
         ["Home.Presence.PhoneScanner"] = "Runs one fixed command that looks for phones on the network.",
         ["Hosts.Ssh.SshHostService"] = "Runs one fixed command that tests the connection.",
         ["Hosts.Temperatures.TemperaturePoller"] = "Runs one fixed command that reads sensors.",
+        ["Hosts.Tools.ContainerMountReader"] = "Runs one fixed, read-only script that measures a container's mounts.",
         ["Hosts.Tools.NodeStorageProbe"] =
             "Runs fixed commands without privileges that list devices, paths and datasets.",
         ["Hosts.Terminals.GuestConsoleConnector"] = "Requests console tickets. Terminals bypass the gate by design.",

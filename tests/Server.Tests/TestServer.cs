@@ -115,6 +115,7 @@ internal sealed class TestServer : IAsyncDisposable
             TestServices.RemovePolicyCache(builder);
             TestServices.WaitForChatActions(builder);
             TestServices.WaitForSsh(builder);
+            TestServices.CheckHealthOnlyOnRequest(builder);
             TestServices.KeepCheckTrialsOnLoopback(builder);
             TestServices.WaitForConnectionTests(builder);
             configure?.Invoke(builder);

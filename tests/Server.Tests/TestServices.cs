@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Tests.Apps;
 using Jarvis.Server.Ups.Nut;
 using Microsoft.AspNetCore.Builder;
@@ -27,6 +28,19 @@ internal static class TestServices
         RemoveWorker<ConfigTrackingWorker>(builder);
         RemoveWorker<ClusterMonitor>(builder);
     }
+
+    /// <summary>A health check that starts by itself would collide with those that a test starts, and use up its scripted model.</summary>
+    public static void CheckHealthOnlyOnRequest(WebApplicationBuilder builder)
+    {
+        RemoveWorker<FirstHealthScanWorker>(builder);
+        RemoveWorker<FindingRecheckWorker>(builder);
+    }
+
+    /// <summary>Restores the health checks that start by themselves.</summary>
+    public static void CheckHealthAsInProduct(WebApplicationBuilder builder) =>
+        builder
+            .Services.AddHostedService(services => services.GetRequiredService<FirstHealthScanWorker>())
+            .AddHostedService(services => services.GetRequiredService<FindingRecheckWorker>());
 
     /// <summary>Keeps a worker from starting. It can still be resolved.</summary>
     public static void RemoveWorker<TWorker>(WebApplicationBuilder builder) =>

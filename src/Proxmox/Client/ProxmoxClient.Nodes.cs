@@ -91,6 +91,35 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
+    /// <summary>Reads the node's package repositories, bypassing the cache.</summary>
+    public Task<AptRepositories> GetRepositoriesNowAsync(string node, CancellationToken cancellationToken) =>
+        ReadUncachedAsync<AptRepositories>(ApiPath.Create("/nodes/{node}/apt/repositories", node), cancellationToken);
+
+    /// <summary>Adds a standard repository, or enables its existing entry.</summary>
+    public Task AddRepositoryAsync(string node, string handle, string digest, CancellationToken cancellationToken) =>
+        WriteAsync(
+            HttpMethod.Put,
+            ApiPath.Create("/nodes/{node}/apt/repositories", node),
+            new Form().Add("handle", handle).Add("digest", digest),
+            cancellationToken
+        );
+
+    /// <summary>Enables or disables the entry of a source file at an index that starts at 0.</summary>
+    public Task SetRepositoryEnabledAsync(
+        string node,
+        string path,
+        int index,
+        bool enabled,
+        string digest,
+        CancellationToken cancellationToken
+    ) =>
+        WriteAsync(
+            HttpMethod.Post,
+            ApiPath.Create("/nodes/{node}/apt/repositories", node),
+            new Form().Add("path", path).Add("index", index).Add("enabled", enabled).Add("digest", digest),
+            cancellationToken
+        );
+
     public Task<IReadOnlyList<AptPackage>> GetPackageVersionsAsync(string node, CancellationToken cancellationToken) =>
         ReadNodeAsync<IReadOnlyList<AptPackage>>(
             "/nodes/{node}/apt/versions",

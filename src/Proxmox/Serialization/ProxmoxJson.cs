@@ -24,6 +24,7 @@ internal sealed record AgentResponse<T>
 [JsonSerializable(typeof(Envelope<AgentResponse<IReadOnlyList<GuestFileSystem>>>))]
 [JsonSerializable(typeof(Envelope<AgentResponse<IReadOnlyList<GuestInterface>>>))]
 [JsonSerializable(typeof(Envelope<AgentExecution>))]
+[JsonSerializable(typeof(Envelope<AptRepositories>))]
 [JsonSerializable(typeof(Envelope<CephOsdTree>))]
 [JsonSerializable(typeof(Envelope<CephStatus>))]
 [JsonSerializable(typeof(Envelope<CephStopCheck>))]

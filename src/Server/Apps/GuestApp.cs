@@ -71,6 +71,9 @@ internal sealed record GuestAppRecord(string Cluster, int Vmid, string GuestName
     public DateTimeOffset? ConfigReadAt { get; init; }
     public bool IsWindows { get; init; }
 
+    /// <summary>The VM's options had no guest agent, so it is not asked.</summary>
+    public bool HasNoAgent { get; init; }
+
     /// <summary>While the server was down, another guest may have taken the VMID.</summary>
     public bool BelongsTo(GuestView guest) =>
         !guest.Missing && guest.Type == GuestType && (AttemptedAt is not null || guest.Name == GuestName);

@@ -8,11 +8,11 @@ using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Capacity;
 
-/// <summary>Forecasts when the root file system of a container, or a file system of a VM, will be full.</summary>
-/// <param name="getVmUsage">Returns a VM's last agent reading, or null if there is none.</param>
+/// <summary>Forecasts when a file system of a guest will be full.</summary>
+/// <param name="getUsage">Returns the last reading from inside a guest, or null if there is none.</param>
 /// <param name="readHistory">Returns the used bytes of a series over the last two weeks.</param>
 internal sealed class DiskForecaster(
-    Func<int, FileSystemUsage?> getVmUsage,
+    Func<int, FileSystemUsage?> getUsage,
     Func<string, CancellationToken, Task<HistorySeries>> readHistory
 )
 {
@@ -52,7 +52,11 @@ internal sealed class DiskForecaster(
                     }
                 : await CheckGuestAsync(
                     guest,
-                    mounts,
+                    [
+                        .. mounts.Where(m =>
+                            settings.GetFileSystemThreshold(view.Key, guest.Ref, m.Usage.MountPoint) is not null
+                        ),
+                    ],
                     settings.GetThreshold(Measure.GuestDiskDaysLeft, view.Key, guest.Ref),
                     before?.Severity,
                     cancellationToken
@@ -72,10 +76,17 @@ internal sealed class DiskForecaster(
         guest switch
         {
             { Status: GuestStatus.Stopped } => null,
-            { Type: GuestType.Vm } => getVmUsage(guest.Vmid) is { IsStale: false } usage ? usage.Recorded : null,
-            { Disk: > 0 and var used, MaxDisk: > 0 and var total } => [new(guest.Ref, new("/", used, total))],
+            { Type: GuestType.Vm } => GetRecorded(guest),
+            { Disk: > 0 and var used, MaxDisk: > 0 and var total } =>
+            [
+                new(guest.Ref, new("/", used, total)),
+                .. GetRecorded(guest) ?? [],
+            ],
             _ => null,
         };
+
+    private IReadOnlyList<RecordedMount>? GetRecorded(GuestView guest) =>
+        getUsage(guest.Vmid) is { IsStale: false } usage ? usage.Recorded : null;
 
     private async Task<AlertCondition?> CheckGuestAsync(
         GuestView guest,
@@ -121,7 +132,7 @@ internal sealed class DiskForecaster(
             guest.Node,
             name,
             severity,
-            $"The file system {ThresholdEvaluator.SafeMountPoint(usage.MountPoint)} of {name} will be full within "
+            $"The file system {MountUsage.Show(usage.MountPoint)} of {name} will be full within "
                 + $"{when} at its current growth rate.",
             [
                 new("growth per day", Format(trend.PerDay)),
@@ -131,6 +142,7 @@ internal sealed class DiskForecaster(
         )
         {
             HasVolatileSummary = true,
+            Facts = AlertFacts.Write(new ItemFacts([new(usage.MountPoint, usage.TotalBytes)])),
         };
     }
 }

@@ -70,6 +70,7 @@ internal static class ClusterSetup
             .AddSingleton<MetricsReader>()
             .AddSingleton<LiveStateReader>()
             .AddSingleton<CheckPacing>()
+            .AddSingleton<GuestOptionCache>()
             .AddSingleton<GuestFileSystems>()
             .AddSingleton(_ => LocalMachine.Read())
             .AddSingleton<SelfLocator>()

@@ -76,6 +76,8 @@ internal static class MonitoringSetup
         builder
             .Services.AddSingleton<HealthScanReporter>()
             .AddWorker<HealthScanWorker>()
+            .AddWorker<FirstHealthScanWorker>()
+            .AddWorker<FindingRecheckWorker>()
             .AddClusterData<FindingCleanup>();
         foreach (var step in ServerTypes.GetSubclasses<IHealthScanStep>())
         {

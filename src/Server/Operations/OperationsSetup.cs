@@ -33,6 +33,7 @@ internal static class OperationsSetup
             .AddSingleton<ManagedSnapshotService>()
             .AddSingleton<PrivilegeCheck>()
             .AddSingleton<ConfigEditRunner>()
+            .AddSingleton<DiskResizer>()
             .AddClusterTable<ManagedSnapshotEntity>(description: null);
         builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>
             s.GetRequiredService<IConfiguration>().GetSection(WakeOptions.Section[..^2]).Get<List<WakeOptions>>() ?? []

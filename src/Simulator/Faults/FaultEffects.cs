@@ -81,6 +81,7 @@ internal sealed class FaultEffects(VirtualCluster cluster)
                 StartMemoryLeak(guest, fault);
                 break;
             case "guest-load":
+                guest.SizesBeforeResize.Clear();
                 guest.LoadOverride = GetLoadOverride(fault);
                 break;
             case "stale-lock":
@@ -115,6 +116,10 @@ internal sealed class FaultEffects(VirtualCluster cluster)
         {
             case "node-off":
                 cluster.NodeLifecycle.LosePower(node);
+                break;
+            case "stock-repositories":
+                cluster.Faults.Discard(fault);
+                node.Repositories = VirtualRepository.CreateStock();
                 break;
             case "node-load":
                 node.LoadOverride = GetLoadOverride(fault);

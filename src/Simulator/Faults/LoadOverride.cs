@@ -11,6 +11,9 @@ internal sealed record LoadOverride(DateTimeOffset Since, double? Cpu, double? L
     /// <summary>Size of the ZFS cache, in percent of the node's memory.</summary>
     public double? Arc { get; init; }
 
+    /// <summary>The usage of a guest's file systems other than the root.</summary>
+    public double? Data { get; init; }
+
     /// <summary>If there are several faults, the latest one wins.</summary>
     public static LoadOverride? FromFaults(IEnumerable<Fault> faults)
     {
@@ -18,6 +21,7 @@ internal sealed record LoadOverride(DateTimeOffset Since, double? Cpu, double? L
             ? new(fault.Since, GetParameter("cpu"), GetParameter("load"), GetParameter("memory"), GetParameter("root"))
             {
                 Arc = GetParameter("arc"),
+                Data = GetParameter("data"),
             }
             : null;
 

@@ -121,8 +121,29 @@ public sealed class AppDiscoveryTests
     }
 
     [Fact]
+    public async Task A_VM_without_an_agent_is_not_asked()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        rig.ConfigureAsRoot(104, ("agent", "0"));
+        await rig.EnableDiscoveryAsync(new { names = (int[])[104] });
+
+        var list = await rig.WaitForAppsAsync(apps => apps.Pending == 0);
+
+        Assert.Equal(GuestInspector.NoAgent, Assert.Single(list.Unread).Reason);
+        using var http = new HttpClient(MemoryNetwork.CreateHandler())
+        {
+            BaseAddress = rig.Cluster.Simulators[0].Admin,
+        };
+        Assert.DoesNotContain(
+            "agent/exec",
+            await http.GetStringAsync(new Uri("/requests", UriKind.Relative), ToolRig.Cancellation),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task A_thousand_containers_are_read_within_the_call_budget()
+    public async Task A_thousand_containers_are_read_at_once_and_then_within_the_call_budget()
     {
         const int CallsPerMinute = 72;
         await using var cluster = await ClusterRig.StartAsync(
@@ -138,13 +159,20 @@ public sealed class AppDiscoveryTests
         );
         var rig = new ToolRig { Cluster = cluster };
         var budget = cluster.Server.Services.GetRequiredService<ClusterClients>().Find(cluster.Clusters.Only!)!.Budget;
+        var time = cluster.Server.Time;
+        var enabledAt = time.GetUtcNow();
         await rig.EnableDiscoveryAsync();
-        var peak = 0;
 
-        await rig.WaitForAppsAsync(apps =>
+        await rig.WaitForAppsAsync(apps => apps.Items.Count >= 1_000);
+        Assert.InRange(time.GetUtcNow() - enabledAt, TimeSpan.Zero, TimeSpan.FromMinutes(4));
+
+        await rig.WaitForAppsAsync(apps => apps.Pending == 0);
+        var (peak, firstRoundEnd) = (0, time.GetUtcNow());
+        await rig.WaitForAppsAsync(_ =>
         {
-            peak = Math.Max(peak, budget.CallsInLastMinute);
-            return apps.Items.Count >= 1_000;
+            var elapsed = time.GetUtcNow() - firstRoundEnd;
+            peak = elapsed > TimeSpan.FromMinutes(1) ? Math.Max(peak, budget.CallsInLastMinute) : 0;
+            return elapsed > TimeSpan.FromMinutes(20);
         });
 
         Assert.InRange(peak, DiscoveryPacer.CallsPerVm, CallsPerMinute);

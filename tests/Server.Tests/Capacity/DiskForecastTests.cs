@@ -31,7 +31,7 @@ public sealed class DiskForecastTests
         var root = new RecordedMount("flat", new("/", 19 * Gib, 20 * Gib));
         var data = new RecordedMount("growing", new("/data", 180 * Gib, 200 * Gib));
         var forecasts = new DiskForecaster(
-            _ => new(root.Usage) { Recorded = [root, data] },
+            vmid => vmid == 101 ? null : new([root.Usage, data.Usage]) { Recorded = [root, data] },
             (series, _) => Task.FromResult(CreateSeries(day => series == "flat" ? 19 : 180 - ((14 - day) * gibPerDay)))
         );
 

@@ -19,6 +19,7 @@ public sealed class PlanSurroundingsTests
     [
         ("add_device", """{"guest":104,"type":"usb","mapping":"dongle"}"""),
         ("add_disk", """{"guest":104,"size_gib":1}"""),
+        ("add_space", """{"guest":104,"add_gib":1}"""),
         ("add_to_ha", """{"guest":104}"""),
         ("attach_disk", """{"guest":104,"disk":"unused0"}"""),
         ("backup_guest", """{"guest":104,"storage":"local"}"""),
@@ -82,7 +83,8 @@ public sealed class PlanSurroundingsTests
             + "delete_backup delete_file delete_final_backup delete_install_media download_file download_image "
             + "download_template execute_command install_package manage_service refresh_container_updates refresh_updates "
             + "refresh_vm_updates restart_service restore_backup restore_deleted_guest run_pbs_job test_restore transfer_file "
-            + "protect_backup unprotect_backup update_backup_job upload_file upload_iso write_file",
+            + "protect_backup unprotect_backup update_backup_job upload_file upload_iso write_file "
+            + "check_all_guests reclaim_space remove_old_kernels switch_repository",
         ["Its target is off, locked or paused, so it serves nothing"] =
             "convert_to_template delete_guest resume_vm start_cluster start_container start_vm unlock_guest wake_node",
         ["Has a test of its own below"] = "create_replication_job move_disk resume_rolling_update run_replication",

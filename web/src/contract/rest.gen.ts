@@ -11615,6 +11615,8 @@ export interface components {
              * @description How long the threshold must be exceeded before an alert is raised. Null means two consecutive evaluations.
              */
             readonly forMinutes: null | number;
+            /** @description True if a guest's file system raises no alerts at all. Not valid for other thresholds. */
+            readonly ignored?: null | boolean;
         };
         /**
          * @description The values at which an alert is raised and cleared. A null value is inherited from the defaults, or is not monitored
@@ -11640,6 +11642,8 @@ export interface components {
              * @description How long the threshold must be exceeded before an alert is raised. Null means two consecutive evaluations.
              */
             readonly forMinutes?: null | number;
+            /** @description True if a guest's file system raises no alerts at all. Not valid for other thresholds. */
+            readonly ignored?: null | boolean;
         };
         /** @description A time during which the main instance may not answer. */
         readonly AnnouncedAbsence: {
@@ -13033,6 +13037,8 @@ export interface components {
             readonly impact: null | string;
             /** @description How to fix the finding. Null for a kind that this version does not know. */
             readonly fix: null | string;
+            /** @description Findings with one remedy have the same group, and are shown as one recommendation. */
+            readonly group: null | string;
             /**
              * Format: int32
              * @description The priority, from 1 (highest) to 9 (lowest).
@@ -13041,6 +13047,8 @@ export interface components {
             readonly proposal: null | components["schemas"]["ProposedCall"];
             /** @description The fixes of a finding that needs several, one for each guest or disk. ProposedCall? Finding.Proposal is then null. */
             readonly proposals: readonly components["schemas"]["ProposedCall"][];
+            /** @description Commands that fix the finding or show its cause, with the real names filled in. */
+            readonly commands: readonly components["schemas"]["FixCommand"][];
             readonly state: components["schemas"]["FindingState"];
             /** Format: date-time */
             readonly foundAt: string;
@@ -13065,6 +13073,13 @@ export interface components {
         };
         /** @enum {string} */
         readonly FindingState: "new" | "accepted" | "dismissed" | "fixed";
+        /** @description A command for the user to run as root. Only identifiers are inserted into it. */
+        readonly FixCommand: {
+            /** @description The machine, such as "pve1", "a node" or a guest's name. */
+            readonly where: string;
+            /** @description The command line. */
+            readonly command: string;
+        };
         /** @description Allows an API key to run a tool above its tier limit on specific targets. */
         readonly Grant: {
             readonly tool: string;
@@ -14258,7 +14273,10 @@ export interface components {
             readonly limits: {
                 readonly [key: string]: components["schemas"]["AlertThreshold"];
             };
-            /** @description Overrides by `CLUSTER TARGET`, such as `home guest/104`, then by measure name. */
+            /**
+             * @description Overrides by `CLUSTER TARGET`, such as `home guest/104`, then by measure name. One file system of a
+             *     guest has the name `guest-disk:MOUNT_POINT`.
+             */
             readonly targets: {
                 readonly [key: string]: {
                     readonly [key: string]: components["schemas"]["AlertThreshold"];
@@ -14271,7 +14289,10 @@ export interface components {
             readonly limits?: {
                 readonly [key: string]: components["schemas"]["AlertThresholdInput"];
             };
-            /** @description Overrides by `CLUSTER TARGET`, such as `home guest/104`, then by measure name. */
+            /**
+             * @description Overrides by `CLUSTER TARGET`, such as `home guest/104`, then by measure name. One file system of a
+             *     guest has the name `guest-disk:MOUNT_POINT`.
+             */
             readonly targets?: {
                 readonly [key: string]: {
                     readonly [key: string]: components["schemas"]["AlertThresholdInput"];
@@ -15334,6 +15355,8 @@ export interface components {
             readonly modelCause: null | string;
             /** @description The measurements and facts that raised the problem. */
             readonly evidence: readonly components["schemas"]["Evidence"][];
+            /** @description The mount points of a guest that are, or will be, too full. The guest chooses them. */
+            readonly fileSystems?: null | readonly string[];
             /** @description The Proxmox task whose log shows the problem. */
             readonly taskId: null | string;
             readonly fix: components["schemas"]["ProblemFix"];
@@ -15390,6 +15413,8 @@ export interface components {
             readonly advice: string;
             /** @description Other actions that help. Users run them under their own account. */
             readonly offers: readonly components["schemas"]["ProposedCall"][];
+            /** @description Commands that fix the problem or show its cause, with the real names filled in. */
+            readonly commands: readonly components["schemas"]["FixCommand"][];
         };
         /** @enum {string} */
         readonly ProblemFixState: "manual" | "planning" | "proposed" | "running" | "verifying" | "applied";
@@ -16681,6 +16706,7 @@ export interface components {
             /** @description The log line that shows the cause, or else the first unusual line. */
             readonly line: string;
             readonly fix: null | components["schemas"]["OfferedFix"];
+            readonly command?: null | components["schemas"]["FixCommand"];
         };
         /** @description A page of a task's log. `Next` is the start of the next page, or null at the end of a finished task. */
         readonly TaskLog: {
@@ -17872,6 +17898,7 @@ export type Finding = components['schemas']['Finding'];
 export type FindingDecision = components['schemas']['FindingDecision'];
 export type FindingPage = components['schemas']['FindingPage'];
 export type FindingState = components['schemas']['FindingState'];
+export type FixCommand = components['schemas']['FixCommand'];
 export type Grant = components['schemas']['Grant'];
 export type GuestAddressList = components['schemas']['GuestAddressList'];
 export type GuestAddresses = components['schemas']['GuestAddresses'];

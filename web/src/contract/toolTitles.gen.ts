@@ -3,6 +3,7 @@ export const toolTitles: Readonly<Record<string, string>> = {
   backup_guest: "Back up guest",
   bulk_guests: "Bulk action",
   call_home_service: "Control a smart home device",
+  check_all_guests: "Check all guests for updates",
   delete_install_media: "Delete ISO image or template",
   eject_iso: "Eject ISO",
   evacuate_node: "Migrate all guests",

@@ -1,8 +1,10 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Server.Apps.Commands;
 using Jarvis.Server.Apps.Storage;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Platform.Workers;
@@ -30,6 +32,9 @@ internal sealed class AppDiscoveryWorker(
 
     /// <summary>Half of a node's SSH channels.</summary>
     private const int MaxContainerReadsPerNode = 2;
+
+    /// <summary>Even if Proxmox has nothing else to do, a user's pages need some of its few workers.</summary>
+    private const int MaxFirstReadsPerCluster = 4;
 
     internal static readonly TimeSpan TickInterval = TimeSpan.FromSeconds(5);
 
@@ -101,41 +106,38 @@ internal sealed class AppDiscoveryWorker(
         // Each VM that is being read has a status request to come.
         var spareCalls =
             connection.Budget.GetSpareBackgroundCalls(view.Nodes.Count) - running.Count(g => g.Type is GuestType.Vm);
-        foreach (
-            var (guest, record) in FindDueGuests(cluster, now)
-                .Where(due => running.TrueForAll(g => g.Vmid != due.Guest.Vmid))
-        )
+        var due = FindDueGuests(cluster, now, share: 1)
+            .FindAll(entry => running.TrueForAll(g => g.Vmid != entry.Guest.Vmid));
+        if (!isSimulated)
+        {
+            StartContainerReads(cluster, connection, due, now, cancellationToken);
+            List<GuestView> unread =
+            [
+                .. due.Where(entry => entry is { Guest.Type: GuestType.Vm, Record: null }).Select(entry => entry.Guest),
+            ];
+            Start(cluster, unread, token => ReadFirstAsync(cluster, connection, unread, token), cancellationToken);
+            due.RemoveAll(entry => entry.Guest.Type is GuestType.Container || entry.Record is null);
+            running.RemoveAll(guest => guest.Type is GuestType.Container);
+        }
+
+        foreach (var (guest, record) in due)
         {
             if (running.Count >= (isSimulated ? MaxSimulatedReadsPerTick : MaxReadsPerCluster))
             {
                 break;
             }
 
-            if (!isSimulated && !TryReserve(guest, record))
+            if (isSimulated || TryReserve(guest, record))
             {
-                continue;
+                running.Add(guest);
+                Start(cluster, [guest], token => ReadAsync(cluster, connection, guest, token), cancellationToken);
             }
-
-            running.Add(guest);
-            var read = Supervisor.RunAsync(
-                Job,
-                cluster.Key,
-                token => ReadAsync(cluster, connection, guest, token),
-                cancellationToken
-            );
-            _reads.Add((cluster, guest, read));
         }
 
         settings.SetWaitPerVm(cluster.Key, pacer.WaitPerVm);
 
         bool TryReserve(GuestView guest, GuestAppRecord? record)
         {
-            if (guest.Type is GuestType.Container)
-            {
-                return running.Count(g => g.Type is GuestType.Container && g.Node == guest.Node)
-                    < MaxContainerReadsPerNode;
-            }
-
             var calls = DiscoveryPacer.CallsPerVm + (refresher.NeedsConfig(cluster.Key, guest, record) ? 1 : 0);
             var fits = pacer.TryStart(calls, spareCalls, view.Nodes.Count, now);
             // No cheaper read may overtake this one.
@@ -144,8 +146,108 @@ internal sealed class AppDiscoveryWorker(
         }
     }
 
-    /// <summary>Returns the guests that have waited longest first.</summary>
-    private List<(GuestView Guest, GuestAppRecord? Record)> FindDueGuests(LiveCluster cluster, DateTimeOffset now)
+    /// <summary>
+    /// Reads the containers of each node together. Those that are halfway through their interval join the ones that are due,
+    /// so that a node soon has one read per interval.
+    /// </summary>
+    private void StartContainerReads(
+        LiveCluster cluster,
+        ClusterConnection connection,
+        List<(GuestView Guest, GuestAppRecord? Record)> due,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        var dueNodes = due.Where(entry => entry.Guest.Type is GuestType.Container)
+            .Select(entry => entry.Guest.Node)
+            .ToHashSet();
+        if (dueNodes.Count == 0)
+        {
+            return;
+        }
+
+        var running = _reads.Where(read => read.Cluster == cluster && read.Guest.Type is GuestType.Container).ToList();
+        var waiting = FindDueGuests(cluster, now, share: 0.5)
+            .Where(entry =>
+                entry.Guest.Type is GuestType.Container && !running.Exists(read => read.Guest.Vmid == entry.Guest.Vmid)
+            )
+            // A container that has failed may hang again, so it comes last.
+            .OrderBy(entry => entry.Record?.Failures > 0)
+            .Select(entry => entry.Guest);
+        foreach (var onNode in waiting.GroupBy(guest => guest.Node).Where(node => dueNodes.Contains(node.Key)))
+        {
+            if (
+                running.Where(read => read.Guest.Node == onNode.Key).DistinctBy(read => read.Task).Count()
+                < MaxContainerReadsPerNode
+            )
+            {
+                List<GuestHandle> handles =
+                [
+                    .. onNode
+                        .Take(ContainerBatchRunner.MaxContainers)
+                        .Select(guest => new GuestHandle(cluster, guest, connection.Client)),
+                ];
+                Start(
+                    cluster,
+                    handles.ConvertAll(handle => handle.Guest),
+                    token => ReadContainersAsync(handles, token),
+                    cancellationToken
+                );
+            }
+        }
+    }
+
+    private void Start(
+        LiveCluster cluster,
+        List<GuestView> guests,
+        Func<CancellationToken, Task> read,
+        CancellationToken cancellationToken
+    )
+    {
+        if (guests.Count > 0)
+        {
+            Task task = Supervisor.RunAsync(Job, cluster.Key, read, cancellationToken);
+            _reads.AddRange(guests.Select(guest => (cluster, guest, task)));
+        }
+    }
+
+    private async Task ReadContainersAsync(List<GuestHandle> containers, CancellationToken cancellationToken)
+    {
+        foreach (var handle in await refresher.RefreshContainersAsync(containers, cancellationToken))
+        {
+            await refresher.RefreshAsync(handle, cancellationToken);
+        }
+    }
+
+    /// <summary>A user waits for the apps of VMs that have never been read, so these reads are outside the call budget.</summary>
+    private async Task ReadFirstAsync(
+        LiveCluster cluster,
+        ClusterConnection connection,
+        List<GuestView> vms,
+        CancellationToken cancellationToken
+    )
+    {
+        connection.Budget.MarkAsBurst();
+        var options = new ParallelOptions
+        {
+            MaxDegreeOfParallelism = MaxFirstReadsPerCluster,
+            CancellationToken = cancellationToken,
+        };
+        await Parallel.ForEachAsync(vms, options, async (vm, token) =>
+            await refresher.RefreshAsync(new(cluster, vm, connection.Client), WaitAsync, null, token)
+        );
+
+        // Requests the status after 1, 3, 7, 15, 31 and 47 s.
+        Task WaitAsync(int polls, CancellationToken token) =>
+            Task.Delay(TimeSpan.FromSeconds(Math.Pow(2, Math.Min(polls, 4))), time, token);
+    }
+
+    /// <summary>Returns the guests that have waited longest first. They are due after a share of their interval.</summary>
+    private List<(GuestView Guest, GuestAppRecord? Record)> FindDueGuests(
+        LiveCluster cluster,
+        DateTimeOffset now,
+        double share
+    )
     {
         var selection = settings.Get(cluster.Key);
         if (!selection.Enabled)
@@ -185,7 +287,7 @@ internal sealed class AppDiscoveryWorker(
                 return age >= VerificationInterval;
             }
 
-            return !record.IsWindows && age >= DiscoveryPacer.AddBackoff(interval, record.Failures);
+            return !record.IsWindows && age >= DiscoveryPacer.AddBackoff(interval, record.Failures) * share;
         }
     }
 
@@ -197,7 +299,12 @@ internal sealed class AppDiscoveryWorker(
     )
     {
         connection.Budget.MarkAsBackground();
-        await refresher.RefreshAsync(new(cluster, guest, connection.Client), WaitBeforePollAsync, cancellationToken);
+        await refresher.RefreshAsync(
+            new(cluster, guest, connection.Client),
+            WaitBeforePollAsync,
+            null,
+            cancellationToken
+        );
 
         // Requests the status after 4, 16, 52 and 88 s, so that a guest that hangs costs few calls.
         async Task WaitBeforePollAsync(int polls, CancellationToken token)

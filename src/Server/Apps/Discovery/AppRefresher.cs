@@ -9,6 +9,9 @@ using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Apps.Discovery;
 
+/// <summary>A container's part of a batch. <c>Start</c> orders it among other reads of that container.</summary>
+internal sealed record BatchedInspection((long Sequence, DateTimeOffset At) Start, GuestInspection Inspection);
+
 /// <summary>Reads one guest and updates the inventory.</summary>
 internal sealed class AppRefresher(
     GuestInspector inspector,
@@ -32,20 +35,22 @@ internal sealed class AppRefresher(
 
     /// <summary>Reads the guest now. Returns null, and runs nothing, if discovery does not cover the guest.</summary>
     public Task<GuestAppRecord?> RefreshAsync(GuestHandle handle, CancellationToken cancellationToken) =>
-        RefreshAsync(handle, null, cancellationToken);
+        RefreshAsync(handle, null, null, cancellationToken);
 
-    /// <summary>Whether the next read also needs the configuration, which is read once per boot of a VM.</summary>
+    /// <summary>Whether the next read also needs the configuration, which is read once per boot of a VM that has an agent.</summary>
     public bool NeedsConfig(string cluster, GuestView guest, GuestAppRecord? record) =>
         guest.Type is GuestType.Vm
         && !shell.IsSimulated(cluster)
-        && (record?.ConfigReadAt is not { } readAt || readAt < guest.StartedAt);
+        && (record?.ConfigReadAt is not { } readAt || readAt < guest.StartedAt || record.HasNoAgent);
 
     /// <param name="handle">The guest.</param>
     /// <param name="waitBeforePoll">Paces the status requests to a guest agent.</param>
+    /// <param name="batched">The result of a script that has already run in this container, or null.</param>
     /// <param name="cancellationToken">Cancels the read without recording a result.</param>
     public async Task<GuestAppRecord?> RefreshAsync(
         GuestHandle handle,
         Func<int, CancellationToken, Task>? waitBeforePoll,
+        BatchedInspection? batched,
         CancellationToken cancellationToken
     )
     {
@@ -57,8 +62,7 @@ internal sealed class AppRefresher(
             return null;
         }
 
-        var sequence = Interlocked.Increment(ref _sequence);
-        var startedAt = time.GetUtcNow();
+        var (sequence, startedAt) = batched?.Start ?? BeginRead();
         var earlier = inventory.Find(cluster, guest);
         GuestConfig? config = null;
         GuestInspection inspection;
@@ -74,9 +78,15 @@ internal sealed class AppRefresher(
                 );
             }
 
-            inspection = IsWindows(config, earlier)
-                ? new(null, "The guest runs Windows, whose apps are not discovered.")
-                : await inspector.InspectAsync(handle, waitBeforePoll, cancellationToken);
+            inspection = config switch
+            {
+                _ when IsWindows(config, earlier) => new(
+                    null,
+                    "The guest runs Windows, whose apps are not discovered."
+                ),
+                { HasAgent: false } => new(null, GuestInspector.NoAgent),
+                _ => batched?.Inspection ?? await inspector.InspectAsync(handle, waitBeforePoll, cancellationToken),
+            };
         }
         catch (Exception e)
             when (!cancellationToken.IsCancellationRequested && inspector.DescribeError(handle, e) is { } reason)
@@ -106,11 +116,33 @@ internal sealed class AppRefresher(
                     Sequence = sequence,
                     ConfigReadAt = config is null ? record.ConfigReadAt : startedAt,
                     IsWindows = IsWindows(config, record),
+                    HasNoAgent = config is null ? record.HasNoAgent : !config.HasAgent,
                 };
             },
             cancellationToken
         );
     }
+
+    /// <summary>
+    /// Reads containers of one node with one privileged command. Returns those that it did not reach, which on a node with
+    /// earlier sudo rules are all.
+    /// </summary>
+    public async Task<List<GuestHandle>> RefreshContainersAsync(
+        IReadOnlyList<GuestHandle> containers,
+        CancellationToken cancellationToken
+    )
+    {
+        var start = BeginRead();
+        var inspections = await inspector.InspectContainersAsync(containers, cancellationToken);
+        foreach (var handle in containers.Where(handle => inspections.ContainsKey(handle.Vmid)))
+        {
+            await RefreshAsync(handle, null, new(start, inspections[handle.Vmid]), cancellationToken);
+        }
+
+        return [.. containers.Where(handle => !inspections.ContainsKey(handle.Vmid))];
+    }
+
+    private (long Sequence, DateTimeOffset At) BeginRead() => (Interlocked.Increment(ref _sequence), time.GetUtcNow());
 
     private static string? GetIdentity(GuestConfig? config) =>
         config is null ? null : GuestIdentity.FromSettings(config.Settings);

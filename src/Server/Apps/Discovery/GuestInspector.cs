@@ -17,13 +17,16 @@ internal sealed record GuestInspection(GuestReport? Report, string? Error)
 }
 
 /// <summary>Runs the discovery script in one guest, whether or not discovery is turned on. It stores nothing.</summary>
-internal sealed class GuestInspector(GuestAppShell shell, TargetResolver resolver)
+internal sealed class GuestInspector(GuestAppShell shell, ContainerBatchRunner batches, TargetResolver resolver)
 {
     public const string Statement =
         "Jarvis runs one fixed, read-only script as root in each selected guest every few minutes: in a VM through "
         + "the guest agent, and in a container through SSH to its node. The script lists containers, services, "
         + "listening ports and addresses. It installs nothing, and never reads environment variables or command lines. "
         + "Everyone who can see a guest can then see its apps.";
+
+    public const string NoAgent =
+        "The QEMU guest agent is not enabled. Enable it in the VM's options, and install qemu-guest-agent in the VM.";
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(75);
 
@@ -45,14 +48,34 @@ internal sealed class GuestInspector(GuestAppShell shell, TargetResolver resolve
         var command = new GuestCommand(["sh", "-s"], Timeout) { Input = Script, WaitBeforePoll = waitBeforePoll };
         try
         {
-            var result = await shell.RunAsync(handle, command, cancellationToken);
-            var report = result.Truncated ? null : GuestReportParser.Parse(result.Output);
-            return new(report, report is null ? DescribeOutput(handle, result) : null);
+            return Parse(handle, await shell.RunAsync(handle, command, cancellationToken));
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested && DescribeError(handle, e) is { } reason)
         {
             return new(null, reason) { WasNotAttempted = e is WrongStateException };
         }
+    }
+
+    /// <summary>Runs the script in containers of one node. Returns the results by VMID, without those that it did not reach.</summary>
+    public async Task<Dictionary<int, GuestInspection>> InspectContainersAsync(
+        IReadOnlyList<GuestHandle> containers,
+        CancellationToken cancellationToken
+    )
+    {
+        var (cluster, node) = (containers[0].Cluster, containers[0].Guest.Node);
+        var outputs = await batches.RunAsync(
+            cluster,
+            node,
+            [.. containers.Select(handle => handle.Vmid)],
+            Script,
+            cancellationToken
+        );
+        return containers
+            .Where(handle => outputs.ContainsKey(handle.Vmid))
+            .ToDictionary(
+                handle => handle.Vmid,
+                handle => Parse(handle, new(cluster.Key, handle.DisplayName, 0, outputs[handle.Vmid], "", 0))
+            );
     }
 
     /// <summary>Returns null for an unexpected error. The messages of errors can quote the guest, so they are not passed on.</summary>
@@ -63,8 +86,7 @@ internal sealed class GuestInspector(GuestAppShell shell, TargetResolver resolve
                 .FromRequest(denied, resolver.GetTokenId(handle.Cluster))
                 ?.Message
                 ?? "The API token may not run commands in this VM. See docs/reference/privileges.md.",
-            ProxmoxException failure when Mentions(failure, "guest agent configured") =>
-                "The QEMU guest agent is not enabled. Enable it in the VM's options, and install qemu-guest-agent in the VM.",
+            ProxmoxException failure when Mentions(failure, "guest agent configured") => NoAgent,
             ProxmoxException failure when Mentions(failure, "agent is not running") =>
                 "The QEMU guest agent is not running. Install and start qemu-guest-agent in the VM.",
             ProxmoxException { Kind: ProxmoxFailure.ServerError } =>
@@ -78,6 +100,12 @@ internal sealed class GuestInspector(GuestAppShell shell, TargetResolver resolve
             OutcomeUnknownException => "The guest did not finish the command in time. Check its load.",
             _ => null,
         };
+
+    private static GuestInspection Parse(GuestHandle handle, CommandOutput result)
+    {
+        var report = result.Truncated ? null : GuestReportParser.Parse(result.Output);
+        return new(report, report is null ? DescribeOutput(handle, result) : null);
+    }
 
     private static bool Mentions(ProxmoxException failure, string text) =>
         failure.Reason?.Contains(text, StringComparison.OrdinalIgnoreCase) is true;

@@ -71,7 +71,7 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
         List<AITool> declarations =
         [
             .. isDeclared[true].Select(tool => ToolCalling.Declare(tool, CompactSchema.Create(tool.Schema))),
-            ToolFinder.Declare($"Run them with {CallTool}. The other tools are: {string.Join(", ", otherNames)}."),
+            ToolFinder.Declare($"Run them with {CallTool}. The other tools are: {string.Join(' ', otherNames)}."),
             new DispatchDeclaration(
                 CallTool,
                 $"Runs one of the other tools. Get its arguments from {ToolFinder.Name} first.",

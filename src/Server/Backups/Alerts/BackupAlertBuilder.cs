@@ -218,6 +218,7 @@ internal sealed class BackupAlertBuilder(
                     LastSizeBytes = verdict.Coverage.SizeBytes,
                     FreeBytes = freeBytes,
                     Offer = createOffer(failure.Explanation?.Fix, guest, guest.Node),
+                    Command = failure.Explanation?.CreateCommand(guest.Vmid, guest.Node),
                 }
             ),
         };

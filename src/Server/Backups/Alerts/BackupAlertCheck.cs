@@ -16,6 +16,7 @@ namespace Jarvis.Server.Backups.Alerts;
 [AlertKind(AlertKinds.BackupOverdue, "has an overdue backup")]
 [AlertKind(BackupDamageCheck.VerificationKind, "has a damaged backup")]
 [AlertKind(BackupDamageCheck.KeyKind, "has backups whose encryption key is missing")]
+[AlertKind(NoBackupsCondition.Kind, "has no backups")]
 internal sealed class BackupAlertCheck(
     BackupTaskHistory history,
     BackupStatusReader statusReader,
@@ -93,7 +94,21 @@ internal sealed class BackupAlertCheck(
             evaluator.Attempts.FindFailedJobs(verdicts.Select(verdict => verdict.Failure).OfType<BackupAttempt>()),
             monitored.GetInventory(cluster)
         );
-        return await damageLinker.LinkAsync(conditions, sources.Status, cancellationToken);
+        var linked = await damageLinker.LinkAsync(conditions, sources.Status, cancellationToken);
+        var previous = context.Previous.FirstOrDefault(condition => condition.Kind is NoBackupsCondition.Kind);
+        var noBackups = NoBackupsCondition.Evaluate(view, sources.Status, verdicts, previous);
+        return noBackups is null || linked.Count > 0 || await NeedsNoJobAsync(cluster, cancellationToken)
+            ? linked
+            : [noBackups];
+    }
+
+    /// <summary>A user who backs up by other means ignores the recommendation to create a job.</summary>
+    private async Task<bool> NeedsNoJobAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    {
+        await healthScans.Findings.TryCatchUpAsync(cancellationToken);
+        return healthScans.Findings.Open.Any(finding =>
+            finding.Cluster == cluster.Key && finding is { Kind: BackupChecks.NoJobKind, State: FindingState.Dismissed }
+        );
     }
 
     /// <summary>The next health check can be hours away, and would contradict the coverage until then.</summary>

@@ -10,11 +10,11 @@ namespace Jarvis.Server.Backups.Alerts;
 /// <summary>Checks of backup jobs and of what they leave out.</summary>
 internal sealed class BackupChecks : IAuditCheckSet
 {
+    public const string NoJobKind = "backup-no-job";
+
     public IReadOnlyList<AuditCheck> All =>
         [
-            ForCluster("backup-no-job", c =>
-                When(c.Facts.Guests.Any() && !GetEnabledJobs(c).Any(), "enabled jobs", "0")
-            ),
+            ForCluster(NoJobKind, c => When(c.Facts.Guests.Any() && !GetEnabledJobs(c).Any(), "enabled jobs", "0")),
             ForCluster("backup-job-disabled", c =>
                 c.List(AuditSource.BackupJobs)
                     .Where(job => job["enabled"].IsOff)
@@ -29,7 +29,10 @@ internal sealed class BackupChecks : IAuditCheckSet
             ),
             ForCluster("backup-root-disk-only", FindRootDiskJobs),
             ForCluster("backup-job-removed-guest", FindRemovedGuests),
-            ForGuests("backup-guest-no-job", null, (c, g) => When(IsInNoJob(c, g.Guest), "backup job", "missing"))
+            ForGuests("backup-guest-no-job", null, (c, g) =>
+                    When(IsInNoJob(c, g.Guest), "backup job", "missing")
+                        .Select(evidence => evidence with { Item = FindJobForAnyGuest(c) })
+                )
                 .Merged(),
             ForGuests("backup-disk-excluded", null, (_, g) =>
                 g
@@ -55,7 +58,10 @@ internal sealed class BackupChecks : IAuditCheckSet
     {
         var schedule = job["schedule"].Exists ? job["schedule"].Text : job["starttime"].Text;
         var storage = job["storage"].Exists ? job["storage"].Text : null;
-        return new($"job \"{ScheduledBackup.GetName(job["comment"].Text, schedule, storage)}\"", problem);
+        return new($"job \"{ScheduledBackup.GetName(job["comment"].Text, schedule, storage)}\"", problem)
+        {
+            Item = new(job["id"].Text),
+        };
     }
 
     private static IEnumerable<Evidence> FindJobsWithUnusableStorage(AuditContext context) =>
@@ -123,8 +129,21 @@ internal sealed class BackupChecks : IAuditCheckSet
         return from job in GetEnabledJobs(context)
             from vmid in job["vmid"].Words
             where !vmids.Contains(vmid)
-            select Describe(job, $"guest {vmid}");
+            let remaining = string.Join(',', job["vmid"].Words.Where(vmids.Contains))
+            select Describe(job, $"guest {vmid}") with
+            {
+                Item = new(job["id"].Text) { Value = remaining },
+            };
     }
+
+    /// <summary>A job of a pool or a node cannot take every guest.</summary>
+    private static AlertItem? FindJobForAnyGuest(AuditContext context) =>
+        GetEnabledJobs(context)
+            .Where(job => !job["pool"].Exists && !job["node"].Exists)
+            .OrderByDescending(job => job["all"].IsOn ? int.MaxValue : job["vmid"].Words.Count)
+            .ThenBy(job => job["id"].Text, StringComparer.Ordinal)
+            .Select(job => new AlertItem(job["id"].Text))
+            .FirstOrDefault();
 
     /// <summary>Without any job, <c>backup-no-job</c> reports the problem.</summary>
     private static bool IsInNoJob(AuditContext context, GuestView guest) =>

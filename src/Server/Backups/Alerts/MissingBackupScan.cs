@@ -24,6 +24,8 @@ internal sealed class MissingBackupScan(
             return;
         }
 
+        // Without any job, one recommendation covers all guests.
+        var hasJob = !sources.Status.AreJobsKnown || sources.Status.Jobs.Any(job => job.Enabled);
         var evaluator = await evaluators.CreateAsync(cluster, sources, cancellationToken);
         foreach (var verdict in evaluator.EvaluateAll(cluster.Current.View))
         {
@@ -43,7 +45,7 @@ internal sealed class MissingBackupScan(
             }
 
             scan.Checked.Add((Kind, guest.Ref));
-            if (verdict.Missing is { } summary)
+            if (verdict.Missing is { } summary && hasJob)
             {
                 scan.AddFinding(
                     Kind,

@@ -35,6 +35,9 @@ internal sealed record FailedBackupFacts(DateTimeOffset StartedAt, string? Upid,
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public OfferedFix? Offer { get; init; }
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public FixCommand? Command { get; init; }
+
     public static FailedBackupFacts? FromLegacyEvidence(IReadOnlyList<Evidence> evidence) =>
         evidence is [{ At: { } startedAt } error, ..]
             ? new(

@@ -154,7 +154,9 @@ internal sealed class ReplicationCheck(
         )
         {
             Parent = offlineNode is null ? null : (AlertKinds.NodeOffline, ResourceRef.Node(offlineNode)),
-            Facts = offer is null ? null : AlertFacts.Write(new KnownErrorFacts(offer)),
+            Facts = AlertFacts.Write(
+                new KnownErrorFacts(offer) { Command = explanation?.CreateCommand(guest?.Vmid, node) }
+            ),
         };
     }
 }

@@ -41,6 +41,9 @@ internal sealed class CatalogEntry
 
     public required ErrorFix? Fix { get; init; }
 
+    /// <summary>Empty if the entry has none.</summary>
+    public required string Command { get; init; }
+
     public required ErrorSeverity? Severity { get; init; }
 
     public required ErrorCategory? Category { get; init; }

@@ -1,12 +1,16 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Clusters.KnownErrors;
 
 /// <summary>Replaces <c>{name}</c> in the texts and the fix of an entry with what its patterns captured.</summary>
 internal sealed partial class EntryTemplates
 {
+    /// <summary>In a command, stands for the failed task's guest unless the pattern has a group of that name.</summary>
+    public const string Vmid = "{vmid}";
+
     private const string Unknown = "(unknown)";
     private readonly Dictionary<string, string> _captures = new(StringComparer.Ordinal);
 
@@ -57,6 +61,16 @@ internal sealed partial class EntryTemplates
             )
         );
         return new(fix.Tool, new JsonObject(arguments));
+    }
+
+    /// <summary>Returns null if a value is not an identifier. <see cref="Vmid"/> can remain.</summary>
+    public string? FillCommand(string template)
+    {
+        var command = Placeholder()
+            .Replace(template, match =>
+                FindIdentifier(match.Groups["name"].Value) is { } value ? ShellWords.Quote(value) : match.Value
+            );
+        return command.Length == 0 || FindNames(command).Any(name => $"{{{name}}}" != Vmid) ? null : command;
     }
 
     private string? FindIdentifier(string name) =>

@@ -30,6 +30,7 @@ internal static class EntryVerifier
             ("cause", entry.Cause),
             ("nextStep", entry.NextStep),
             ("fix", entry.Fix?.Arguments.ToJsonString() ?? ""),
+            ("command", entry.Command.Replace(EntryTemplates.Vmid, "", StringComparison.Ordinal)),
         ];
         foreach (var (key, text) in templates)
         {

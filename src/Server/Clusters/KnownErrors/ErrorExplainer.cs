@@ -59,8 +59,12 @@ internal sealed partial class ErrorExplainer(ErrorCatalog catalog, Lazy<ToolCata
 
         // A backup job has no guest of its own.
         var target = task.Id.Length > 0 ? task.Id : FailedGuest().Match(explanation.Line).Groups["vmid"].Value;
-        var fix = CreateOffer(explanation.Fix, FindGuest(cluster, task.Type, target), task.Node);
-        return new(explanation.Title, explanation.Cause, explanation.NextStep, explanation.Line, fix);
+        var guest = FindGuest(cluster, task.Type, target);
+        var fix = CreateOffer(explanation.Fix, guest, task.Node);
+        return new(explanation.Title, explanation.Cause, explanation.NextStep, explanation.Line, fix)
+        {
+            Command = explanation.CreateCommand(guest?.Vmid, task.Node),
+        };
     }
 
     /// <summary>Fills in the guest or the node. Returns null if the tool cannot be called with what is known.</summary>
@@ -76,7 +80,8 @@ internal sealed partial class ErrorExplainer(ErrorCatalog catalog, Lazy<ToolCata
         var description = ToolTitles.Format(tool.Name);
         if (guest is not null && accepted.Contains("guest") && arguments.TryAdd("guest", guest.Vmid))
         {
-            description += $" {guest.DisplayName}";
+            var namesGuest = tool.Name.Split('_')[^1] is "guest" or "vm" or "container";
+            description += $" {(namesGuest ? "" : "for ")}{guest.DisplayName}";
         }
         else if (accepted.Contains("node") && arguments.TryAdd("node", node))
         {

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 
 namespace Jarvis.Server.Clusters.KnownErrors;
@@ -50,8 +51,24 @@ internal sealed record ErrorExplanation(
     /// <summary>The fact that confirmed the cause, if any.</summary>
     public string? Fact { get; init; }
 
+    /// <summary>The entry's command, which may still lack its guest.</summary>
+    public string? Command { get; init; }
+
     /// <summary>The cause and the next step or, without a match, the unusual line.</summary>
     public string Summary => Cause is null ? Line : $"{Cause} {NextStep}";
+
+    /// <summary>Completes the command for the node that logged the error. Null if it needs a guest and there is none.</summary>
+    public FixCommand? CreateCommand(int? vmid, string node) =>
+        Command is null || (vmid is null && Command.Contains(EntryTemplates.Vmid, StringComparison.Ordinal))
+            ? null
+            : new(
+                node,
+                Command.Replace(
+                    EntryTemplates.Vmid,
+                    vmid?.ToString(CultureInfo.InvariantCulture),
+                    StringComparison.Ordinal
+                )
+            );
 }
 
 internal enum ErrorSeverity

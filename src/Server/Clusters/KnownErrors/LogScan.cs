@@ -165,6 +165,7 @@ internal sealed partial class LogScan
         )
         {
             CauseKey = string.Join('/', templates.GetValues(entry.Cause).Prepend(entry.Id)),
+            Command = templates.FillCommand(entry.Command),
             LineIndex = first,
             LastLineIndex = last,
             MinCount = entry.MinCount,

@@ -10,6 +10,7 @@ internal static class LogScopes
     public const string App = "app";
     public const string Storage = "storage";
     public const string Replication = "replication";
+    public const string MajorUpgrade = "major-upgrade";
     private const string AnyTask = "task";
     private const string Ceph = "ceph";
 
@@ -34,13 +35,23 @@ internal static class LogScopes
         ["ha"] = "hastart hastop hashutdown hamigrate",
     }.ToFrozenDictionary(scope => scope.Key, scope => scope.Value.Split(' '), StringComparer.Ordinal);
 
-    private static readonly string[] Names = [AnyTask, Journal, App, Storage, Replication, Ceph, .. TypesByScope.Keys];
+    private static readonly string[] Names =
+    [
+        AnyTask,
+        Journal,
+        App,
+        Storage,
+        Replication,
+        Ceph,
+        MajorUpgrade,
+        .. TypesByScope.Keys,
+    ];
 
     /// <summary>Returns the scopes of a Proxmox task type, or of a scope's own name.</summary>
     public static HashSet<string> FromTaskType(string type)
     {
         HashSet<string> scopes = [type, .. TypesByScope.Where(s => s.Value.Contains(type)).Select(s => s.Key)];
-        if (type is not (Storage or Journal or App))
+        if (type is not (Storage or Journal or App or MajorUpgrade))
         {
             scopes.Add(AnyTask);
         }

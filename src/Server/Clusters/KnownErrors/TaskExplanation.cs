@@ -8,7 +8,12 @@ namespace Jarvis.Server.Clusters.KnownErrors;
 /// <param name="NextStep">What the user should do.</param>
 /// <param name="Line">The log line that shows the cause, or else the first unusual line.</param>
 /// <param name="Fix">An action that helps. Users run it under their own account.</param>
-public sealed record TaskExplanation(string? Title, string? Cause, string? NextStep, string Line, OfferedFix? Fix);
+public sealed record TaskExplanation(string? Title, string? Cause, string? NextStep, string Line, OfferedFix? Fix)
+{
+    /// <summary>A command that fixes the error or shows its cause.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public FixCommand? Command { get; init; }
+}
 
 /// <summary>A tool call with its JSON arguments and a description (<c>inWords</c>) in the imperative.</summary>
 public sealed record OfferedFix(

@@ -12,6 +12,40 @@ public sealed record ProxmoxLink(string? Url);
 /// <summary>The REST endpoint for links to Proxmox's own web UI.</summary>
 internal static class ProxmoxLinkApi
 {
+    private static readonly string[] NodeTabs =
+    [
+        "aptrepositories",
+        "ceph-osdtree",
+        "ceph-pools",
+        "certificates",
+        "dns",
+        "firewall",
+        "network",
+        "support",
+        "time",
+    ];
+
+    private static readonly string[] DatacenterTabs =
+    [
+        "acme",
+        "apitokens",
+        "firewall",
+        "firewall-options",
+        "ha",
+        "ha-groups",
+        "ha-rules",
+        "metricservers",
+        "notification-targets",
+        "options",
+        "permissions",
+        "replication",
+        "resources",
+        "sdn",
+        "storage",
+        "tfa",
+        "users",
+    ];
+
     public static void MapProxmoxLinkApi(this IEndpointRouteBuilder app) =>
         app.MapGet("/api/clusters/{key}/proxmox-link", GetLink)
             .AllowScoped()
@@ -72,11 +106,10 @@ internal static class ProxmoxLinkApi
     private static string? SelectTab(string resourceId, string tab) =>
         (resourceId.Split('/')[0], tab) switch
         {
-            ("node", "firewall" or "network") => $":=tasks:={tab}",
+            ("node", _) when NodeTabs.Contains(tab) => $":=tasks:={tab}",
             ("qemu", "firewall" or "replication") => $":=tasks:::::={tab}",
             ("lxc", "firewall" or "replication") => $":=tasks::::::={tab}",
-            ("root", "firewall" or "storage" or "replication" or "ha" or "ha-groups" or "ha-rules") =>
-                $":=tasks:::::::={tab}",
+            ("root", _) when DatacenterTabs.Contains(tab) => $":=tasks:::::::={tab}",
             _ => null,
         };
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Clusters.Rules;
 
@@ -22,6 +23,11 @@ internal sealed partial record GuestVolume(string Slot, PropertyString Options)
     /// <summary>Such as <c>32G</c>, or a number of bytes.</summary>
     public string? Size => Options["size"];
 
+    public long? SizeBytes =>
+        long.TryParse(Size, NumberStyles.None, CultureInfo.InvariantCulture, out var bytes)
+            ? bytes
+            : (long?)(Sizes.ParseGib(Size) * (1L << 30));
+
     public bool IsCdrom => Options["media"] == "cdrom";
 
     public bool IsCloudInit => IsCloudInitVolume(Source);
@@ -30,6 +36,9 @@ internal sealed partial record GuestVolume(string Slot, PropertyString Options)
 
     /// <summary>A container's mount point other than its root disk.</summary>
     public bool IsMountPoint => Slot.StartsWith("mp", StringComparison.Ordinal);
+
+    /// <summary>Where a container mounts the volume. Null for the disk of a VM.</summary>
+    public string? MountPath => Slot is "rootfs" || Options["mp"] is not null ? $"/{Options["mp"]?.Trim('/')}" : null;
 
     /// <summary>Holds data that the guest uses. Includes the EFI disk, the TPM state and host paths.</summary>
     public bool IsDisk => !IsCdrom && !IsCloudInit && !IsUnused;

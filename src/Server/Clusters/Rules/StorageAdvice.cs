@@ -49,7 +49,7 @@ internal static class StorageAdvice
         kind switch
         {
             StorageUseKind.Disk when StorageTypes.IsThin(type) =>
-                "Run fstrim in guests whose disks have Discard enabled, or move a large disk to another storage.",
+                "Reclaim space, which runs fstrim in the guests, or move a large disk to another storage.",
             StorageUseKind.Disk => "Move a large disk to another storage.",
             StorageUseKind.UnusedDisk => "Remove unused disks under the guest's Hardware or Resources in Proxmox.",
             StorageUseKind.OrphanedDisk =>

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Jarvis.Server.Hosts.ConfigFiles;
 using Jarvis.Server.Hosts.Temperatures;
 
@@ -7,7 +8,7 @@ namespace Jarvis.Server.Hosts.Ssh;
 /// Builds the idempotent shell command that prepares a node for SSH: it creates an account with only the rights that
 /// the tools need, authorizes the key, and prints the host keys for verification.
 /// </summary>
-internal static class NodeSetupCommand
+internal static partial class NodeSetupCommand
 {
     /// <summary>
     /// The variables that keep apt from asking questions, which sudo must pass on. needrestart is suspended, because it
@@ -38,6 +39,8 @@ internal static class NodeSetupCommand
         "/usr/bin/apt-get -y *",
         $"/usr/bin/{string.Join(' ', ListDeletedMappings)}",
         "/usr/sbin/pct exec *",
+        $"{ExecEachProgram.Path} *",
+        "/usr/sbin/pct fstrim *",
         "/usr/sbin/pct config *",
         "/usr/sbin/pct list",
         "/usr/sbin/pct status *",
@@ -46,6 +49,9 @@ internal static class NodeSetupCommand
         "/usr/sbin/qm config *",
         "/usr/sbin/qm list",
         "/usr/sbin/qm status *",
+        "/usr/bin/pve7to8 --full",
+        "/usr/bin/pve8to9 --full",
+        "/usr/bin/pve9to10 --full",
         "/usr/bin/pvecm status",
         "/usr/bin/pvecm nodes",
         "/usr/sbin/pvesm status",
@@ -58,9 +64,17 @@ internal static class NodeSetupCommand
         "/usr/bin/kill -KILL -- *",
     ];
 
-    /// <summary>Whether the output of <see cref="ListRules"/> lacks a setting that this release needs.</summary>
+    /// <summary>Whether the output of <see cref="ListRules"/> lacks a setting that upgrades need.</summary>
     public static bool IsOutdated(string rules) =>
         !AptEnvironment.All(variable => rules.Contains(variable.Name, StringComparison.Ordinal));
+
+    /// <summary>Whether the output of <see cref="ListRules"/> has the rules for trimming and the upgrade check.</summary>
+    public static bool AllowsUpkeep(string rules) =>
+        rules.Contains(ExecEachProgram.Path, StringComparison.Ordinal) || AllCommands().IsMatch(rules);
+
+    public static string DescribeMissingUpkeep(string node) =>
+        $"The sudo rules on {node} do not allow trimming containers or the upgrade check yet. "
+        + "Run the setup command from Settings → SSH again.";
 
     public static string DescribeOutdated(string node) =>
         $"The sudo rules on {node} are outdated, so a package that asks a question can fail an upgrade. "
@@ -89,12 +103,15 @@ internal static class NodeSetupCommand
     {
         // sudo ignores a file whose name has a dot, so the rules take effect only after they have been checked.
         var draft = $"/etc/sudoers.d/{user}.new";
+        var helperDraft = $"{ExecEachProgram.Path}.new";
         return
         [
             "{ command -v sudo >/dev/null || apt-get install -y sudo || { apt-get update; apt-get install -y sudo; }; }",
             $"{{ id -u {user} >/dev/null 2>&1 || useradd --create-home --shell /bin/bash --password '*' {user}; }}",
             // The first two groups read the logs, and www-data reads /etc/pve except for /etc/pve/priv.
             $"usermod -aG adm,systemd-journal,www-data {user}",
+            $"printf '%s\\n' {string.Join(' ', ExecEachProgram.Lines.Select(line => $"'{line}'"))} > {helperDraft}",
+            $"chmod 755 {helperDraft} && mv {helperDraft} {ExecEachProgram.Path}",
             $"echo '{user} ALL=(root) NOPASSWD: {string.Join(", ", SudoCommands)}' > {draft}",
             $"echo 'Defaults:{user} env_keep += \"{string.Join(' ', AptEnvironment.Select(v => v.Name))}\"' >> {draft}",
             $"chmod 440 {draft} && visudo -cqf {draft} && mv {draft} /etc/sudoers.d/{user}",
@@ -110,4 +127,7 @@ internal static class NodeSetupCommand
             // Root's file is a link into /etc/pve, where owners and modes cannot be changed.
             $"{{ [ -L $K ] || {{ chown {user}: $K && chmod 600 $K; }}; }}",
         ];
+
+    [GeneratedRegex(@"NOPASSWD: ALL\b")]
+    private static partial Regex AllCommands();
 }

@@ -1,3 +1,5 @@
+using Jarvis.Server.Clusters.Queries.Guests;
+
 namespace Jarvis.Server.Hosts.Tools;
 
 /// <summary>Registers the services that the tools for commands on nodes and guests share.</summary>
@@ -8,6 +10,8 @@ internal static class HostToolsSetup
         builder.Services.AddSingleton<GuestCommandRunner>();
         builder
             .Services.AddSingleton<NodeShellService>()
+            .AddSingleton<ContainerBatchRunner>()
+            .AddSingleton<IContainerMountReader, ContainerMountReader>()
             .AddSingleton<NodeStorageProbe>()
             .AddSingleton<ApiServiceRestarter>();
         return builder;

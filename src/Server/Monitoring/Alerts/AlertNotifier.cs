@@ -34,8 +34,13 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
             };
     }
 
-    internal static string FormatAdvice(string? kind, IReadOnlyList<Evidence>? evidence, string? nextStep = null) =>
-        ProblemKind.GetAdvice(kind ?? "", evidence ?? [], nextStep) is { Length: > 0 } advice
+    internal static string FormatAdvice(
+        string? kind,
+        string? target,
+        IReadOnlyList<Evidence>? evidence,
+        string? nextStep = null
+    ) =>
+        ProblemKind.GetAdvice(kind ?? "", target, evidence ?? [], nextStep) is { Length: > 0 } advice
             ? $"What to do: {advice}"
             : "";
 
@@ -66,7 +71,7 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
                 row.Event.Summary == alert.Summary ? "" : row.Event.Summary,
                 row.Event.Type is "alert.cleared" ? "" : FormatCause(alert.Evidence),
                 .. FormatEvidence(alert.Evidence, alert.Summary),
-                row.Event.Type is "alert.cleared" ? "" : FormatAdvice(alert.Kind, alert.Evidence),
+                row.Event.Type is "alert.cleared" ? "" : FormatAdvice(alert.Kind, row.Event.Target, alert.Evidence),
             ]),
             IsResolved = alert.ClearedAt is not null || row.Event.Type is "alert.cleared",
             NeedsNoReminder = alert.AcknowledgedBy is not null || alert.IsNotChecked,

@@ -102,6 +102,7 @@ internal sealed class AlertReconciler(
                 || condition.AddsCauseTo(alert)
                 || !condition.HasVolatileSummary && alert.Summary != condition.Summary
                 || HasNewRepairSteps(alert, condition)
+                || HasOtherFileSystems(alert, condition)
                 || Evidence.FindTaskId(alert.Evidence) != Evidence.FindTaskId(condition.Evidence)
             )
             {
@@ -153,6 +154,15 @@ internal sealed class AlertReconciler(
     private static bool HasNewRepairSteps(Alert alert, AlertCondition condition) =>
         alert.Kind is AlertKinds.PoolHealth or AlertKinds.DiskHealth
         && Evidence.Find(condition.Evidence, EvidenceKind.Advice) != Evidence.Find(alert.Evidence, EvidenceKind.Advice);
+
+    /// <summary>A file system that has recovered or been ignored must leave the alert and its fixes.</summary>
+    private static bool HasOtherFileSystems(Alert alert, AlertCondition condition) =>
+        alert.Kind is AlertKinds.Disk or AlertKinds.DiskForecast
+        && condition.GetFacts<ItemFacts>()?.Items is { } items
+        && !items
+            .Select(item => item.Name)
+            .ToHashSet()
+            .SetEquals(alert.GetFacts<ItemFacts>()?.Items?.Select(item => item.Name) ?? []);
 
     private static Alert RenewAttention(Alert alert, AlertCondition condition) =>
         condition.AddsCauseTo(alert)

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 
 namespace Jarvis.Server.Monitoring.Alerts;
 
@@ -22,6 +23,10 @@ public sealed record AlertThreshold
     /// </summary>
     [Range(0, 1440)]
     public double? ForMinutes { get; init; }
+
+    /// <summary>True if a guest's file system raises no alerts at all. Not valid for other thresholds.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Ignored { get; init; }
 
     /// <summary>Returns these thresholds with unset values taken from the defaults.</summary>
     public AlertThreshold WithDefaults(AlertThreshold defaults) =>

@@ -29,6 +29,9 @@ public sealed record Evidence(
     /// <summary>The disk that the value describes, such as <c>scsi0</c>. Not stored.</summary>
     internal string? Slot { get; init; }
 
+    /// <summary>What a command or button needs to name the evidence's subject, if the label is not enough. Not stored.</summary>
+    internal AlertItem? Item { get; init; }
+
     /// <summary>A task's ID is for a link to its log, and is never shown as text.</summary>
     internal bool IsTaskId => Value.StartsWith("UPID:", StringComparison.Ordinal);
 

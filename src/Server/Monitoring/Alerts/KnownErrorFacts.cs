@@ -1,6 +1,11 @@
+using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.KnownErrors;
 
 namespace Jarvis.Server.Monitoring.Alerts;
 
 /// <summary>The fix that the catalog of known errors offers for an alert.</summary>
-internal sealed record KnownErrorFacts(OfferedFix? Offer) : IAlertFacts<KnownErrorFacts>;
+internal sealed record KnownErrorFacts(OfferedFix? Offer) : IAlertFacts<KnownErrorFacts>
+{
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public FixCommand? Command { get; init; }
+}

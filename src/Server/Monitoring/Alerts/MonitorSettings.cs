@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Monitoring.Alerts;
@@ -13,7 +14,10 @@ public sealed record MonitorSettings
         init => field = value ?? field;
     } = new Dictionary<string, AlertThreshold>();
 
-    /// <summary>Overrides by <c>CLUSTER TARGET</c>, such as <c>home guest/104</c>, then by measure name.</summary>
+    /// <summary>
+    /// Overrides by <c>CLUSTER TARGET</c>, such as <c>home guest/104</c>, then by measure name. One file system of a
+    /// guest has the name <c>guest-disk:MOUNT_POINT</c>.
+    /// </summary>
     public IReadOnlyDictionary<string, IReadOnlyDictionary<string, AlertThreshold>> Targets
     {
         get;
@@ -34,6 +38,22 @@ public sealed record MonitorSettings
             : global;
     }
 
+    /// <summary>Returns the effective thresholds of one file system of a guest, or null if it is ignored.</summary>
+    internal AlertThreshold? GetFileSystemThreshold(string cluster, string target, string mountPoint)
+    {
+        var ofGuest = GetThreshold(Measure.GuestDisk, cluster, target);
+        if (
+            Targets.Count == 0
+            || Targets.GetValueOrDefault($"{cluster} {target}")?.GetValueOrDefault(FileSystemPrefix + mountPoint)
+                is not { } own
+        )
+        {
+            return ofGuest;
+        }
+
+        return own.Ignored is true ? null : own.WithDefaults(ofGuest);
+    }
+
     /// <summary>Whether the target has its own thresholds for the measure.</summary>
     public bool HasOverride(Measure measure, string cluster, string target) =>
         Targets.Count > 0
@@ -48,9 +68,34 @@ public sealed record MonitorSettings
             return $"At most {MaxTargets} targets can have their own thresholds.";
         }
 
-        foreach (var (name, threshold) in Limits.Concat(Targets.SelectMany(t => t.Value)))
+        if (Targets.Any(target => target.Value.Count > MaxThresholdsPerTarget))
         {
-            if (!Measure.All.TryGetValue(name, out var measure))
+            return $"A target can have at most {MaxThresholdsPerTarget} thresholds.";
+        }
+
+        var entries = Limits
+            .Select(entry => (Target: "", Name: entry.Key, Threshold: entry.Value))
+            .Concat(Targets.SelectMany(target => target.Value.Select(entry => (target.Key, entry.Key, entry.Value))));
+        foreach (var (owner, name, threshold) in entries)
+        {
+            var isFileSystem = name.StartsWith(FileSystemPrefix, StringComparison.Ordinal);
+            if (
+                isFileSystem
+                && (
+                    ResourceRef.Parse(owner.Split(' ')[^1]).Vmid is null
+                    || name.Length - FileSystemPrefix.Length is 0 or > MountUsage.MaxPathLength
+                )
+            )
+            {
+                return $"A file system's threshold needs a guest as its target, and a mount point of 1 to {MountUsage.MaxPathLength} characters.";
+            }
+
+            if (threshold.Ignored is true && !isFileSystem)
+            {
+                return $"Only a file system can be ignored. Name it as {FileSystemPrefix}MOUNT_POINT.";
+            }
+
+            if (!Measure.All.TryGetValue(isFileSystem ? Measure.GuestDisk.Name : name, out var measure))
             {
                 return $"Unknown measure '{name}'. Valid measures: {string.Join(", ", Measure.All.Keys.Order(StringComparer.Ordinal))}.";
             }
@@ -73,6 +118,9 @@ public sealed record MonitorSettings
 
     [JsonIgnore]
     internal const int MaxTargets = 500;
+
+    private const int MaxThresholdsPerTarget = 100;
+    private const string FileSystemPrefix = "guest-disk:";
 
     private static bool IsValidTarget(string target) =>
         ResourceRef.Parse(target)

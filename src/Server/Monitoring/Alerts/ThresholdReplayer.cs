@@ -132,7 +132,7 @@ internal sealed class ThresholdReplayer(MetricHistory history, GuestFileSystems 
     }
 
     private RecordedMount? FindFullestVmMount(LiveCluster cluster, string target) =>
-        ResourceRef.Parse(target).Vmid is { } vmid
+        ResourceRef.Parse(target).Vmid is { } vmid && cluster.Current.Guest(vmid)?.Type is GuestType.Vm
             ? fileSystems.GetUsage(cluster, vmid)?.Recorded.MaxBy(m => (double)m.Usage.UsedBytes / m.Usage.TotalBytes)
             : null;
 

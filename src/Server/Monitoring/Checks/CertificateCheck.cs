@@ -37,7 +37,7 @@ internal sealed class CertificateCheck(HealthDataReader healthData, TimeProvider
                 || (c.ExpiresAt - Time.GetUtcNow()).TotalDays < renewal - RenewalGraceDays
             )
             .MinBy(c => c.ExpiresAt);
-        if (first is not var (file, expiresAt, _))
+        if (first is not var (file, expiresAt, renewalDays))
         {
             return [];
         }
@@ -79,6 +79,10 @@ internal sealed class CertificateCheck(HealthDataReader healthData, TimeProvider
                 )
                 {
                     HasVolatileSummary = true,
+                    // Of a node's own certificates, Proxmox renews only those from ACME.
+                    Facts = AlertFacts.Write(
+                        new ItemFacts([new(file is "pveproxy-ssl.pem" && renewalDays is not null ? "acme" : file)])
+                    ),
                 },
             ];
     }

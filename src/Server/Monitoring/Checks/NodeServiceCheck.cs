@@ -35,7 +35,10 @@ internal sealed class NodeServiceCheck(HealthDataReader healthData, TimeProvider
                     AlertSeverity.Warning,
                     $"{string.Join(", ", failed)} failed on {node}.",
                     [.. failed.Select(f => Evidence.ForMismatch(f, "failed", "active"))]
-                ),
+                )
+                {
+                    Facts = AlertFacts.Write(new ItemFacts(failed.ConvertAll(name => new AlertItem(name)))),
+                },
             ];
     }
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
@@ -64,8 +65,9 @@ internal sealed class TokenExpiryCheck(BackgroundReader reader, LookupService lo
             return [];
         }
 
+        var command = $"{first.Command} --expire $(date -d '+90 days' +%s)";
         var advice =
-            $"Extend it on a node with \"{first.Command} --expire $(date -d '+90 days' +%s)\". If the datacenter's token policy "
+            $"Extend it on a node with \"{command}\". If the datacenter's token policy "
             + "forbids that, create a new token and give it to Jarvis.";
         return
         [
@@ -77,7 +79,10 @@ internal sealed class TokenExpiryCheck(BackgroundReader reader, LookupService lo
                 first.At - now < CriticalTime ? AlertSeverity.Critical : AlertSeverity.Warning,
                 $"The {first.Subject} expires on {Timestamps.FormatExact(first.At)}. Jarvis can then no longer read {context.Cluster.Entry.Name}.",
                 [Evidence.ForAdvice(advice)]
-            ),
+            )
+            {
+                Facts = AlertFacts.Write(new KnownErrorFacts(null) { Command = new(FixCommand.AnyNode, command) }),
+            },
         ];
     }
 

@@ -19,7 +19,16 @@ internal sealed class FirstCheckTracker
 {
     private readonly ConditionalWeakTable<LiveCluster, ConcurrentDictionary<CheckTier, bool>> _finished = [];
 
-    public void Record(LiveCluster cluster, CheckTier tier) => _finished.GetOrCreateValue(cluster)[tier] = true;
+    /// <summary>Raised when the last tier has checked a cluster for the first time.</summary>
+    public event Action<LiveCluster>? Finished;
+
+    public void Record(LiveCluster cluster, CheckTier tier)
+    {
+        if (_finished.GetOrCreateValue(cluster).TryAdd(tier, true) && HaveFinished(cluster))
+        {
+            Finished?.Invoke(cluster);
+        }
+    }
 
     public bool HaveFinished(LiveCluster cluster) =>
         Enum.GetValues<CheckTier>().All(_finished.GetOrCreateValue(cluster).ContainsKey);

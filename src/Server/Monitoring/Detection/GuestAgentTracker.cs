@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
@@ -24,6 +25,7 @@ internal enum GuestAgentState
 internal sealed class GuestAgentTracker(
     LiveClusters clusters,
     LookupService lookupService,
+    GuestOptionCache options,
     WriteAccess writeAccess,
     TimeProvider time
 )
@@ -82,6 +84,12 @@ internal sealed class GuestAgentTracker(
             .ToList();
         foreach (var guest in due)
         {
+            if ((await options.GetAsync(cluster, guest, cancellationToken)).Options is { HasAgent: false })
+            {
+                _lastPings[(cluster.Key, guest.Vmid)] = new(Answered: false, IsDenied: false, now);
+                continue;
+            }
+
             var result = await lookupService.RunInBackgroundAsync(
                 cluster,
                 () => PingAsync(cluster, guest, cancellationToken),

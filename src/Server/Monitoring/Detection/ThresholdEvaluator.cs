@@ -22,7 +22,7 @@ namespace Jarvis.Server.Monitoring.Detection;
 internal sealed class ThresholdEvaluator(
     string cluster,
     IReadOnlyList<Alert> active,
-    Func<int, FileSystemUsage?>? getVmFileSystems = null
+    Func<int, FileSystemUsage?>? getFileSystems = null
 )
 {
     private static readonly TimeSpan CpuAverageWindow = TimeSpan.FromMinutes(5);
@@ -30,11 +30,12 @@ internal sealed class ThresholdEvaluator(
     private static readonly TimeSpan StaleLockAge = TimeSpan.FromMinutes(10);
     private readonly Dictionary<(string Measure, string Target), ThresholdState> _states = [];
     private readonly Dictionary<(string Kind, string Target), AlertSeverity> _restoredSeverities = active
-        .Where(a => a.Cluster == cluster)
+        .Where(a => a.Cluster == cluster && !(a.Kind is AlertKinds.Disk && a.Resource.Vmid is not null))
         .ToDictionary(a => (a.Kind, a.Target), a => a.Severity);
     private readonly Dictionary<string, Queue<(TimeSpan At, double Cpu)>> _cpuSamples = new(StringComparer.Ordinal);
 
     private readonly UnmeasuredConditions _unmeasured = new(active.Where(a => a.Cluster == cluster));
+    private readonly FileSystemEvaluator _fileSystems = new(cluster, active);
     private readonly Dictionary<int, TimeSpan> _lockedSince = [];
     private readonly Dictionary<string, int> _unavailableCounts = new(StringComparer.Ordinal);
     private readonly Dictionary<int, string> _targetIds = [];
@@ -214,30 +215,22 @@ internal sealed class ThresholdEvaluator(
                 );
             }
 
-            if (GetPercent(guest.Disk, guest.MaxDisk) is { } disk)
+            var (isMeasured, condition) = _fileSystems.Evaluate(
+                guest,
+                id,
+                getFileSystems?.Invoke(guest.Vmid),
+                settings,
+                context
+            );
+            if (isMeasured)
             {
-                var count = conditions.Count;
-                CheckThreshold(
-                    view,
-                    Measure.GuestDisk,
-                    resource,
-                    disk,
-                    "root file system used",
-                    v => $"The disk of {resource.DisplayName} is {v} full.",
-                    settings,
-                    context,
-                    conditions
-                );
-                if (conditions.Count > count && guest.DiskLimitedBy is { } storage)
-                {
-                    conditions[^1] = BlameStorage(conditions[^1], storage);
-                }
+                _unmeasured.AddMeasured(AlertKinds.Disk, id);
             }
-        }
 
-        if (guest is { Type: GuestType.Vm, Status: GuestStatus.Running })
-        {
-            CheckVmFileSystems(view, guest, resource, settings, context, conditions);
+            if (condition is not null)
+            {
+                conditions.Add(condition);
+            }
         }
 
         if (guest.HaState is "error")
@@ -293,59 +286,6 @@ internal sealed class ThresholdEvaluator(
             );
         }
     }
-
-    private static AlertCondition BlameStorage(AlertCondition condition, string storage) =>
-        condition with
-        {
-            Parent = (AlertKinds.StorageFull, ResourceRef.Storage(storage)),
-            Evidence =
-            [
-                .. condition.Evidence,
-                Evidence.ForCause($"The container cannot use its quota, because {storage} has no more free space."),
-                Evidence.ForAdvice($"Free up space on {storage}. Enlarging the disk does not help."),
-            ],
-        };
-
-    private void CheckVmFileSystems(
-        ClusterView view,
-        GuestView guest,
-        Target target,
-        MonitorSettings settings,
-        EvaluationContext context,
-        List<AlertCondition> conditions
-    )
-    {
-        if (getVmFileSystems?.Invoke(guest.Vmid) is not { IsStale: false } usage)
-        {
-            return;
-        }
-
-        // A VM whose agent was removed from its options is no longer monitored.
-        _unmeasured.AddMeasured(AlertKinds.Disk, target.Id);
-        if (usage.Fullest is { } fullest && GetPercent(fullest.UsedBytes, fullest.TotalBytes) is { } used)
-        {
-            var mountPoint = SafeMountPoint(fullest.MountPoint);
-            CheckThreshold(
-                view,
-                Measure.GuestDisk,
-                target,
-                used,
-                $"{mountPoint} used",
-                v => $"The file system {mountPoint} of {target.DisplayName} is {v} full.",
-                settings,
-                context,
-                conditions
-            );
-        }
-    }
-
-    /// <summary>The guest chooses this text, and alerts reach notifications and model prompts.</summary>
-    internal static string SafeMountPoint(string mountPoint) =>
-        string.Concat(
-            mountPoint
-                .Take(48)
-                .Select(c => char.IsAsciiLetterOrDigit(c) || c is '/' or '\\' or ':' or '.' or '-' ? c : '_')
-        );
 
     private void CheckStorage(
         ClusterView view,

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
@@ -35,6 +36,9 @@ public sealed record Finding : IProjectedEntry<Finding>
     /// <summary>How to fix the finding. Null for a kind that this version does not know.</summary>
     public string? Fix => FindingKind.All.GetValueOrDefault(Kind)?.Fix;
 
+    /// <summary>Findings with one remedy have the same group, and are shown as one recommendation.</summary>
+    public string Group => FindingKind.All.GetValueOrDefault(Kind)?.Group ?? Kind;
+
     /// <summary>The priority, from 1 (highest) to 9 (lowest).</summary>
     public required int Rank { get; init; }
 
@@ -45,6 +49,13 @@ public sealed record Finding : IProjectedEntry<Finding>
     public IReadOnlyList<ProposedCall> Proposals
     {
         // Findings of earlier releases were stored without this member.
+        get => field ?? [];
+        init;
+    }
+
+    /// <summary>Commands that fix the finding or show its cause, with the real names filled in.</summary>
+    public IReadOnlyList<FixCommand> Commands
+    {
         get => field ?? [];
         init;
     }
@@ -66,6 +77,7 @@ public sealed record Finding : IProjectedEntry<Finding>
             {
                 Evidence = [.. Evidence.Take(Evidence.Count / 2)],
                 Proposals = [.. Proposals.Take(Proposals.Count / 2)],
+                Commands = [.. Commands.Take(Commands.Count / 2)],
             };
 }
 

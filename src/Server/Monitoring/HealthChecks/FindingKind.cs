@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using System.Globalization;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
@@ -17,19 +18,15 @@ internal sealed record FindingKind(string Kind, string Topic, int Rank, string T
     /// <summary>The symptoms that the diagnosis may explain with such a finding.</summary>
     public IReadOnlyList<string> Symptoms { get; private init; } = [];
 
+    /// <summary>Kinds with one remedy have the same group, and are shown as one recommendation.</summary>
+    public string Group { get; private init; } = Kind;
+
     /// <summary>The row's position in the file. The checks run in this order.</summary>
     public int Position { get; private init; }
 
-    private static FrozenDictionary<string, FindingKind> Load()
-    {
-        using var reader = new StreamReader(
-            typeof(FindingKind).Assembly.GetManifestResourceStream("finding-kinds.tsv")!
-        );
-        return reader
-            .ReadToEnd()
-            .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Skip(1)
-            .Select(line => line.Split('\t'))
+    private static FrozenDictionary<string, FindingKind> Load() =>
+        EmbeddedText
+            .ReadTable(typeof(FindingKind), "finding-kinds.tsv")
             .Select(row => new FindingKind(
                 row[0],
                 row[1],
@@ -39,9 +36,9 @@ internal sealed record FindingKind(string Kind, string Topic, int Rank, string T
                 row[5]
             )
             {
-                Symptoms = row.Length > 6 ? row[6].Split(' ') : [],
+                Symptoms = row.Length > 6 ? row[6].Split(' ', StringSplitOptions.RemoveEmptyEntries) : [],
+                Group = row.ElementAtOrDefault(7) ?? row[0],
             })
             .Select((kind, position) => kind with { Position = position })
             .ToFrozenDictionary(kind => kind.Kind, StringComparer.Ordinal);
-    }
 }

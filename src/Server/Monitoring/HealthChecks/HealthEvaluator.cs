@@ -150,7 +150,20 @@ internal static class HealthEvaluator
                 && subjects.Contains(ProblemGroup.GetSubject(AlertKinds.StorageOffline, target));
             if (!isExpected && !isExplained && subjects.Add(ProblemGroup.GetSubject(kind, target)))
             {
-                problems.Add(ProblemFactory.CreateFault(inputs.Snapshot, kind, target, level));
+                var problem = ProblemFactory.CreateFault(inputs.Snapshot, kind, target, level);
+                var failed =
+                    kind is AlertKinds.CheckFailed
+                        ? inputs.Unchecked.FirstOrDefault(item => item.IsError && item.Target == target)
+                        : null;
+                problems.Add(
+                    failed is null
+                        ? problem
+                        : problem with
+                        {
+                            Cause = $"Cannot check {failed.Check}: {failed.Reason}",
+                            IsDescriptionTrusted = false,
+                        }
+                );
             }
         }
 

@@ -6,6 +6,7 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remedies;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
@@ -211,7 +212,7 @@ internal sealed class HealthScan(
                         .. orphans
                             .OrderByDescending(l => l.Bytes)
                             .Take(MaxListed)
-                            .Select(l => new Evidence(l.Volume, Sizes.FormatGib(l.Bytes))),
+                            .Select(l => new Evidence(l.Volume, Sizes.FormatGib(l.Bytes)) { Item = new(l.Volume) }),
                         // Two clusters can share a storage, so a disk that looks orphaned here may belong to the other
                         // cluster.
                         new(
@@ -395,7 +396,10 @@ internal sealed class HealthScan(
         string summary,
         IReadOnlyList<Evidence> evidence,
         ProposedCall? proposal = null
-    ) =>
+    )
+    {
+        List<AlertItem> items = [.. evidence.Select(item => item.Item).OfType<AlertItem>()];
+        var remedies = Remedy.Resolve(kind, RemedyValues.Create(cluster.Current.View, target, items));
         Findings.Add(
             new()
             {
@@ -405,12 +409,14 @@ internal sealed class HealthScan(
                 Target = target,
                 Rank = FindingKind.All[kind].Rank,
                 Summary = summary,
-                Evidence = evidence,
-                Proposal = proposal,
+                Evidence = [.. evidence.Select(item => item with { Item = null })],
+                Proposal = proposal ?? (remedies.Offers is [var offer, ..] ? offer : null),
+                Commands = remedies.Commands,
                 State = FindingState.New,
                 FoundAt = time.GetUtcNow(),
             }
         );
+    }
 
     public IEnumerable<GuestView> GetGuests() => cluster.Current.View.Guests.Where(g => !g.Template && !g.Missing);
 

@@ -95,19 +95,39 @@ internal sealed class HealthScanWorker(
 
         try
         {
-            foreach (
-                var cluster in clusters.All.Where(c =>
-                    !c.Entry.Paused && c.Current.View.Header is { ObservedAt: not null, UnreachableSince: null }
-                )
-            )
+            foreach (var cluster in clusters.All.Where(CanScan))
             {
-                if (await ScanAsync(cluster, requested, cancellationToken))
+                if (await ScanAsync(cluster, requested, writesReport: true, cancellationToken))
                 {
                     LastCompletedAt = time.GetUtcNow();
                 }
             }
 
             return true;
+        }
+        finally
+        {
+            _scanLock.Release();
+        }
+    }
+
+    /// <summary>Checks one cluster without pauses, after any health check that is running.</summary>
+    /// <param name="cluster">The cluster.</param>
+    /// <param name="writesReport">False only updates the findings, which needs no language model.</param>
+    /// <param name="cancellationToken">Cancels the check.</param>
+    public async Task ScanClusterAsync(LiveCluster cluster, bool writesReport, CancellationToken cancellationToken)
+    {
+        await _scanLock.WaitAsync(cancellationToken);
+        try
+        {
+            if (
+                CanScan(cluster)
+                && await ScanAsync(cluster, requested: true, writesReport, cancellationToken)
+                && writesReport
+            )
+            {
+                LastCompletedAt = time.GetUtcNow();
+            }
         }
         finally
         {
@@ -136,7 +156,12 @@ internal sealed class HealthScanWorker(
     }
 
     /// <summary>Returns false, without checking the cluster, if the findings store is unavailable.</summary>
-    private async Task<bool> ScanAsync(LiveCluster cluster, bool requested, CancellationToken cancellationToken)
+    private async Task<bool> ScanAsync(
+        LiveCluster cluster,
+        bool requested,
+        bool writesReport,
+        CancellationToken cancellationToken
+    )
     {
         if (!await Findings.TryCatchUpAsync(cancellationToken))
         {
@@ -181,6 +206,7 @@ internal sealed class HealthScanWorker(
                                 Evidence = finding.Evidence,
                                 Proposal = finding.Proposal,
                                 Proposals = finding.Proposals,
+                                Commands = finding.Commands,
                             }
                         ),
                     cancellationToken
@@ -192,6 +218,11 @@ internal sealed class HealthScanWorker(
         foreach (var previous in existing.Values.Where(IsResolved))
         {
             await ResolveAsync(previous, cancellationToken);
+        }
+
+        if (!writesReport)
+        {
+            return true;
         }
 
         await reporter.WriteAsync(
@@ -210,6 +241,8 @@ internal sealed class HealthScanWorker(
         // The evidence of the other checks includes ages and rates, which change with every run.
         bool HasChanged(Finding previous, Finding finding) =>
             previous.Summary != finding.Summary
+            || previous.Proposal?.Tool != finding.Proposal?.Tool
+            || !previous.Commands.SequenceEqual(finding.Commands)
             || (
                 audit.Checked.Contains((finding.Kind, finding.Target))
                 && (
@@ -235,6 +268,9 @@ internal sealed class HealthScanWorker(
                 );
         }
     }
+
+    private static bool CanScan(LiveCluster cluster) =>
+        !cluster.Entry.Paused && cluster.Current.View.Header is { ObservedAt: not null, UnreachableSince: null };
 
     private static bool IsRemovedGuest(ClusterSnapshot snapshot, string target) =>
         ResourceRef.Parse(target).Vmid is { } vmid && snapshot.Guest(vmid) is null;

@@ -60,6 +60,7 @@ internal sealed class IncidentNotifier() : EventNotifier("incident")
                 incident.NeedsOperator
                     ? AlertNotifier.FormatAdvice(
                         incident.Kind,
+                        row.Event.Target,
                         incident.Evidence,
                         incident.FreeSpaceAdvice ?? incident.NextStep
                     )

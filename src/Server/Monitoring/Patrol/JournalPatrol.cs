@@ -139,7 +139,12 @@ internal sealed class JournalPatrol(
         )
         {
             Causes = [.. others.Prepend(main).Select(AlertCause.FromExplanation)],
-            Facts = AlertFacts.Write(new KnownErrorFacts(explainer.CreateOffer(main.Fix, null, node))),
+            Facts = AlertFacts.Write(
+                new KnownErrorFacts(explainer.CreateOffer(main.Fix, null, node))
+                {
+                    Command = main.CreateCommand(null, node),
+                }
+            ),
         };
     }
 

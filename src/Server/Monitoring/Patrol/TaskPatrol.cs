@@ -182,6 +182,9 @@ internal sealed class TaskPatrol(
             Causes = [AlertCause.FromExplanation(error)],
             Facts = AlertFacts.Write(
                 new FailedTaskFacts(task with { ExitStatus = null }, explainer.CreateOffer(error.Fix, guest, task.Node))
+                {
+                    Command = error.CreateCommand(guest?.Vmid, task.Node),
+                }
             ),
         };
 
@@ -197,4 +200,7 @@ internal sealed class TaskPatrol(
 }
 
 /// <summary>Extends <see cref="KnownErrorFacts"/> with the task, so that its alert ends correctly after a restart.</summary>
-internal sealed record FailedTaskFacts(TaskView? Task, OfferedFix? Offer) : IAlertFacts<FailedTaskFacts>;
+internal sealed record FailedTaskFacts(TaskView? Task, OfferedFix? Offer) : IAlertFacts<FailedTaskFacts>
+{
+    public FixCommand? Command { get; init; }
+}

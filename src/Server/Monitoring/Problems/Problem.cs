@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
@@ -59,6 +60,10 @@ public sealed record Problem
     /// <summary>The measurements and facts that raised the problem.</summary>
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
+    /// <summary>The mount points of a guest that are, or will be, too full. The guest chooses them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? FileSystems { get; init; }
+
     /// <summary>The Proxmox task whose log shows the problem.</summary>
     public string? TaskId { get; init; }
 
@@ -107,6 +112,9 @@ public sealed record ProblemFix(ProblemFixState State, string? Action, string? N
 {
     /// <summary>Other actions that help. Users run them under their own account.</summary>
     public IReadOnlyList<ProposedCall> Offers { get; init; } = [];
+
+    /// <summary>Commands that fix the problem or show its cause, with the real names filled in.</summary>
+    public IReadOnlyList<FixCommand> Commands { get; init; } = [];
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<ProblemFixState>))]

@@ -47,10 +47,15 @@ internal static class ProblemFactory
             Cause = FindCause(lead, incident),
             ModelCause = incident?.ModelCause,
             Evidence = [.. lead.Evidence.Where(item => item.IsFact)],
+            FileSystems = lead.Kind is AlertKinds.Disk or AlertKinds.DiskForecast
+                ? lead.GetFacts<ItemFacts>()?.Items?.Select(item => item.Name).ToList()
+                : null,
             TaskId = Evidence.FindTaskId(lead.Evidence),
-            Fix = AddOffer(
-                CreateFix(ProblemKind.GetAdvice(lead.Kind, lead.Evidence, incident?.NextStep), incident),
-                lead
+            Fix = ProblemRemedies.AddForAlert(
+                CreateFix(ProblemKind.GetAdvice(lead.Kind, lead.Target, lead.Evidence, incident?.NextStep), incident),
+                lead,
+                incident,
+                snapshot?.View
             ),
             Since = alerts.Append(lead).Min(alert => alert.RaisedAt),
             ResolvedAt = alerts.Append(lead).All(alert => !alert.IsOpen) ? alerts.Max(alert => alert.ClearedAt) : null,
@@ -82,7 +87,12 @@ internal static class ProblemFactory
             IsDescriptionTrusted = true,
             Affected = [new(target, name ?? snapshot.View.Header.Name) { Cluster = snapshot.View.Key }],
             AffectedCount = 1,
-            Fix = CreateFix(ProblemKind.Get(kind).Advice, null),
+            Fix = ProblemRemedies.AddForFault(
+                CreateFix(ProblemKind.GetAdvice(kind, target, [], null), null),
+                kind,
+                target,
+                snapshot.View
+            ),
         };
     }
 
@@ -99,7 +109,12 @@ internal static class ProblemFactory
             Title = title,
             Summary = $"{title}.",
             IsDescriptionTrusted = true,
-            Fix = CreateFix(ProblemKind.Get(ProblemKind.BackgroundJob).Advice, null),
+            Fix = ProblemRemedies.AddForFault(
+                CreateFix(ProblemKind.Get(ProblemKind.BackgroundJob).Advice, null),
+                ProblemKind.BackgroundJob,
+                ResourceRef.Cluster,
+                null
+            ),
         };
     }
 
@@ -165,19 +180,27 @@ internal static class ProblemFactory
             _ => ProblemFixState.Manual,
         };
         var hasAction = state is not (ProblemFixState.Manual or ProblemFixState.Planning);
-        return new(state, hasAction ? incident!.Proposal?.Description : null, incident?.Blocked, advice)
+        return new(
+            state,
+            hasAction ? incident!.Proposal?.Description : null,
+            RemoveAdvice(incident?.Blocked, advice),
+            advice
+        )
         {
             Offers = incident is { IsOpen: true } ? incident.Offers : [],
         };
     }
 
-    private static ProblemFix AddOffer(ProblemFix fix, Alert alert) =>
-        alert.IsOpen && alert.GetFacts<KnownErrorFacts>()?.Offer is { } offer
-            ? fix with
-            {
-                Offers = [.. fix.Offers, new(offer.Tool, offer.Arguments, offer.Description)],
-            }
-            : fix;
+    /// <summary>The reason why no fix runs can end with the same advice as the diagnosis.</summary>
+    private static string? RemoveAdvice(string? note, string advice)
+    {
+        var sentences = advice
+            .Split(". ", StringSplitOptions.RemoveEmptyEntries)
+            .Select(text => $" {text.TrimEnd('.')}.");
+        return note is null
+            ? null
+            : sentences.Aggregate(note, (rest, sentence) => rest.Replace(sentence, "", StringComparison.Ordinal));
+    }
 
     /// <summary>Creates a substitute for the cleared alert of an incident that is still open.</summary>
     private static Alert ToAlert(Incident incident) =>

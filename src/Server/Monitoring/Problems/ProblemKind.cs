@@ -1,5 +1,7 @@
 using System.Collections.Frozen;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Monitoring.Problems;
 
@@ -22,6 +24,9 @@ internal sealed record ProblemKind(string Family, string Advice, int Rank)
     /// <summary>Names the problem in its target's table row. Null if the alert's title serves, as in "Keeps crashing".</summary>
     public string? ShortTitle { get; init; }
 
+    /// <summary>Replaces the advice if the target is a node, for a kind that guests have too.</summary>
+    public string? NodeAdvice { get; init; }
+
     public TrustedAlertText Trusted { get; init; }
 
     public bool IsNodeOutage => Family is NodeOutageFamily;
@@ -30,28 +35,26 @@ internal sealed record ProblemKind(string Family, string Advice, int Rank)
     public static ProblemKind Get(string kind) => All.GetValueOrDefault(kind) ?? new(kind, "", int.MaxValue);
 
     /// <summary>Returns the most specific advice: that in an alert's evidence, the diagnosis's, or that for its kind.</summary>
-    public static string GetAdvice(string kind, IEnumerable<Evidence> evidence, string? nextStep) =>
-        Evidence.Find(evidence, EvidenceKind.Advice) ?? nextStep ?? Get(kind).Advice;
+    public static string GetAdvice(string kind, string? target, IEnumerable<Evidence> evidence, string? nextStep) =>
+        Evidence.Find(evidence, EvidenceKind.Advice)
+        ?? nextStep
+        ?? (ResourceRef.Parse(target).Kind is ResourceKind.Node ? Get(kind).NodeAdvice : null)
+        ?? Get(kind).Advice;
 
-    private static FrozenDictionary<string, ProblemKind> Load()
-    {
-        using var reader = new StreamReader(
-            typeof(ProblemKind).Assembly.GetManifestResourceStream("problem-kinds.tsv")!
-        );
-        return reader
-            .ReadToEnd()
-            .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Skip(1)
-            .Select(line => line.Split('\t'))
+    private static FrozenDictionary<string, ProblemKind> Load() =>
+        EmbeddedText
+            .ReadTable(typeof(ProblemKind), "problem-kinds.tsv")
             .Select((row, rank) => KeyValuePair.Create(row[0], Parse(row, rank)))
             .ToFrozenDictionary(StringComparer.Ordinal);
-    }
 
     private static ProblemKind Parse(string[] row, int rank) =>
         new(row[1] is "" ? row[0] : row[1], row[3], rank)
         {
             ShortTitle = row[2] is "" ? null : row[2],
-            Trusted = row.Length > 4 ? Enum.Parse<TrustedAlertText>(row[4], ignoreCase: true) : TrustedAlertText.None,
+            Trusted = row is [_, _, _, _, not "" and var trusted, ..]
+                ? Enum.Parse<TrustedAlertText>(trusted, ignoreCase: true)
+                : TrustedAlertText.None,
+            NodeAdvice = row.ElementAtOrDefault(5),
         };
 }
 

@@ -18,7 +18,7 @@ internal static partial class AptOutput
                     .Select(m => new PackageStep(
                         m.Groups["name"].Value,
                         Value(m.Groups["old"]),
-                        m.Groups["what"].Value == "Remv" ? null : Value(m.Groups["new"]),
+                        m.Groups["what"].Value != "Inst" ? null : Value(m.Groups["new"]),
                         m.Groups["from"].Value.Contains("Security", StringComparison.OrdinalIgnoreCase)
                     )),
             ],
@@ -56,7 +56,7 @@ internal static partial class AptOutput
     private static partial Regex LockPattern();
 
     [GeneratedRegex(
-        @"\A(?<what>Inst|Remv) (?<name>[a-z0-9]\S*)(?: \[(?<old>[^\]]+)\])?(?: \((?<new>\S{1,200})(?<from>[^)]{0,400})\))?"
+        @"\A(?<what>Inst|Remv|Purg) (?<name>[a-z0-9]\S*)(?: \[(?<old>[^\]]+)\])?(?: \((?<new>\S{1,200})(?<from>[^)]{0,400})\))?"
     )]
     private static partial Regex StepPattern();
 

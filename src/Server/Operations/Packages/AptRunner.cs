@@ -173,7 +173,7 @@ internal sealed class AptRunner(AptLimits limits, TimeProvider time)
                 $"apt was ended on {host.DisplayName} after {Durations.FormatMinutes(limits.Install)}.",
             AptCommands.RepeatedQuestion => $"apt was ended on {host.DisplayName}, because a package kept asking a "
                 + $"question. {NodeSetupCommand.DescribeOutdated(host.DisplayName)}",
-            var code => $"apt failed to finish upgrading {host.DisplayName} "
+            var code => $"apt failed to finish {(arguments.Contains("purge") ? "on" : "upgrading")} {host.DisplayName} "
                 + $"({code?.ToString(CultureInfo.InvariantCulture) ?? "terminated"}).{GetSudoAdvice(host, result)}",
         };
         return new(output, failure is null ? null : $"{failure}{state} Output: {output}");

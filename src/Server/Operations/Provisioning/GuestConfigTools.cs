@@ -1,11 +1,9 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Globalization;
 using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -14,10 +12,9 @@ using GuestType = Jarvis.Proxmox.GuestType;
 namespace Jarvis.Server.Operations.Provisioning;
 
 /// <summary>Tools that change a fixed set of guest settings and resize disks.</summary>
-internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner, ConfigEditRunner edits)
+internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resizer, ConfigEditRunner edits)
 {
     private const int TenMinutes = 600;
-    private const string FileSystemError = "Failed to update the container's filesystem";
 
     [Tool(
         Tier.Red,
@@ -164,11 +161,10 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         TimeoutSeconds = TenMinutes,
         Plan = nameof(PlanResizeDiskAsync)
     )]
-    [Description("Grows a guest's disk. Disks cannot be shrunk.")]
+    [Description("Grows a guest's disk, but not the file system in a VM. Disks cannot be shrunk.")]
     [Examples(
         "grow the disk of {guest} by {number} GB",
         "resize the root disk of {guest}",
-        "{guest} needs more disk space",
         "make the drive of {guest} bigger",
         "extend rootfs of {guest}",
         "expand scsi0 on {guest}",
@@ -191,27 +187,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        var before = await handle.ReadConfigAsync(cancellationToken);
-        var report = await taskRunner.RunAsync(
-            handle.Cluster,
-            handle.Client,
-            $"Resizing {disk} of {handle.DisplayName}",
-            token => handle.Client.GrowDiskAsync(handle.Guest.Node, handle.Type, handle.Vmid, disk, addGib, token),
-            run,
-            cancellationToken
-        );
-        await run.RequireAsync(async token =>
-            ConfigReadBacks.CheckGrown(handle.Guest.DisplayName, disk, before, await handle.ReadConfigAsync(token))
-        );
-        // Proxmox only logs this failure, and ends the task with OK.
-        return
-            report.LastLogLines.FirstOrDefault(line => line.Contains(FileSystemError, StringComparison.Ordinal))
-                is { } error
-            ? throw new TaskFailedException(
-                $"Grew {disk} of {handle.DisplayName} by {addGib} GiB, but not its file system, so the space is not "
-                    + $"usable yet. Run resize2fs on the volume instead of growing the disk again. {error}"
-            )
-            : report;
+        return await resizer.GrowAsync(handle, disk, addGib, run, cancellationToken);
     }
 
     private static StepOutline OutlineUpdateGuest() => new() { Undo = "restore the previous values" };
@@ -356,75 +332,19 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
-        var config = await handle.Client.GetGuestConfigNowAsync(
-            handle.Guest.Node,
-            handle.Type,
-            handle.Vmid,
-            cancellationToken
-        );
-        var resizable = GuestVolume
-            .From(config)
-            .Where(v => v.IsDataDisk && v.Options["size"] is not null)
-            .ToDictionary(v => v.Slot);
-        if (!resizable.TryGetValue(disk, out var volume))
-        {
-            throw new WrongStateException(
-                $"{handle.DisplayName} has no disk {disk}. Available: {PlanText.FormatList(resizable.Keys.Order(StringComparer.Ordinal))}.",
-                "disk"
-            );
-        }
-
-        if (volume.IsHostPath)
-        {
-            throw new WrongStateException(
-                $"Cannot resize {disk} of {handle.DisplayName}: it is the host path {volume.Source}.",
-                "disk"
-            );
-        }
-
-        // From version 8, Proxmox resizes a qcow2 image that has snapshots.
-        if (handle.Type is GuestType.Qemu && volume.IsQcow2 && await IsBeforeVersion8Async(handle, cancellationToken))
-        {
-            var snapshots = (
-                await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)
-            )
-                .Where(s => s.Name != "current")
-                .Select(s => s.Name)
-                .ToList();
-            if (snapshots.Count > 0)
+        var plan = await DiskResizer.PlanAsync(handle, disk, addGib, cancellationToken);
+        return handle.Type is GuestType.Qemu
+            ? plan with
             {
-                throw new WrongStateException(
-                    $"Cannot resize {disk} of {handle.DisplayName}: Proxmox VE 7 cannot resize a qcow2 image while the VM "
-                        + $"has snapshots. Delete them first: {string.Join(", ", snapshots)}."
-                );
+                WarningDetails =
+                [
+                    plan.WarningDetails[0],
+                    "You will need to grow the partition and the file system inside the guest. Add space does both.",
+                    .. plan.WarningDetails.Skip(1),
+                ],
             }
-        }
-
-        var storage = NodeStorages.Find(handle.Cluster, handle.Guest.Node, volume.Storage ?? "");
-        var sizeText = volume.Options["size"];
-        Change change = Sizes.ParseGib(sizeText) is { } size
-            ? new(disk, size.ToString("0.##", CultureInfo.InvariantCulture), Sizes.FormatExactGib(size + addGib))
-            : new(disk, sizeText, $"{sizeText} + {addGib} GiB");
-        return new()
-        {
-            Summary = $"Grow {disk} of {handle.DisplayName} by {addGib} GiB.",
-            Changes = [change],
-            WarningDetails =
-            [
-                "Disks cannot be shrunk.",
-                .. handle.Type is GuestType.Qemu
-                    ? (string[])["You will need to grow the partition and the file system inside the guest."]
-                    : [],
-                .. storage is null
-                    ? []
-                    : (PlanWarning[])[StorageSpace.DescribeDisks(storage, StorageSpace.FromGib(addGib))],
-            ],
-        };
+            : plan;
     }
-
-    private static async Task<bool> IsBeforeVersion8Async(GuestHandle handle, CancellationToken cancellationToken) =>
-        await NodeRelease.GetAsync(handle.Client, handle.Guest.Node, cancellationToken) is { Major: < 8 };
 
     /// <summary>Returns the tags as Proxmox will store them: in lower case, unless the datacenter's tag style says otherwise.</summary>
     private static async Task<string?> JoinTagsAsync(

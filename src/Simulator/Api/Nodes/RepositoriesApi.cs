@@ -1,52 +1,94 @@
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json;
+using Jarvis.Simulator.Engine.Nodes;
 
 namespace Jarvis.Simulator.Api.Nodes;
 
-/// <summary>A node's APT repositories: enterprise with an active subscription, and otherwise no-subscription.</summary>
+/// <summary>A node's APT repositories.</summary>
 internal static class RepositoriesApi
 {
     public static void List(ApiCall call, Utf8JsonWriter json)
     {
         var node = call.LiveNode;
-        var isEnterprise = node.SubscriptionStatus == "active";
-        var handle = isEnterprise ? "enterprise" : "no-subscription";
-        var host = isEnterprise ? "https://enterprise.proxmox.com" : "http://download.proxmox.com";
         json.WriteStartObject();
-        json.WriteString("digest"u8, new string('0', 64));
+        json.WriteString("digest"u8, GetDigest(node));
         json.WriteStringArray("errors"u8, []);
         json.WriteStringArray("infos"u8, []);
         json.WritePropertyName("files"u8);
-        json.WriteObjectArray<string>(["/etc/apt/sources.list.d/proxmox.sources"], path =>
+        json.WriteObjectArray(node.Repositories, repository =>
         {
-            json.WriteString("path"u8, path);
+            json.WriteString("path"u8, repository.Path);
             json.WriteString("file-type"u8, "sources");
             json.WriteStartArray("digest"u8);
             json.WriteEndArray();
             json.WriteStartArray("repositories"u8);
             json.WriteStartObject();
             json.WriteStringArray("Types"u8, ["deb"]);
-            json.WriteStringArray("URIs"u8, [$"{host}/debian/pve"]);
+            json.WriteStringArray("URIs"u8, [repository.Uri]);
             json.WriteStringArray("Suites"u8, [node.PveVersion.StartsWith('8') ? "bookworm" : "trixie"]);
-            json.WriteStringArray("Components"u8, [$"pve-{handle}"]);
+            json.WriteStringArray("Components"u8, [repository.Component]);
             json.WriteString("FileType"u8, "sources");
-            json.WriteNumber("Enabled"u8, 1);
+            json.WriteFlag("Enabled"u8, repository.IsEnabled);
             json.WriteEndObject();
             json.WriteEndArray();
         });
         json.WritePropertyName("standard-repos"u8);
-        json.WriteObjectArray<(string Handle, string Name)>(
-            [("enterprise", "Enterprise"), ("no-subscription", "No-Subscription"), ("test", "Test")],
-            repository =>
+        json.WriteObjectArray(VirtualRepository.Handles, handle =>
+        {
+            json.WriteString("handle"u8, handle);
+            json.WriteString("name"u8, handle);
+            // A repository that is not configured has no status.
+            if (node.Repositories.Find(repository => repository.Handle == handle) is { } configured)
             {
-                json.WriteString("handle"u8, repository.Handle);
-                json.WriteString("name"u8, repository.Name);
-                // A repository that is not configured has no status.
-                if (repository.Handle == handle)
-                {
-                    json.WriteNumber("status"u8, 1);
-                }
+                json.WriteFlag("status"u8, configured.IsEnabled);
             }
-        );
+        });
         json.WriteEndObject();
     }
+
+    public static void Add(ApiCall call, Utf8JsonWriter json)
+    {
+        var repositories = GetUnchanged(call);
+        var handle = call.GetRequired("handle");
+        if (!VirtualRepository.Handles.Contains(handle))
+        {
+            throw PveException.Failed($"unknown variant `{handle}`");
+        }
+
+        var index = repositories.FindIndex(repository => repository.Handle == handle);
+        if (index < 0)
+        {
+            repositories.Add(new(handle, true));
+        }
+        else
+        {
+            repositories[index] = new(handle, true);
+        }
+
+        json.WriteNullValue();
+    }
+
+    public static void Change(ApiCall call, Utf8JsonWriter json)
+    {
+        var repositories = GetUnchanged(call);
+        var path = call.GetRequired("path");
+        var file = repositories.FindIndex(repository => repository.Path == path);
+        if (file < 0 || call.GetInt("index") != 0)
+        {
+            throw PveException.Failed(file < 0 ? $"invalid path - {path}" : $"invalid index - {call.GetInt("index")}");
+        }
+
+        var current = repositories[file];
+        repositories[file] = current with { IsEnabled = call.GetFlag("enabled", current.IsEnabled) };
+        json.WriteNullValue();
+    }
+
+    private static List<VirtualRepository> GetUnchanged(ApiCall call) =>
+        call.GetOptional("digest") is { } digest && digest != GetDigest(call.LiveNode)
+            ? throw PveException.Failed("detected modified configuration - file changed by other user? Try again.")
+            : call.LiveNode.Repositories;
+
+    private static string GetDigest(VirtualNode node) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', node.Repositories))));
 }

@@ -10,6 +10,13 @@ internal static partial class EndpointTable
             Get("/nodes/{node}/apt/update", NodeModify, "", HostApi.Updates),
             Post("/nodes/{node}/apt/update", NodeModify, "notify?:boolean quiet?:boolean", HostApi.RefreshUpdates),
             Get("/nodes/{node}/apt/repositories", NodeAudit, "", RepositoriesApi.List),
+            Put("/nodes/{node}/apt/repositories", NodeModify, "handle digest?", RepositoriesApi.Add),
+            Post(
+                "/nodes/{node}/apt/repositories",
+                NodeModify,
+                "path index:integer digest? enabled?:boolean",
+                RepositoriesApi.Change
+            ),
             Get("/nodes/{node}/apt/versions", NodeAudit, "", HostApi.Packages),
             Get("/nodes/{node}/services", NodeAudit, "", ServicesApi.List),
             Get("/nodes/{node}/services/{service}/state", NodeAudit, "", ServicesApi.State),

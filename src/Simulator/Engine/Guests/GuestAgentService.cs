@@ -132,51 +132,8 @@ internal sealed class GuestAgentService(VirtualCluster cluster)
     }
 
     /// <summary>Returns the guest's file systems. Does not need the guest agent.</summary>
-    public IReadOnlyList<GuestFileSystem> GetGuestFileSystems(VirtualGuest guest)
-    {
-        var windows = guest.Os == "windows";
-        return
-        [
-            .. guest
-                .Config.Disks()
-                .Where(d =>
-                    !d.IsCdrom
-                    && d.Slot is not "efidisk0" and not "tpmstate0"
-                    && !d.Slot.StartsWith("unused", StringComparison.Ordinal)
-                )
-                .Select(
-                    (d, i) =>
-                    {
-                        var total = (long)(d.Size * .965);
-                        var used = (long)(
-                            total
-                            * Math.Clamp(
-                                guest.DiskUsed(cluster.Now) / (double)Math.Max(1, guest.MaxDisk) * (i == 0 ? 1 : 1.15),
-                                .02,
-                                .99
-                            )
-                        );
-                        return windows
-                            ? new GuestFileSystem(
-                                "\\\\?\\Volume{" + Noise.Key(guest.VmId, d.Slot).ToString("x8", null)[..8] + "}\\",
-                                $"{(char)('C' + i)}:\\",
-                                "NTFS",
-                                total,
-                                used,
-                                "PhysicalDrive" + i
-                            )
-                            : new GuestFileSystem(
-                                $"sd{(char)('a' + i)}1",
-                                i == 0 ? "/" : "/data",
-                                "ext4",
-                                total,
-                                used,
-                                $"/dev/sd{(char)('a' + i)}1"
-                            );
-                    }
-                ),
-        ];
-    }
+    public IReadOnlyList<GuestFileSystem> GetGuestFileSystems(VirtualGuest guest) =>
+        new GuestDiskSpace(cluster, guest).GetFileSystems();
 
     /// <summary>Runs a command in the guest and returns the process ID with which its result can be queried.</summary>
     public int Exec(VirtualGuest guest, IReadOnlyList<string> command, string input = "")

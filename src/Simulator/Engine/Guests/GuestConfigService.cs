@@ -202,6 +202,12 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
                 storage.Resize(volume, total);
             }
 
+            guest.SizesBeforeResize.TryAdd(slot, disk.Size);
+            if (guest is { Kind: GuestKind.Qemu, Running: true })
+            {
+                guest.PartitionSizes.TryAdd(slot, disk.Size);
+            }
+
             guest.Config[slot] = (disk with { Size = total }).PropertyString;
             guest.Refresh();
         }

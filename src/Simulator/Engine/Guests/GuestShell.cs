@@ -32,6 +32,11 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
             return (exit, text + errors, "");
         }
 
+        if (new GuestDiskSpace(cluster, guest).Run(command, input) is { } space)
+        {
+            return space;
+        }
+
         if (command is ["sh", "-c", var line] && ShellScripts.ParseExec(line) is { } arguments)
         {
             command = arguments;

@@ -112,6 +112,12 @@ internal sealed class VirtualGuest
     public string? SnapshotParent { get; set; }
     public IReadOnlyList<GuestRun> Runs => runs;
     public Dictionary<int, AgentCommand> AgentCommands { get; } = [];
+
+    /// <summary>The first size of each disk that has grown, by slot. The amount of data depends on it.</summary>
+    public Dictionary<string, long> SizesBeforeResize { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The size of each VM disk's file system, by slot, while it is smaller than its disk.</summary>
+    public Dictionary<string, long> PartitionSizes { get; } = new(StringComparer.Ordinal);
     public PackageState Packages { get; set; }
     public AppVersions AppVersions { get; set; } = AppVersions.Initial;
 
@@ -317,7 +323,12 @@ internal sealed class VirtualGuest
             _ => 0,
         };
 
-    public long DiskUsed(DateTimeOffset at)
+    public long DiskUsed(DateTimeOffset at) =>
+        SizesBeforeResize.Count > 0 && BootDisk() is { } disk && SizesBeforeResize.TryGetValue(disk.Slot, out var size)
+            ? (long)(DiskUsedWithoutResize(at) * (double)size / disk.Size)
+            : DiskUsedWithoutResize(at);
+
+    public long DiskUsedWithoutResize(DateTimeOffset at)
     {
         if (at >= LoadOverride?.Since && LoadOverride.PercentOf(LoadOverride.Root, FileSystemSize) is { } overridden)
         {

@@ -18,6 +18,18 @@ internal sealed class HostService(VirtualCluster cluster)
             run.Log("Hit:2 http://security.debian.org/debian-security trixie-security InRelease");
             run.After(cluster.Random.NextDuration(2, 7), () =>
             {
+                if (
+                    node.SubscriptionStatus != "active"
+                    && node.Repositories.Find(r => r.IsEnabled && r.IsEnterprise) is { } denied
+                )
+                {
+                    run.Log(
+                        $"E: Failed to fetch {denied.Uri}/dists/trixie/InRelease  401  Unauthorized [IP: 192.0.2.36 443]"
+                    );
+                    run.Fail("command 'apt-get update' failed: exit code 100");
+                    return;
+                }
+
                 run.Log("Get:3 http://download.proxmox.com/debian/pve trixie InRelease [2,768 B]");
                 run.Log("Reading package lists...");
                 node.Updates.AddRange(node.UndiscoveredUpdates);

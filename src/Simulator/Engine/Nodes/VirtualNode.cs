@@ -123,6 +123,13 @@ internal sealed class VirtualNode
     public TimeSpan ClockOffset { get; set; }
     public bool BackupRunning { get; set; }
 
+    /// <summary>By default, the one repository that fits the subscription.</summary>
+    public List<VirtualRepository> Repositories
+    {
+        get => field ??= [new(SubscriptionStatus == "active" ? "enterprise" : "no-subscription", true)];
+        set;
+    }
+
     public List<VirtualDisk> Disks { get; } = [];
     public List<VirtualZpool> Zpools { get; } = [];
     public List<VirtualService> Services { get; } = [];

@@ -117,6 +117,14 @@ internal sealed class VirtualStorage
         TrackUsage(volume, 1);
     }
 
+    /// <summary>Returns a volume's space above <paramref name="needed"/> to the storage.</summary>
+    public void Trim(StorageVolume volume, long needed)
+    {
+        TrackUsage(volume, -1);
+        volume.Used = Math.Min(volume.Used, needed);
+        TrackUsage(volume, 1);
+    }
+
     private void TrackUsage(StorageVolume volume, int sign)
     {
         var nodeKey = volume.Node ?? "";

@@ -1,5 +1,6 @@
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
+using Jarvis.Server.Monitoring.Remedies;
 
 namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
 
@@ -37,6 +38,25 @@ public sealed class AuditCheckTests
         Assert.NotEmpty(finding.Evidence);
         Assert.EndsWith(".", finding.Impact, StringComparison.Ordinal);
         Assert.False(string.IsNullOrWhiteSpace(finding.Fix));
+    }
+
+    [Fact]
+    public void Every_kind_has_the_remedy_that_its_row_promises()
+    {
+        var missing =
+            from cases in AuditCases.All.GroupBy(c => c.Kind)
+            let findings = cases.SelectMany(c => Evaluate(c.Fires).Findings.Where(f => f.Kind == c.Kind)).ToList()
+            from type in Remedy.All[cases.Key].Select(row => row.Type).Distinct()
+            where
+                type switch
+                {
+                    RemedyType.Button => findings.TrueForAll(f => f.Proposal is null && f.Proposals.Count == 0),
+                    RemedyType.Command => findings.TrueForAll(f => f.Commands.Count == 0),
+                    _ => false,
+                }
+            select $"{cases.Key}: {type}";
+
+        Assert.True(!missing.Any(), string.Join(", ", missing));
     }
 
     [Theory]

@@ -157,6 +157,16 @@ internal static class AuditFixture
                     Type = "zfspool",
                     Status = StorageStatus.Available,
                 },
+                new()
+                {
+                    Id = "nas",
+                    Name = "nas",
+                    Node = null,
+                    Shared = true,
+                    Type = "nfs",
+                    Content = ["backup", "images"],
+                    Status = StorageStatus.Available,
+                },
             ],
             Tasks = [],
         };

@@ -119,13 +119,22 @@ internal sealed class DebianRootRig(HostRig rig, TestFolder folder) : IAsyncDisp
         RunAsync("dpkg-query -W -f '${Version} ${db:Status-Status}' $1", package);
 
     /// <summary>Approves the path's tool. Returns the plan's text, the outcome, and the result or error as text.</summary>
-    public async Task<(string Plan, string Outcome, string Text)> UpgradeAsync(
+    public Task<(string Plan, string Outcome, string Text)> UpgradeAsync(
         AptPath path,
         string? option = null,
         Func<Task>? whileRunning = null
     )
     {
         var (tool, args) = GetCall(path, option);
+        return ApproveAsync(tool, args, whileRunning);
+    }
+
+    public async Task<(string Plan, string Outcome, string Text)> ApproveAsync(
+        string tool,
+        object args,
+        Func<Task>? whileRunning = null
+    )
+    {
         var (plan, answer) = await rig.ApproveAsync(tool, args, step: ClockStep, whileRunning: whileRunning);
         var outcome = answer.GetProperty("outcome").GetString()!;
         return (plan.ToString(), outcome, answer.GetProperty(outcome == "completed" ? "result" : "why").ToString());

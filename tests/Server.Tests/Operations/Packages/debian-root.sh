@@ -39,6 +39,24 @@ publish() {
   echo "deb [trusted=yes] copy:/srv/$1 $2 main" >"/etc/apt/sources.list.d/$1-$2.list"
 }
 
+# meta NAME DEPENDS [FILE...]: installs a package that has only these files.
+meta() {
+  folder=$(mktemp -d)
+  chmod 755 "$folder"
+  mkdir "$folder/DEBIAN" "$folder/boot"
+  printf 'Package: %s\nVersion: 1\nArchitecture: all\nMaintainer: tests <tests@example.org>\nDepends: %s\nDescription: test\n' \
+    "$1" "$2" >"$folder/DEBIAN/control"
+  shift 2
+  for file; do echo test >"$folder$file"; done
+  dpkg-deb -Znone -b "$folder" "$folder.deb" >/dev/null
+  dpkg -i "$folder.deb" >/dev/null
+}
+
+# kernel RELEASE: installs a stand-in for a kernel of Proxmox.
+kernel() {
+  meta "proxmox-kernel-$1" dpkg "/boot/vmlinuz-$1" "/boot/initrd.img-$1"
+}
+
 # lock FILE: holds one of apt's locks until /run/locked is deleted.
 lock() {
   # shellcheck disable=SC2016 # Perl expands these.

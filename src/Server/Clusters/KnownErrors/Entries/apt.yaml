@@ -6,7 +6,8 @@
   specificity: 88
   title: Enterprise repository needs a subscription
   cause: "The Proxmox enterprise repository is enabled, but the node has no valid subscription for it."
-  nextStep: "Under Updates → Repositories, disable the enterprise repositories (also for Ceph) and add the no-subscription repository, or enter a subscription key."
+  nextStep: "Switch to the no-subscription repository, or enter a key in Proxmox under Node → Subscription."
+  fix: { tool: switch_repository }
   coveredBy: [repository-needs-subscription, subscription-invalid]
   sample: 'E: Failed to fetch https://enterprise.proxmox.com/debian/pve/dists/trixie/InRelease  401  Unauthorized [IP: 192.0.2.36 443]'
 
@@ -16,7 +17,7 @@
   specificity: 70
   title: Repository denied access
   cause: "A package repository denied access. The Proxmox enterprise repositories do this without a valid subscription."
-  nextStep: "Check the repository in the log under Updates → Repositories. Without a subscription, use the no-subscription repository instead."
+  nextStep: "Check the repository in the log in Proxmox under Updates → Repositories. Without a subscription, use the no-subscription repository instead."
   sample: '  401  Unauthorized [IP: 192.0.2.36 443]'
 
 - id: apt-key-missing
@@ -34,7 +35,7 @@
   specificity: 80
   title: Repository does not exist
   cause: "A configured repository does not exist for this release. Its address or suite is wrong, or the release has reached its end of life."
-  nextStep: "Correct or disable the repository under Updates → Repositories."
+  nextStep: "Correct or disable the repository in Proxmox under Updates → Repositories."
   sample: 'E: The repository ''http://download.proxmox.com/debian/ceph-quincy trixie Release'' does not have a Release file.'
 
 - id: apt-package-gone
@@ -98,6 +99,7 @@
   title: An earlier upgrade was interrupted
   cause: "An earlier package installation was interrupted and left packages unconfigured."
   nextStep: "Run `dpkg --configure -a` on the node, then upgrade again."
+  command: 'dpkg --configure -a'
   sample: 'E: dpkg was interrupted, you must manually run ''dpkg --configure -a'' to correct the problem.'
 
 - id: apt-would-remove-proxmox
@@ -124,7 +126,8 @@
   specificity: 89
   title: Boot partition is full
   cause: "The boot or EFI partition has no space for the new kernel."
-  nextStep: "Remove old kernels with `apt autoremove`, keeping the running one, then run `dpkg --configure -a`. Do not reboot before that succeeds."
+  nextStep: "Remove old kernels, which also finishes the interrupted upgrade. Do not reboot before that succeeds."
+  fix: { tool: remove_old_kernels }
   sample: 'cp: error writing ''/var/tmp/espmounts/1A2B-3C4D/EFI/proxmox/6.8.12-5-pve/initrd.img-6.8.12-5-pve'': No space left on device'
 
 - id: initramfs-no-space
@@ -134,7 +137,9 @@
   specificity: 86
   title: No space for the initramfs
   cause: "The new kernel's initramfs could not be written, because /boot or the root file system is full."
-  nextStep: "Check `df -h /boot /`, and remove old kernels with `apt autoremove`. Then run `dpkg --configure -a`. Do not reboot before that succeeds."
+  nextStep: "Remove old kernels, which also finishes the interrupted upgrade. Do not reboot before that succeeds."
+  fix: { tool: remove_old_kernels }
+  command: 'df -h /boot /'
   sample: |-
     zstd: error 70 : Write error : cannot write block : No space left on device
     update-initramfs: failed for /boot/initrd.img-6.8.12-5-pve with 1.
@@ -146,6 +151,8 @@
   title: Not enough space for the upgrade
   cause: "The root file system has too little free space for the packages."
   nextStep: "Run `apt clean`, and remove old backups, ISO images or kernels from the root file system."
+  fix: { tool: remove_old_kernels }
+  command: 'apt clean'
   sample: 'E: You don''t have enough free space in /var/cache/apt/archives/.'
 
 - id: dkms-build-failed

@@ -7,6 +7,7 @@
   title: Temporary directory not accessible
   cause: "An unprivileged container is backed up as its mapped root user (usually UID 100000), which has no permission to open the temporary directory on the backup storage. This is common on NFS and SMB shares."
   nextStep: "Set `tmpdir: /var/tmp` in /etc/vzdump.conf on the node, or give that user access to the share's dump directory, for example with the export's squash option."
+  command: 'echo ''tmpdir: /var/tmp'' >> /etc/vzdump.conf'
   sample: 'INFO: tar: /mnt/pve/nfs/dump/vzdump-lxc-103-2026_01_10-02_00_01.tmp: Cannot open: Permission denied'
 
 - id: backup-container-file-denied
@@ -70,6 +71,7 @@
   title: Backup storage is full
   cause: "The backup storage ran out of space while the archive was being written."
   nextStep: "Free up space by pruning old backups, lower the job's retention, or back up to a larger storage."
+  command: 'pvesm status --content backup'
   sample: 'zstd: error 70 : Write error : cannot write block : No space left on device'
 
 - id: backup-target-write-error
@@ -127,7 +129,7 @@
   category: storage
   title: Storage does not allow backups
   cause: "The selected storage does not have the content type Backup."
-  nextStep: "Enable that content type under Datacenter → Storage, or select a directory, share or backup server in the job."
+  nextStep: "Enable that content type in Proxmox under Datacenter → Storage, or select a directory, share or backup server in the job."
   sample: 'TASK ERROR: can''t use storage ''local-lvm'' for backups - wrong content type'
 
 - id: backup-limit-reached
@@ -191,6 +193,7 @@
   title: Guest agent did not freeze or thaw
   cause: "The QEMU guest agent did not respond while freezing or thawing the VM's file systems. The VM may still be frozen."
   nextStep: "Restart the guest agent, or the VM if it hangs. If it happens again, turn off freeze on backup in the VM's QEMU Guest Agent options."
+  command: 'qm guest cmd {vmid} fsfreeze-status'
   sample: 'ERROR: VM 102 qmp command ''guest-fsfreeze-freeze'' failed - got timeout'
 
 - id: guest-agent-freeze-failed

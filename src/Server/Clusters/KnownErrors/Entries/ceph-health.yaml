@@ -6,7 +6,7 @@
   specificity: 88
   title: All OSDs of a node are down
   cause: "All Ceph OSDs on {host} are down."
-  nextStep: "Bring {host} back. If it is online, check its Ceph network, then start its OSDs under Ceph → OSD in Proxmox."
+  nextStep: "Bring {host} back. If it is online, check its Ceph network, then start its OSDs in Proxmox under Ceph → OSD."
   sample: 'OSD_HOST_DOWN: host pve2 (root=default) (2 osds) is down'
 
 - id: ceph-health-osd-down

@@ -7,6 +7,7 @@
   title: Cluster has no quorum
   cause: "The node has no quorum, because it cannot reach a majority of the cluster. Its configuration is read-only until it does."
   nextStep: "Bring the other nodes online or repair the cluster network (`pvecm status`). A cluster of two nodes needs a QDevice to keep quorum when one is off."
+  command: 'pvecm status'
   coveredBy: [quorum-lost, node-offline]
   sample: 'TASK ERROR: cluster not ready - no quorum?'
 
@@ -241,5 +242,5 @@
   specificity: 84
   title: HA rule prevents the migration
   cause: "An HA affinity rule keeps the guest apart from {other}, which runs on {node}."
-  nextStep: "Choose another node, migrate {other} first, or change the rule under Datacenter → HA → Affinity Rules."
+  nextStep: "Choose another node, migrate {other} first, or change the rule in Proxmox under Datacenter → HA → Affinity Rules."
   sample: '- resource ''vm:102'' on target node ''pve2'' in negative affinity with resource ''vm:100'''

@@ -47,7 +47,7 @@
   specificity: 44
   title: Metric server is unreachable
   cause: "The node cannot send data to the metric server {server}, which can delay its status updates."
-  nextStep: "Repair that server, or disable it under Datacenter → Metric Server."
+  nextStep: "Repair that server, or disable it in Proxmox under Datacenter → Metric Server."
   sample: 'pvestatd[1611]: metrics send error ''influx'': 500 Can''t connect to 192.0.2.9:8086 (Connection refused)'
 
 - id: vm-not-responding
@@ -105,7 +105,7 @@
   specificity: 32
   title: Proxmox could not send a notification
   cause: "Proxmox could not deliver a notification."
-  nextStep: "Test the target under Datacenter → Notifications, and check its server and credentials."
+  nextStep: "Test the target in Proxmox under Datacenter → Notifications, and check its server and credentials."
   sample: 'pvescheduler[41002]: could not notify via target `smtp`: could not notify via endpoint(s): smtp: Connection refused'
 
 - id: time-not-synchronized

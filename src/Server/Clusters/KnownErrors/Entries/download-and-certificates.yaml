@@ -87,5 +87,5 @@
   specificity: 80
   title: ACME is not set up
   cause: "The node has no ACME account or no domain for its certificate."
-  nextStep: "Register an account under Datacenter → ACME, and add a domain under the node's Certificates."
+  nextStep: "Register an account in Proxmox under Datacenter → ACME, and add a domain under the node's Certificates."
   sample: 'TASK ERROR: ACME account config file ''default'' does not exist.'

@@ -17,6 +17,7 @@
   title: Another task holds the guest's lock
   cause: "Another task on this guest was still running and held its lock file. Often this is a shutdown that the guest ignores."
   nextStep: "Wait for the guest's other task to finish, or stop that task in the task list. Then try again."
+  command: 'pvenode task list --source active --vmid {vmid}'
   sample: 'TASK ERROR: can''t lock file ''/var/lock/qemu-server/lock-100.conf'' - got timeout'
 
 - id: lock-timeout
@@ -89,7 +90,7 @@
   category: access
   title: Missing Proxmox privilege
   cause: "The user or API token lacks the privilege {privilege} on {path}."
-  nextStep: "Grant a role with that privilege under Datacenter → Permissions. A token with privilege separation needs its own permission."
+  nextStep: "Grant a role with that privilege in Proxmox under Datacenter → Permissions. A token with privilege separation needs its own permission."
   sample: 'TASK ERROR: Permission check failed (/sdn/zones/localnetwork/vmbr0, SDN.Use)'
 
 - id: root-only

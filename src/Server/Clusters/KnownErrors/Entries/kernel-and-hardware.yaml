@@ -7,6 +7,7 @@
   title: Memory limit reached
   cause: "A container or service reached its own memory limit, and the kernel killed its process {process}."
   nextStep: "Raise the container's memory, or reduce what the process uses."
+  command: 'journalctl -k --since -1d --grep oom_memcg'
   sample: 'kernel: Memory cgroup out of memory: Killed process 15628 (convert) total-vm:2070820kB, anon-rss:863744kB'
 
 - id: oom-node
@@ -27,6 +28,7 @@
   title: Node ran out of memory and killed a VM
   cause: "The node ran out of memory, and the kernel's OOM killer ended a VM."
   nextStep: "Give the guests less memory in total, limit the ZFS cache (`zfs_arc_max`), or add RAM. Then start the VM again."
+  command: 'free -h; qm list'
   sample: 'kernel: Out of memory: Killed process 21001 (kvm) total-vm:9812340kB, anon-rss:8123400kB'
 
 - id: page-allocation-failure

@@ -7,6 +7,7 @@
   title: Thin pool is only partly active
   cause: "The LVM thin pool {pool} was left half activated, usually because its metadata check took too long at boot."
   nextStep: "Deactivate its internal volumes with `lvchange -an {pool}_tmeta {pool}_tdata`, then run `lvchange -ay {pool}`. The check can take several minutes."
+  command: 'lvchange -an {pool}_tmeta {pool}_tdata && lvchange -ay {pool}'
   sample: 'TASK ERROR: activating LV ''pve/data'' failed:   Activation of logical volume pve/data is prohibited while logical volume pve/data_tmeta is active.'
 
 - id: thin-pool-threshold
@@ -25,6 +26,7 @@
   title: Thin pool is out of space
   cause: "An LVM thin pool has run out of space. Guests on it get write errors or are paused."
   nextStep: "Extend the pool with `lvextend`, or free up space by deleting unneeded snapshots and disks. Then check the guests' file systems."
+  command: 'lvs -o vg_name,name,size,data_percent,vg_free'
   coveredBy: [storage-full]
   sample: 'kernel: device-mapper: thin: 252:4: switching pool to out-of-data-space (queue IO) mode'
 

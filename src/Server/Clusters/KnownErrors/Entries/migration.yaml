@@ -7,6 +7,7 @@
   title: SSH host key changed
   cause: "The SSH host key of the target node is unknown or has changed, for example after a reinstallation."
   nextStep: "If the change is expected, run `pvecm updatecerts` on both nodes and remove the old key from known_hosts with `ssh-keygen -R`. Then try again."
+  command: 'pvecm updatecerts'
   sample: '2026-01-10 02:00:01 Host key verification failed.'
 
 - id: migration-bind-mount
@@ -87,7 +88,8 @@
   specificity: 86
   title: Local ISO image prevents migration
   cause: "The VM's CD/DVD drive uses an ISO image or drive that exists only on this node."
-  nextStep: "Eject the image (Do not use any media), or move it to a shared storage."
+  nextStep: "Eject the image, or move it to a shared storage."
+  fix: { tool: eject_iso }
   sample: '2026-01-10 02:00:01 can''t migrate local disk ''local:iso/debian-12.iso'': local cdrom image'
 
 - id: migration-local-devices
@@ -222,7 +224,7 @@
   specificity: 84
   title: No address in the migration network
   cause: "A node has no address, or several, in the configured migration network."
-  nextStep: "Give each node exactly one address in that network, or correct the migration settings under Datacenter → Options."
+  nextStep: "Give each node exactly one address in that network, or correct the migration settings in Proxmox under Datacenter → Options."
   sample: 'could not get migration ip: no IP address configured on local node for network ''10.10.10.0/24'''
 
 - id: migration-tunnel-failed

@@ -6,7 +6,8 @@
   specificity: 86
   title: Bridge does not exist
   cause: "The guest's network device uses the bridge {bridge}, which is missing on the node that should run it."
-  nextStep: "Create the bridge {bridge} on that node and apply the network configuration, or select another bridge for the network device."
+  nextStep: "Create the bridge {bridge} in Proxmox under System → Network and apply the configuration, or select another bridge for the network device."
+  command: 'ip -brief link show type bridge'
   sample: 'bridge ''vmbr1'' does not exist'
 
 - id: bridge-without-port
@@ -25,6 +26,7 @@
   title: Network adapter hangs
   cause: "The Intel network adapter {nic} hung, which cuts the node off from the network. This is a known problem of the e1000e driver with segmentation offloading."
   nextStep: "Turn off offloading with `ethtool -K {nic} tso off gso off`, and add that command as a post-up line in /etc/network/interfaces."
+  command: 'ethtool -K {nic} tso off gso off'
   severity: critical
   minCount: 3
   sample: 'kernel: e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang:'
@@ -71,7 +73,7 @@
   specificity: 76
   title: SDN network is not ready
   cause: "The guest's SDN network is not applied on this node, or its DHCP range has no free address."
-  nextStep: "Apply the configuration under Datacenter → SDN, and check the zone's nodes and DHCP range."
+  nextStep: "Apply the configuration in Proxmox under Datacenter → SDN, and check the zone's nodes and DHCP range."
   sample: 'TASK ERROR: can''t find any free ip in zone lab for IPv4'
 
 - id: bridge-port-missing
@@ -195,7 +197,7 @@
   specificity: 79
   title: Name could not be resolved
   cause: "The node could not resolve a host name. Its DNS server is wrong or unreachable, or the name does not exist."
-  nextStep: "Check the node's DNS server under System → DNS, its gateway and the name."
+  nextStep: "Check the node's DNS server in Proxmox under System → DNS, its gateway and the name."
   sample: 'W: Failed to fetch http://deb.debian.org/debian/dists/trixie/InRelease  Temporary failure resolving ''deb.debian.org'''
 
 - id: host-unreachable

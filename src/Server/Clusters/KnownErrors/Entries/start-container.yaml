@@ -7,6 +7,7 @@
   title: Distribution release is not supported
   cause: "The node's pve-container package does not support the distribution release in this container, usually because the release is newer than the package."
   nextStep: "Update the node, which installs a newer pve-container, and try again. A Proxmox VE release past its end of life needs a major upgrade."
+  fix: { tool: upgrade_node }
   sample: 'DEBUG    utils - ../src/lxc/utils.c:run_buffer:560 - Script exec /usr/share/lxc/hooks/lxc-pve-prestart-hook 106 lxc pre-start produced output: unsupported debian version ''14'''
 
 - id: container-device-missing
@@ -16,6 +17,7 @@
   title: Passed-through device is missing
   cause: "The device {device}, which is passed through to the container, is missing on the node. It was unplugged, its driver is not loaded, or it got another number at boot."
   nextStep: "Look up the device's current name on the node and correct the container's device entry. A path under by-path or by-id does not change."
+  command: 'pct config {vmid} | grep ^dev'
   sample: 'TASK ERROR: Device /dev/dri/card0 does not exist'
 
 - id: container-bind-mount-missing
@@ -34,6 +36,7 @@
   title: Container could not be prepared
   cause: "Proxmox could not prepare the container. The usual reasons are a disk or bind mount point that cannot be mounted, a full root disk, and a distribution release that is too new for the node."
   nextStep: "Run `pct start` with the container's ID and `--debug` on the node, and read the line with \"produced output\". Check the container's mount points and storage."
+  command: 'pct start {vmid} --debug'
   checks:
     - fact: '^missing path (?<slot>\w+): (?<path>.+)'
       cause: "The folder {path}, which the container mounts as {slot}, does not exist on the node."
@@ -149,7 +152,8 @@
   specificity: 85
   title: Container disk is full
   cause: "The container's root disk is full, so Proxmox cannot write its network and host name files."
-  nextStep: "Enlarge the root disk, or mount it with `pct mount` and free up space."
+  nextStep: "Add space to the root disk, or mount it with `pct mount` and free up space."
+  fix: { tool: add_space }
   sample: 'DEBUG    utils - Script exec lxc-pve-prestart-hook 106 lxc pre-start produced output: unable to open file ''/etc/hosts.tmp.4211'' - Disk quota exceeded'
 
 - id: container-file-immutable

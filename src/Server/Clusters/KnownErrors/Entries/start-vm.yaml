@@ -7,6 +7,7 @@
   title: Hardware virtualization is unavailable
   cause: "Hardware virtualization (Intel VT-x or AMD-V) is turned off or unavailable on the node."
   nextStep: "Enable VT-x or SVM in the node's BIOS or UEFI settings. If the node is itself a VM, enable nested virtualization on its host."
+  command: 'journalctl -k -b --grep kvm'
   sample: 'TASK ERROR: KVM virtualisation configured, but not available. Either disable in VM configuration or enable in BIOS.'
 
 - id: too-many-vcpus
@@ -43,6 +44,7 @@
   title: Not enough memory on the node
   cause: "The node does not have enough free memory for the VM."
   nextStep: "Give the VM less memory, stop other guests, or limit the ZFS cache (`zfs_arc_max`)."
+  command: 'free -h; qm list'
   sample: 'kvm: cannot set up guest memory ''pc.ram'': Cannot allocate memory'
 
 - id: out-of-memory
@@ -141,7 +143,8 @@
   specificity: 86
   title: ISO image is missing
   cause: "The ISO image {volume} in the VM's CD/DVD drive is missing."
-  nextStep: "Eject the image from the CD/DVD drive (Do not use any media), or upload the ISO again."
+  nextStep: "Eject the image from the CD/DVD drive, or upload the ISO again."
+  fix: { tool: eject_iso }
   sample: 'TASK ERROR: volume ''local:iso/debian-12.iso'' does not exist'
 
 - id: kvm-init-failed
@@ -297,7 +300,7 @@
   specificity: 86
   title: PCI mapping no longer matches
   cause: "The PCI resource mapping no longer matches the device. Its ID or IOMMU group changed after a hardware, BIOS or kernel change."
-  nextStep: "Edit the mapping under Datacenter → Resource Mappings and select the device again."
+  nextStep: "Edit the mapping in Proxmox under Datacenter → Resource Mappings and select the device again."
   sample: 'TASK ERROR: PCI device mapping invalid (hardware probably changed): ''iommugroup'' does not match for ''gpu'' (14 != 13)'
 
 - id: mapping-missing
@@ -306,7 +309,7 @@
   specificity: 84
   title: Resource mapping is missing on the node
   cause: "A device or directory of the VM has no resource mapping for the node that should run it."
-  nextStep: "Add that node to the mapping under Datacenter → Resource Mappings, or remove the device from the VM."
+  nextStep: "Add that node to the mapping in Proxmox under Datacenter → Resource Mappings, or remove the device from the VM."
   sample: 'TASK ERROR: PCI device mapping not found for ''gpu'''
 
 - id: pci-no-free-device

@@ -8,6 +8,7 @@
   title: Guest agent did not answer the shutdown
   cause: "The VM did not shut down. Its QEMU guest agent option is on, but the agent is not installed or not running in the VM."
   nextStep: "Install and start qemu-guest-agent in the VM, or turn off the option so that Proxmox uses ACPI. Stop powers the VM off and loses unsaved data."
+  fix: { tool: stop_vm }
   sample: |-
     QEMU Guest Agent is not running - VM 100 qmp command 'guest-ping' failed - got timeout
     TASK ERROR: VM quit/powerdown failed - got timeout
@@ -19,6 +20,7 @@
   title: VM did not shut down
   cause: "The VM did not shut down before the timeout. Its operating system ignored the ACPI request, is still shutting down or hangs."
   nextStep: "Check the console, and install the QEMU guest agent or allow a longer timeout. Stop powers the VM off and loses unsaved data."
+  fix: { tool: stop_vm }
   sample: 'TASK ERROR: VM quit/powerdown failed - got timeout'
 
 - id: shutdown-vm-paused

@@ -16,6 +16,7 @@
   title: Storage server is unreachable
   cause: "The server of the storage {storage} is down or unreachable from the node."
   nextStep: "Check that the NAS or server is running and provides the share, and that the node can reach it through the network and firewall."
+  command: 'pvesm status --storage {storage}'
   coveredBy: [storage-offline]
   sample: 'pvestatd[1611]: storage ''nfs'' is not online'
 
@@ -26,6 +27,7 @@
   title: NFS server is not responding
   cause: "The NFS server {server} stopped responding. Everything that uses its shares blocks until it is back."
   nextStep: "Check that the server is running and not overloaded, and check the network between the node and the server."
+  command: 'rpcinfo -p {server}'
   sample: 'kernel: nfs: server 10.0.0.5 not responding, still trying'
 
 - id: volume-missing
@@ -58,6 +60,7 @@
   title: Storage is full
   cause: "A storage or file system that the task writes to ran out of space."
   nextStep: "Free up space on it, or use a larger storage. `df -h` and `df -i` on the node show which file system is full."
+  command: 'df -h; df -i'
   coveredBy: [storage-full, disk]
   sample: 'qemu-img: error while writing at byte 2147483648: No space left on device'
 
@@ -68,7 +71,7 @@
   category: storage
   title: Storage is disabled
   cause: "The storage {storage} is disabled."
-  nextStep: "Enable it under Datacenter → Storage, or select another storage. If the guest only has an ISO image there, eject it."
+  nextStep: "Enable it in Proxmox under Datacenter → Storage, or select another storage. If the guest only has an ISO image there, eject it."
   sample: 'TASK ERROR: storage ''nas'' is disabled'
 
 - id: storage-not-on-node
@@ -87,7 +90,7 @@
   specificity: 82
   title: Storage lacks the content type
   cause: "The storage is not set up for this type of content, such as disk images or containers."
-  nextStep: "Enable the content type under Datacenter → Storage, or select another storage."
+  nextStep: "Enable the content type in Proxmox under Datacenter → Storage, or select another storage."
   sample: 'TASK ERROR: storage ''local'' does not support content-type ''images'''
 
 - id: storage-not-mounted
@@ -277,6 +280,8 @@
   title: Root file system is full
   cause: "The node's root file system is full."
   nextStep: "Free up space on it, for example old backups, ISO images and logs. `du -xh --max-depth=2 /` shows what uses it."
+  fix: { tool: remove_old_kernels }
+  command: 'du -xh --max-depth=3 / | sort -rh | head -n 20'
   coveredBy: [storage-full, disk]
   sample: 'pveproxy[2101]: unable to create output file ''/var/log/pve/tasks/1/x'' - No space left on device'
 

@@ -7,6 +7,7 @@
   title: ZFS pool not found
   cause: "The ZFS pool {pool} is not imported, because the node did not find it. Its disks are missing or appeared too late at boot, or the pool exists only on another node."
   nextStep: "Check the disks with `lsblk`, then run `zpool import {pool}`. If the pool belongs to another node, restrict the storage to that node."
+  command: 'zpool import {pool}'
   coveredBy: [pool-health, storage-offline]
   sample: 'could not activate storage ''tank'', zfs error: cannot import ''tank'': no such pool available'
 
@@ -55,6 +56,7 @@
   title: ZFS pool is full
   cause: "The ZFS pool or dataset has too little free space. A snapshot of a thick-provisioned disk needs as much free space as the disk holds."
   nextStep: "Free up space or delete unneeded snapshots (`zfs list -o space`). Thin provisioning avoids the reservation."
+  command: 'zfs list -o space'
   coveredBy: [storage-full]
   sample: 'TASK ERROR: zfs error: cannot create snapshot ''tank/vm-100-disk-0@before'': out of space'
 

@@ -43,7 +43,7 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
         }
 
         var snapshot = cluster.Current;
-        var cache = _caches.GetValue(connection, _ => new(new(clock)));
+        var cache = _caches.GetValue(connection, _ => new(cluster, new(clock)));
         foreach (var (vmid, entry) in cache.Entries)
         {
             if (
@@ -86,7 +86,7 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
             return Task.CompletedTask;
         }
 
-        var cache = _caches.GetValue(connection, _ => new(new(clock)));
+        var cache = _caches.GetValue(connection, _ => new(cluster, new(clock)));
         return Parallel.ForEachAsync(
             guests.OrderBy(cache.IsDue),
             new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentReads, CancellationToken = cancellationToken },
@@ -135,7 +135,7 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
 
     private async Task<Entry> ReadAsync(ClusterConnection connection, ClusterCache cache, GuestView guest)
     {
-        var (addresses, reason) = await reader.ReadAddressesAsync(connection.Client, guest);
+        var (addresses, reason) = await reader.ReadAddressesAsync(cache.Cluster, connection.Client, guest);
         var isBooting = addresses.Count == 0 && clock.GetUtcNow() - guest.StartedAt < BootTime;
         return cache.Entries[guest.Vmid] = new(
             new(guest.Vmid, [.. addresses.Take(MaxAddresses).Select(a => a.Address)], reason),
@@ -147,8 +147,10 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
 
     private sealed record Entry(GuestAddresses Result, DateTimeOffset? StartedAt, Freshness Age, TimeSpan MaxAge);
 
-    private sealed class ClusterCache(Freshness batchAge)
+    private sealed class ClusterCache(LiveCluster cluster, Freshness batchAge)
     {
+        public LiveCluster Cluster => cluster;
+
         public ConcurrentDictionary<int, Entry> Entries { get; } = new();
 
         public Task Batch { get; set; } = Task.CompletedTask;

@@ -100,7 +100,7 @@ internal static class GuestDetailApi
                 $"system {vmid} {guest.Status}",
                 SystemCacheDuration,
                 2,
-                client => reader.ReadAsync(client, guest),
+                client => reader.ReadAsync(cluster!, client, guest),
                 cancellationToken
             )
         );

@@ -6,30 +6,31 @@ using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Http;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Clusters.Queries.Guests;
 
-/// <summary>The fullest file system of a VM; <c>Fullest</c> is null when the VM has no agent or no file system that can fill up.</summary>
-internal sealed record FileSystemUsage(MountUsage? Fullest)
-{
-    /// <summary>The largest file systems, whose usage is kept in the history.</summary>
-    public IReadOnlyList<RecordedMount> Recorded { get; init; } = [];
-
-    /// <summary>The last read has failed or was denied. Any values are from before it.</summary>
-    public bool IsStale { get; init; }
-}
-
-internal sealed record MountUsage(string MountPoint, long UsedBytes, long TotalBytes);
-
-/// <summary>A file system and the name of its series in the history.</summary>
-internal sealed record RecordedMount(string Series, MountUsage Usage);
-
-/// <summary>Reads the file systems of running VMs through the guest agent. Proxmox itself does not know how full they are.</summary>
-internal sealed class GuestFileSystems(LookupService lookupService, UncheckedItems uncheckedItems, TimeProvider clock)
+/// <summary>
+/// Reads the file systems of running VMs through the guest agent, and the mount points of running containers through their
+/// node. Proxmox itself does not know how full they are.
+/// </summary>
+/// <param name="lookupService">Queries the guest agents.</param>
+/// <param name="options">Says which guests have anything to read.</param>
+/// <param name="containerReaders">Empty in a watcher, which has no SSH.</param>
+/// <param name="uncheckedItems">Gets the guests that cannot be read.</param>
+/// <param name="clock">The clock.</param>
+internal sealed class GuestFileSystems(
+    LookupService lookupService,
+    GuestOptionCache options,
+    IEnumerable<IContainerMountReader> containerReaders,
+    UncheckedItems uncheckedItems,
+    TimeProvider clock
+)
 {
     private const string CheckName = "file systems";
+    private const int MaxMountsPerGuest = 64;
     private const int MinVmsPerPass = 6;
     private const int VmsPerPassAndNode = 2;
     private const int MinVmsInFirstPass = 64;
@@ -37,7 +38,6 @@ internal sealed class GuestFileSystems(LookupService lookupService, UncheckedIte
     private const int MaxRecordedPerCluster = 4096;
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(4);
     private static readonly TimeSpan RetryAfterFailure = TimeSpan.FromMinutes(20);
-    private static readonly TimeSpan RetryWithoutAgent = TimeSpan.FromHours(6);
     private static readonly TimeSpan BootTime = TimeSpan.FromMinutes(3);
 
     /// <summary>Read-only images are always full, and memory-backed file systems are not disks.</summary>
@@ -100,11 +100,84 @@ internal sealed class GuestFileSystems(LookupService lookupService, UncheckedIte
             entries.TryRemove(vmid, out _);
         }
 
-        var isFirstPass = entries.IsEmpty;
-        if (await ReadDueAsync(cluster, isFirstPass ? MinVmsInFirstPass : MinVmsPerPass, cancellationToken))
+        var minGuests = entries.IsEmpty ? MinVmsInFirstPass : MinVmsPerPass;
+        if (await ReadDueAsync(cluster, minGuests, cancellationToken))
         {
             // A privilege was granted, probably for the other VMs too.
             await ReadDueAsync(cluster, MinVmsInFirstPass, cancellationToken);
+        }
+
+        await ReadContainersAsync(cluster, minGuests, cancellationToken);
+    }
+
+    /// <summary>Reads a guest after an action has changed its file systems, so that its alert follows at once.</summary>
+    public async Task RefreshAsync(
+        LiveCluster cluster,
+        GuestView guest,
+        Jarvis.Proxmox.GuestConfig config,
+        CancellationToken cancellationToken
+    )
+    {
+        options.Save(cluster, guest, config);
+        if (guest.Type is GuestType.Vm)
+        {
+            _entries.GetOrCreateValue(cluster)[guest.Vmid] = await ReadAsync(cluster, guest, cancellationToken);
+        }
+        else
+        {
+            await ReadMountPointsAsync(cluster, [guest], cancellationToken);
+        }
+    }
+
+    private async Task ReadContainersAsync(LiveCluster cluster, int minGuests, CancellationToken cancellationToken)
+    {
+        if (!containerReaders.Any())
+        {
+            return;
+        }
+
+        var view = cluster.Current.View;
+        var running = view
+            .Guests.Where(g => g is { Type: GuestType.Container, Status: GuestStatus.Running, Lock: null })
+            .ToList();
+        var unknown = running.Where(guest => options.Find(cluster, guest) is null);
+        foreach (var guest in unknown.Take(Math.Max(minGuests, view.Nodes.Count * VmsPerPassAndNode)))
+        {
+            if ((await options.GetAsync(cluster, guest, cancellationToken)).Error is { } error)
+            {
+                _entries.GetOrCreateValue(cluster)[guest.Vmid] = CreateFailure(cluster, guest, error.Detail, error);
+            }
+        }
+
+        await ReadMountPointsAsync(cluster, running, cancellationToken);
+    }
+
+    private async Task ReadMountPointsAsync(
+        LiveCluster cluster,
+        List<GuestView> containers,
+        CancellationToken cancellationToken
+    )
+    {
+        var entries = _entries.GetOrCreateValue(cluster);
+        var paths = containers.ToDictionary(guest => guest.Vmid, guest => options.Find(cluster, guest)?.MountPoints);
+        foreach (var guest in containers.Where(guest => paths[guest.Vmid] is []))
+        {
+            entries[guest.Vmid] = CreateReading(cluster, guest, [], []);
+        }
+
+        var withMountPoints = containers.FindAll(guest => paths[guest.Vmid] is [_, ..]);
+        foreach (
+            var (guest, mounts, error) in await containerReaders
+                .First()
+                .ReadAsync(cluster, withMountPoints, cancellationToken)
+        )
+        {
+            var wanted = paths[guest.Vmid]!;
+            var missing = wanted.Except(mounts.Select(mount => mount.MountPoint)).ToList();
+            var measured = mounts.Where(mount => wanted.Contains(mount.MountPoint));
+            entries[guest.Vmid] = error is null
+                ? CreateReading(cluster, guest, measured, missing)
+                : CreateFailure(cluster, guest, error);
         }
     }
 
@@ -128,6 +201,7 @@ internal sealed class GuestFileSystems(LookupService lookupService, UncheckedIte
                 )
             )
             .Where(g => g.Overdue >= TimeSpan.Zero)
+            .Where(g => !IsKnownToLackAgent(cluster, g.Guest))
             .OrderByDescending(g => g.Overdue)
             .Take(Math.Max(minVms, snapshot.View.Nodes.Count * VmsPerPassAndNode))
             .ToList();
@@ -142,69 +216,100 @@ internal sealed class GuestFileSystems(LookupService lookupService, UncheckedIte
         return wasGranted;
     }
 
+    private bool IsKnownToLackAgent(LiveCluster cluster, GuestView vm) =>
+        GetUsage(cluster, vm.Vmid) is { Mounts: [], IsStale: false }
+        && options.Find(cluster, vm) is { HasAgent: false };
+
     private async Task<Entry> ReadAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
     {
-        var target = guest.Ref;
-        var result = await lookupService.RunInBackgroundAsync(
-            cluster,
-            () =>
-                lookupService.QueryAsync(
-                    cluster,
-                    $"file systems of {guest.Vmid}",
-                    TimeSpan.Zero,
-                    1,
-                    client => QueryAsync(client, guest),
-                    cancellationToken
-                ),
-            cancellationToken
-        );
-        if (result.Value is { FileSystems: { } fileSystems })
+        var (known, error) = await options.GetAsync(cluster, guest, cancellationToken);
+        if (known is { HasAgent: true })
         {
-            uncheckedItems.Record(cluster, target, CheckName, null);
-            var mounts = fileSystems
-                .Where(CanFillUp)
-                .Select(f => new MountUsage(f.MountPoint, f.UsedBytes!.Value, f.TotalBytes!.Value))
-                .ToList();
-            var usage = new FileSystemUsage(mounts.MaxBy(f => (double)f.UsedBytes / f.TotalBytes))
+            var result = await lookupService.RunInBackgroundAsync(
+                cluster,
+                () =>
+                    lookupService.QueryAsync(
+                        cluster,
+                        $"file systems of {guest.Vmid}",
+                        TimeSpan.Zero,
+                        1,
+                        client => QueryAsync(client, guest),
+                        cancellationToken
+                    ),
+                cancellationToken
+            );
+            error = result.Error;
+            if (result.Value is { FileSystems: { } fileSystems })
             {
-                // Series are numbered by size: the guest chooses the mount points, and could invent any number of them.
-                Recorded =
-                [
-                    .. mounts
-                        .DistinctBy(f => (f.UsedBytes, f.TotalBytes))
-                        .OrderByDescending(f => f.TotalBytes)
-                        .ThenBy(f => f.MountPoint, StringComparer.Ordinal)
-                        .Take(MaxRecordedPerVm)
-                        .Select((mount, rank) => new RecordedMount($"{target}/fs/{rank}", mount)),
-                ],
-            };
-            return new(usage, clock.GetTimestamp(), Interval);
+                // A bind mount repeats its file system under another path. The shortest path names it.
+                var mounts = fileSystems
+                    .Where(CanFillUp)
+                    .OrderBy(f => f.MountPoint.Length)
+                    .DistinctBy(f => (f.Name ?? f.MountPoint, f.TotalBytes))
+                    .Select(f => new MountUsage(f.MountPoint, f.UsedBytes!.Value, f.TotalBytes!.Value));
+                return CreateReading(cluster, guest, mounts, []);
+            }
         }
 
-        // Many VMs have no working agent, so that raises no alert.
-        uncheckedItems.Add(
-            cluster,
-            target,
-            CheckName,
-            result.Error?.Detail ?? "No guest agent is configured.",
-            isError: false,
-            result.Error
-        );
-        return result.Error?.Status switch
+        var failure = CreateFailure(cluster, guest, error?.Detail ?? "No guest agent is configured.", error);
+        return error?.Status switch
         {
-            null => new(new(null), clock.GetTimestamp(), RetryWithoutAgent),
+            null => failure with { Usage = new([]) },
             StatusCodes.Status403Forbidden => new(
-                new(null) { IsStale = true },
+                new([]) { IsStale = true },
                 clock.GetTimestamp(),
                 Interval,
                 IsDenied: true
             ),
-            _ => new(
-                GetUsage(cluster, guest.Vmid) is { } last ? last with { IsStale = true } : null,
-                clock.GetTimestamp(),
-                RetryAfterFailure
-            ),
+            _ => failure,
         };
+    }
+
+    private Entry CreateReading(
+        LiveCluster cluster,
+        GuestView guest,
+        IEnumerable<MountUsage> found,
+        List<string> unmeasured
+    )
+    {
+        uncheckedItems.Record(cluster, guest.Ref, CheckName, null);
+        if (unmeasured.Count > 0)
+        {
+            var reason =
+                $"Not mounted, read-only or not responding: {string.Join(", ", unmeasured.Select(MountUsage.Show))}.";
+            uncheckedItems.Add(cluster, guest.Ref, CheckName, reason, isError: false);
+        }
+
+        List<MountUsage> mounts =
+        [
+            .. found
+                .Where(mount => mount.MountPoint.Length <= MountUsage.MaxPathLength)
+                .DistinctBy(mount => mount.MountPoint)
+                .Take(MaxMountsPerGuest),
+        ];
+        var usage = new FileSystemUsage(mounts)
+        {
+            Unmeasured = unmeasured,
+            // Series are numbered by size: the guest chooses the mount points, and could invent any number of them.
+            Recorded =
+            [
+                .. mounts
+                    .DistinctBy(f => (f.UsedBytes, f.TotalBytes))
+                    .OrderByDescending(f => f.TotalBytes)
+                    .ThenBy(f => f.MountPoint, StringComparer.Ordinal)
+                    .Take(MaxRecordedPerVm)
+                    .Select((mount, rank) => new RecordedMount($"{guest.Ref}/fs/{rank}", mount)),
+            ],
+        };
+        return new(usage, clock.GetTimestamp(), Interval);
+    }
+
+    /// <summary>Many VMs have no working agent, and many nodes no SSH, so a failure raises no alert.</summary>
+    private Entry CreateFailure(LiveCluster cluster, GuestView guest, string reason, ApiError? error = null)
+    {
+        uncheckedItems.Add(cluster, guest.Ref, CheckName, reason, isError: false, error);
+        var last = GetUsage(cluster, guest.Vmid);
+        return new(last is null ? null : last with { IsStale = true }, clock.GetTimestamp(), RetryAfterFailure);
     }
 
     private static async Task<AgentResponse> QueryAsync(ProxmoxClient client, GuestView guest)

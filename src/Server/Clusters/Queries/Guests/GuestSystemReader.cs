@@ -6,21 +6,29 @@ using GuestType = Jarvis.Server.Clusters.State.GuestType;
 namespace Jarvis.Server.Clusters.Queries.Guests;
 
 /// <summary>Reads addresses and file systems from inside a guest. A failure is returned as a reason.</summary>
-internal sealed class GuestSystemReader(TimeProvider clock)
+internal sealed class GuestSystemReader(GuestFileSystems monitored, GuestOptionCache options, TimeProvider clock)
 {
+    private const string NoAgent = "The QEMU guest agent is not enabled for this VM.";
     private const int MaxItems = 40;
     private const int TimeoutSeconds = 6;
 
-    public async Task<GuestSystemInfo> ReadAsync(ProxmoxClient client, GuestView guest)
+    public async Task<GuestSystemInfo> ReadAsync(LiveCluster cluster, ProxmoxClient client, GuestView guest)
     {
-        var (addresses, addressesReason) = await ReadAddressesAsync(client, guest);
+        var (addresses, addressesReason) = await ReadAddressesAsync(cluster, client, guest);
         if (guest is { Type: GuestType.Container, Status: GuestStatus.Running })
         {
             // Proxmox reports only a container's root file system.
-            return new(addresses, addressesReason, [new("/", null, guest.Disk, guest.MaxDisk)], null);
+            var mounts = monitored.GetUsage(cluster, guest.Vmid) is { IsStale: false } usage ? usage.Mounts : [];
+            var mountPoints = mounts.Select(m => new GuestFileSystemUsage(
+                m.MountPoint,
+                null,
+                m.UsedBytes,
+                m.TotalBytes
+            ));
+            return new(addresses, addressesReason, [new("/", null, guest.Disk, guest.MaxDisk), .. mountPoints], null);
         }
 
-        var (fileSystems, fileSystemsReason) = await QueryAsync(guest, async token =>
+        var (fileSystems, fileSystemsReason) = await QueryAsync(cluster, guest, async token =>
             (await client.GetGuestFileSystemsAsync(guest.Node, guest.Vmid, token))
                 .Where(GuestFileSystems.CanFillUp)
                 .Select(f => new GuestFileSystemUsage(f.MountPoint, f.Type, f.UsedBytes, f.TotalBytes))
@@ -29,9 +37,10 @@ internal sealed class GuestSystemReader(TimeProvider clock)
     }
 
     public Task<(IReadOnlyList<GuestInterfaceAddress> Items, string? Reason)> ReadAddressesAsync(
+        LiveCluster cluster,
         ProxmoxClient client,
         GuestView guest
-    ) => QueryAsync(guest, async token =>
+    ) => QueryAsync(cluster, guest, async token =>
         {
             var type = LookupService.GetApiGuestType(guest);
             return GuestAddressParser
@@ -45,13 +54,14 @@ internal sealed class GuestSystemReader(TimeProvider clock)
             { Kind: ProxmoxFailure.NotSupported } when guest.Type is GuestType.Container =>
                 "This Proxmox VE version does not report the addresses of containers.",
             { Reason: { } reason } when reason.Contains("guest agent configured", StringComparison.OrdinalIgnoreCase) =>
-                "The QEMU guest agent is not enabled for this VM.",
+                NoAgent,
             { Reason: { } reason } when reason.Contains("agent is not running", StringComparison.OrdinalIgnoreCase) =>
                 "The QEMU guest agent is not running in this VM.",
             _ => failure.Message,
         };
 
     private async Task<(IReadOnlyList<T> Items, string? Reason)> QueryAsync<T>(
+        LiveCluster cluster,
         GuestView guest,
         Func<CancellationToken, Task<IEnumerable<T>>> query
     )
@@ -60,6 +70,11 @@ internal sealed class GuestSystemReader(TimeProvider clock)
         {
             var isUnknown = guest.Status is GuestStatus.Unknown;
             return ([], isUnknown ? "The guest's state is unknown." : "The guest is not running.");
+        }
+
+        if (guest.Type is GuestType.Vm && options.Find(cluster, guest) is { HasAgent: false })
+        {
+            return ([], NoAgent);
         }
 
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(TimeoutSeconds), clock);

@@ -20,17 +20,17 @@ internal sealed class AccessChecks : IAuditCheckSet
             ForCluster("root-token", c =>
                 from token in GetTokens(c)
                 where token.User == Root && token.Settings["privsep"].IsOff && !HasExpired(c, token.Settings)
-                select new Evidence(token.Id, "no privilege separation")
+                select DescribeToken(token.Id, "no privilege separation")
             ),
             ForCluster("admin-token-no-expiry", c =>
                 from token in GetTokens(c)
                 where token.Settings["expire"].Number is null or 0 && IsAdministrator(c, "token", token.Id)
-                select new Evidence(token.Id, "never expires")
+                select DescribeToken(token.Id, "never expires")
             ),
             ForCluster("token-expired", c =>
                 GetTokens(c)
                     .Where(token => HasExpired(c, token.Settings))
-                    .Select(token => new Evidence(token.Id, "expired"))
+                    .Select(token => DescribeToken(token.Id, "expired"))
             ),
             ForCluster("inactive-user-permissions", c =>
                 from user in c.List(AuditSource.Users)
@@ -58,6 +58,10 @@ internal sealed class AccessChecks : IAuditCheckSet
         ];
 
     private static string GetId(ApiValue user) => user["userid"].Text;
+
+    /// <summary>pveum takes the user and the token's name separately. A user's name may itself contain '!'.</summary>
+    private static Evidence DescribeToken(string id, string problem) =>
+        new(id, problem) { Item = new(id[..id.LastIndexOf('!')]) { Value = id[(id.LastIndexOf('!') + 1)..] } };
 
     /// <summary>Unlike other flags, this one is an integer that can exceed 1.</summary>
     private static bool IsFirewallEnabled(AuditContext context) =>

@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
@@ -14,6 +15,11 @@ internal sealed record AuditResult(string Target, string? Subject, IReadOnlyList
 {
     /// <summary>The tool calls that would fix the finding.</summary>
     public IReadOnlyList<ProposedCall> Fixes { get; init; } = [];
+
+    public IReadOnlyList<FixCommand> Commands { get; init; } = [];
+
+    /// <summary>The guests of a merged result.</summary>
+    public IReadOnlyList<int> Vmids { get; init; } = [];
 }
 
 /// <summary>A feature's checks of the configuration. Every implementation is found by type.</summary>
@@ -83,7 +89,10 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
                 .Select(result => new Evidence(
                     result.Subject!,
                     string.Join(", ", result.Evidence.Select(item => $"{item.Label} {item.Value}"))
-                )),
+                )
+                {
+                    Item = result.Evidence[0].Item,
+                }),
         ];
         var isUnknown = guests.Count == 0 && results.Count < guestCount;
         return isUnknown
@@ -93,6 +102,13 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
                 new(ResourceRef.Cluster, Plural.Format(guests.Count, "guest"), guests)
                 {
                     Fixes = [.. results.SelectMany(result => result.Fixes)],
+                    Vmids =
+                    [
+                        .. results
+                            .Where(result => result.Evidence.Count > 0)
+                            .Select(result => ResourceRef.Parse(result.Target).Vmid)
+                            .OfType<int>(),
+                    ],
                 },
             ];
     }

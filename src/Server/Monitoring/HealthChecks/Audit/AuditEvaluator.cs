@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remedies;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 
@@ -27,12 +28,28 @@ internal static class AuditEvaluator
                 completed.Add((check.Kind, result.Target));
                 if (result.Evidence.Count > 0)
                 {
-                    findings.Add(CreateFinding(facts, FindingKind.All[check.Kind], result));
+                    findings.Add(
+                        CreateFinding(facts, FindingKind.All[check.Kind], AddRemedies(facts, check.Kind, result))
+                    );
                 }
             }
         }
 
         return new(findings, completed);
+    }
+
+    private static AuditResult AddRemedies(AuditFacts facts, string kind, AuditResult result)
+    {
+        // The labels of a merged result are the names of its guests.
+        List<AlertItem> items =
+        [
+            .. result
+                .Evidence.Select(evidence => evidence.Item ?? (result.Vmids.Count > 0 ? null : new(evidence.Label)))
+                .OfType<AlertItem>(),
+        ];
+        var vmids = result.Vmids.Count == 0 ? null : string.Join(',', result.Vmids);
+        var remedies = Remedy.Resolve(kind, RemedyValues.Create(facts.View, result.Target, items, ("vmids", vmids)));
+        return result with { Fixes = [.. result.Fixes, .. remedies.Offers], Commands = remedies.Commands };
     }
 
     private static Finding CreateFinding(AuditFacts facts, FindingKind kind, AuditResult result)
@@ -49,8 +66,9 @@ internal static class AuditEvaluator
                     {
                         Label = PlainText.Shown(item.Label, MaxTextLength),
                         Value = PlainText.Shown(item.Value, MaxTextLength),
-                        // The finding must equal its stored copy, which has no slot.
+                        // The finding must equal its stored copy, which has neither.
                         Slot = null,
+                        Item = null,
                     }
                 ),
         ];
@@ -74,6 +92,7 @@ internal static class AuditEvaluator
             Evidence = evidence,
             Proposal = fixes.Count == 1 ? fixes[0] : null,
             Proposals = fixes.Count > 1 ? fixes : [],
+            Commands = [.. result.Commands.OrderBy(command => command.Command, StringComparer.Ordinal)],
             State = FindingState.New,
             FoundAt = facts.Now,
         };

@@ -25,7 +25,7 @@ internal sealed partial class ClusterChecks : IAuditCheckSet
             ForCluster("replication-disabled", c =>
                 from job in c.List(AuditSource.Replication)
                 where job["disable"].IsOn
-                select new Evidence($"job {job["id"].Text}", "disabled")
+                select new Evidence($"job {job["id"].Text}", "disabled") { Item = new(job["id"].Text) }
             ),
             ForCluster("version-mismatch", c =>
                 FindDifferences(c, AuditSource.Status, status => NodeChecks.GetRelease(status)?.ToString() ?? "")

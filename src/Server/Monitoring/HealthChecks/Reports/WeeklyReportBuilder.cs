@@ -78,10 +78,10 @@ internal sealed class WeeklyReportBuilder(
                 .ThenBy(finding => finding.Kind, StringComparer.Ordinal)
                 .ThenByDescending(finding => finding.FoundAt >= from)
                 .ThenBy(finding => finding.Summary, StringComparer.Ordinal)
-                .GroupBy(finding => finding.Kind)
+                .GroupBy(finding => finding.Group)
                 .Select(group => new WeeklyFindingGroup(
-                    group.Key,
-                    FindingKind.All.GetValueOrDefault(group.Key)?.Title ?? group.Key,
+                    group.First().Kind,
+                    group.First().Title ?? group.Key,
                     group.First().Impact ?? "",
                     group.First().Fix ?? "",
                     group.Count(),

@@ -1,0 +1,178 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Platform.Tools;
+using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
+
+namespace Jarvis.Server.Automation.DiskSpace;
+
+/// <summary>A file system that has grown. <c>Disk</c> is null if unused space was enough, and the size if it was not read.</summary>
+public sealed record AddedSpaceReport(string MountPoint, string? Disk, [Unit(UnitKind.Bytes)] long? TotalBytes);
+
+/// <summary>The largest folders of one file system. A path that ends in <c>*</c> stands for the files outside them.</summary>
+/// <param name="Items">Largest first.</param>
+/// <param name="Warning">Set if the measurement ran out of time.</param>
+public sealed record LargestFolders(IReadOnlyList<FolderSize> Items, string? Warning);
+
+/// <summary>Tools that show what fills a guest's file system, and give it more space.</summary>
+internal sealed class FileSystemTools(
+    TargetResolver resolver,
+    GuestSpaceReader reader,
+    FileSystemGrower grower,
+    DiskResizer resizer,
+    GuestFileSystems monitored
+)
+{
+    private const int DefaultGib = 10;
+
+    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope, MinRole = Role.Operator)]
+    [Description("The largest folders of a file system inside a running Linux VM or container.")]
+    [Examples(
+        "which folders are the largest in {guest}",
+        "what is filling the disk of {guest}",
+        "what takes up the space inside {guest}",
+        "show the biggest directories of {guest}",
+        "du on the file system of {guest}"
+    )]
+    public async Task<LargestFolders> GetLargestFoldersAsync(
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        [Length(1, MountUsage.MaxPathLength), Format(ValueFormat.Path)] string mountPoint = "/",
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var obstacle =
+            handle.Guest.Status is GuestStatus.Running
+                ? FindAgentObstacle(handle, await handle.ReadConfigAsync(cancellationToken))
+                : "it is not running";
+        if (obstacle is not null)
+        {
+            throw new ReadFailedException($"Cannot measure the folders of {handle.Guest.DisplayName}: {obstacle}.");
+        }
+
+        var (folders, isComplete) = await reader.ListFoldersAsync(handle, Normalize(mountPoint), cancellationToken);
+        return new(folders, isComplete ? null : "The measurement ran out of time, so larger folders may be missing.");
+    }
+
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = 1800,
+        Plan = nameof(PlanAddSpaceAsync)
+    )]
+    [Description(
+        "Gives a guest's file system more space. In a running Linux VM, grows the disk, the partition, LVM and the file system, and refuses other layouts first. Cannot be undone."
+    )]
+    [Examples(
+        "add space to {guest}",
+        "{guest} needs more disk space",
+        "give the file system of {guest} {number} GB more",
+        "grow the partition and the file system of {guest}",
+        "extend the LVM volume inside {guest} by {number} GB",
+        "add {number} GB of space to {guest}"
+    )]
+    [ReadBack("the size of the file system in a VM, and of the disk of a container")]
+    [Phrase("add space to {guest}")]
+    [Traits(ToolTraits.ChangesVolumes)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
+    public async Task<AddedSpaceReport> AddSpaceAsync(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        ToolRun run,
+        [Length(1, MountUsage.MaxPathLength), Format(ValueFormat.Path)] string mountPoint = "/",
+        [Description("0 takes only a VM disk's unused space"), Range(0, 16_384)] int addGib = DefaultGib,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var config = await handle.ReadConfigAsync(cancellationToken);
+        AddedSpaceReport report;
+        if (handle.Type is GuestType.Qemu)
+        {
+            var (disk, bytes) = await grower.GrowAsync(handle, Normalize(mountPoint), addGib, run, cancellationToken);
+            report = new(mountPoint, disk, bytes);
+        }
+        else
+        {
+            var slot = FindContainerSlot(handle, config, mountPoint);
+            await resizer.GrowAsync(handle, slot, addGib, run, cancellationToken);
+            report = new(mountPoint, slot, null);
+        }
+
+        await monitored.RefreshAsync(handle.Cluster, handle.Guest, config, cancellationToken);
+        return report;
+    }
+
+    private static string? FindAgentObstacle(GuestHandle handle, GuestConfig config) =>
+        config switch
+        {
+            { OsType: ['w', ..] } => "it runs Windows",
+            { HasAgent: false } when handle.Type is GuestType.Qemu => "it has no guest agent",
+            _ => null,
+        };
+
+    private static string Normalize(string mountPoint) =>
+        mountPoint.StartsWith('/') && !mountPoint.Any(char.IsControl)
+            ? $"/{mountPoint.Trim('/')}"
+            : throw StateErrors.Permanent(
+                "The mount point must be a Linux path that starts with /, such as /data.",
+                "mount_point"
+            );
+
+    private static string FindContainerSlot(GuestHandle handle, GuestConfig config, string mountPoint)
+    {
+        var volumes = GuestVolume.From(config).Where(volume => volume.MountPath is not null).ToList();
+        var path = Normalize(mountPoint);
+        return volumes.Find(volume => volume.MountPath == path)?.Slot
+            ?? throw new WrongStateException(
+                $"{handle.Guest.DisplayName} has no mount point {MountUsage.Show(path)}. Available: "
+                    + $"{PlanText.FormatList(volumes.Select(volume => MountUsage.Show(volume.MountPath!)))}.",
+                "mount_point"
+            );
+    }
+
+    private async Task<Plan> PlanAddSpaceAsync(
+        GuestRef guest,
+        string mountPoint,
+        int addGib,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        if (handle.Type is GuestType.Qemu)
+        {
+            // A Windows VM gets its own refusal, whatever its drive letter.
+            var isWindows = (await handle.ReadConfigAsync(cancellationToken)).OsType is ['w', ..];
+            return await grower.PlanAsync(
+                handle,
+                isWindows ? mountPoint : Normalize(mountPoint),
+                addGib,
+                cancellationToken
+            );
+        }
+
+        if (addGib == 0)
+        {
+            throw StateErrors.Permanent(
+                "A container's file system always fills its disk. Add at least 1 GiB.",
+                "add_gib"
+            );
+        }
+
+        var slot = FindContainerSlot(handle, await handle.ReadConfigAsync(cancellationToken), mountPoint);
+        return await DiskResizer.PlanAsync(handle, slot, addGib, cancellationToken) with
+        {
+            Summary = $"Add {addGib} GiB to {MountUsage.Show(Normalize(mountPoint))} of {handle.DisplayName}.",
+        };
+    }
+}

@@ -1,0 +1,190 @@
+using System.Collections.Concurrent;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Gate.Targets;
+using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Provisioning;
+using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
+
+namespace Jarvis.Server.Automation.DiskSpace;
+
+/// <summary>A guest with a disk on a thin storage. <c>Obstacle</c> says why it cannot be trimmed, or is null.</summary>
+internal sealed record TrimCandidate(GuestView Guest, string? Obstacle, CauseCode? Cause = null);
+
+/// <summary>Finds the guests that can return space to a thin storage, and trims them.</summary>
+internal sealed class GuestTrimmer(
+    TargetResolver resolver,
+    NodeShellService shellService,
+    GuestCommandRunner commands,
+    ProtectionReader protection
+)
+{
+    private const int MaxParallelReads = 4;
+    private const int PartlyTrimmed = 64;
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(30);
+
+    public async Task<List<TrimCandidate>> FindAsync(
+        LiveCluster cluster,
+        StorageView storage,
+        CancellationToken cancellationToken
+    )
+    {
+        var volumes = await resolver
+            .GetClient(cluster)
+            .GetStorageContentNowAsync(storage.Node ?? storage.QueryNode!, storage.Name, null, cancellationToken);
+        var owners = volumes.Select(volume => volume.VmId).ToHashSet();
+        // Proxmox hides the volumes from a token without VM.Config.Disk.
+        var guests = cluster.Current.View.Guests.Where(guest =>
+            guest is { Template: false, Missing: false }
+            && storage.StatusOn(guest.Node) is not null
+            && (owners.Count == 0 || owners.Contains(guest.Vmid))
+        );
+        ConcurrentDictionary<string, Lazy<Task<(string?, CauseCode?)>>> nodeObstacles = new(StringComparer.Ordinal);
+        ConcurrentBag<TrimCandidate> found = [];
+        var options = new ParallelOptions
+        {
+            MaxDegreeOfParallelism = MaxParallelReads,
+            CancellationToken = cancellationToken,
+        };
+        await Parallel.ForEachAsync(guests, options, async (guest, token) =>
+        {
+            var candidate = await CheckAsync(resolver.CreateHandle(cluster, guest), storage, token);
+            if (candidate is { Obstacle: null, Guest.Type: GuestType.Container })
+            {
+                var (obstacle, cause) = await nodeObstacles
+                    .GetOrAdd(guest.Node, node => new(() => CheckNodeAsync(cluster, node, token)))
+                    .Value;
+                candidate = new(guest, obstacle, cause);
+            }
+
+            if (candidate is not null)
+            {
+                found.Add(candidate);
+            }
+        });
+        return [.. found.OrderBy(candidate => candidate.Guest.Vmid)];
+    }
+
+    /// <summary>Returns the error, or null if every file system that supports it was trimmed.</summary>
+    public async Task<string?> TrimAsync(GuestHandle handle, CancellationToken cancellationToken)
+    {
+        await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
+        if (handle.Guest.Type is GuestType.Vm)
+        {
+            var inVm = await commands.RunAsync(handle, ["fstrim", "--all", "--verbose"], Timeout, cancellationToken);
+            var failure = inVm.ExitCode is PartlyTrimmed ? "Some file systems were not trimmed" : "fstrim failed";
+            return inVm.ExitCode is 0 ? null : $"{failure}: {NodeShellService.Tail(inVm.Errors.Trim())}";
+        }
+
+        // An interrupted command would leave the container locked.
+        var result = await shellService.RunAsync(
+            shellService.GetContainerHostShell(handle),
+            new("pct", "fstrim", PlanText.FormatNumber(handle.Vmid)) { AsRoot = true, Timeout = Timeout },
+            CancellationToken.None
+        );
+        // pct ignores the exit code of fstrim.
+        var hasFailed =
+            result.ExitCode is not 0 || (result.Output + result.Errors).Contains("fstrim: ", StringComparison.Ordinal);
+        return hasFailed ? $"pct fstrim failed: {NodeShellService.Tail((result.Output + result.Errors).Trim())}" : null;
+    }
+
+    private static string? FindVmObstacle(
+        GuestView vm,
+        GuestConfig config,
+        List<GuestVolume> disks,
+        IReadOnlyList<string> pending
+    )
+    {
+        var withDiscard = disks.FindAll(disk => disk.Options["discard"] is "on");
+        return config switch
+        {
+            _ when vm.Status is not GuestStatus.Running => "It is not running.",
+            { OsType: ['w', ..] } => "It runs Windows, which trims its disks by itself.",
+            { HasAgent: false } => "It has no guest agent.",
+            _ when withDiscard.Count == 0 =>
+                "Discard is off on its disks. Enable it on the Hardware tab, and reboot the VM.",
+            _ when withDiscard.TrueForAll(disk => pending.Contains(disk.Slot)) =>
+                "The changes to its disks wait for its next start.",
+            _ => null,
+        };
+    }
+
+    /// <summary>Returns null if the guest has nothing to trim on the storage.</summary>
+    private async Task<TrimCandidate?> CheckAsync(
+        GuestHandle handle,
+        StorageView storage,
+        CancellationToken cancellationToken
+    )
+    {
+        var guest = handle.Guest;
+        // ZFS frees the space of a container's deleted files by itself.
+        if (guest.Type is GuestType.Container && storage.Type is "zfspool")
+        {
+            return null;
+        }
+
+        if (guest.Status is GuestStatus.Unknown)
+        {
+            return new(guest, "Its node is not online.", CauseCode.NodeOffline);
+        }
+
+        var config = await handle.ReadConfigAsync(cancellationToken);
+        var disks = GuestVolume
+            .From(config)
+            .Where(volume => volume.IsDataDisk && volume.Storage == storage.Name)
+            .ToList();
+        if (disks.Count == 0)
+        {
+            return null;
+        }
+
+        if (config.Lock is { } lockName)
+        {
+            return new(guest, $"It is locked ({lockName}).", GuestLock.GetCause(lockName));
+        }
+
+        if (protection.IsProtected(handle.Cluster, guest))
+        {
+            return new(guest, "It is protected.");
+        }
+
+        var isVm = guest.Type is GuestType.Vm;
+        return new(
+            guest,
+            isVm
+                ? FindVmObstacle(guest, config, disks, await PendingChanges.GetKeysAsync(handle, cancellationToken))
+                : null
+        );
+    }
+
+    private async Task<(string?, CauseCode?)> CheckNodeAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        if (shellService.FindShell(cluster, node) is not { } shell)
+        {
+            return cluster.Entry.IsDemo
+                ? ("A simulated container cannot be trimmed.", null)
+                : (SshHostResolver.DescribeNotSetUp(node), CauseCode.SshNotSetUp);
+        }
+
+        try
+        {
+            return await shellService.AllowsUpkeepAsync(shell, cancellationToken)
+                ? (null, null)
+                : (NodeSetupCommand.DescribeMissingUpkeep(node), null);
+        }
+        catch (ShellFailedException e)
+        {
+            return (e.Message, e.Cause);
+        }
+    }
+}

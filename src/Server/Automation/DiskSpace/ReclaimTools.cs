@@ -1,0 +1,233 @@
+using System.ComponentModel;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Automation.GuestUpdates.Parts;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Clusters.Tools;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Automation.DiskSpace;
+
+/// <summary>The outcome for each guest, and how much less the storage uses than before. That is null if it could not be read.</summary>
+public sealed record ReclaimReport([Unit(UnitKind.Bytes)] long? FreedBytes, IReadOnlyList<BulkStep> Guests);
+
+/// <summary>The tool that returns the space of deleted files to a thin storage.</summary>
+internal sealed class ReclaimTools(
+    TargetResolver resolver,
+    GuestTrimmer trimmer,
+    TargetRefresher refresher,
+    TimeProvider time
+)
+{
+    private const int SixHours = 21_600;
+    private const int MaxReasons = 10;
+    private const int MaxSettleReads = 10;
+
+    /// <summary>ZFS frees space with its next transaction group.</summary>
+    private static readonly TimeSpan SettleInterval = TimeSpan.FromSeconds(6);
+
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = SixHours,
+        Plan = nameof(PlanReclaimSpaceAsync)
+    )]
+    [Description(
+        "Returns the space of deleted files to an LVM-thin, ZFS or Ceph storage, by running fstrim for its guests one at a time. Reports the space freed."
+    )]
+    [Examples(
+        "reclaim space on {storage}",
+        "trim the guests on {storage}",
+        "run fstrim for the thin pool {storage}",
+        "return the unused blocks to {storage}",
+        "discard the deleted data on {storage}"
+    )]
+    [ReadBack("the storage's usage")]
+    [Phrase("reclaim space on {storage}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]
+    public async Task<ReclaimReport> ReclaimSpaceAsync(
+        [Target(Kind.Storage, Effect = Effect.Changes)] StorageId storage,
+        ToolRun run,
+        [Description("needed if each node has a storage of that name")] NodeName? node = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (live, view) = FindThinStorage(storage, node, cluster);
+        var client = resolver.GetClient(live);
+        var before = await ReadUsedAsync(client, view, cancellationToken);
+        var planned = run
+            .Targets.Where(target => target.State.Target.Kind is Kind.Guest)
+            .ToDictionary(target => target.State.Target.Id, target => target.State.Target);
+        var candidates = await trimmer.FindAsync(live, view, cancellationToken);
+        List<BulkStep> steps = [];
+        foreach (var (guest, obstacle, _) in candidates)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            if (obstacle is not null || !planned.TryGetValue(PlanText.FormatNumber(guest.Vmid), out var target))
+            {
+                steps.Add(new(guest.Vmid, guest.Name, BulkStep.Skipped, obstacle ?? "It was not in the plan."));
+                continue;
+            }
+
+            run.Progress($"Trimming {guest.DisplayName}.", steps.Count / (double)candidates.Count);
+            steps.Add(await TrimAsync(resolver.CreateHandle(live, guest), target, run, cancellationToken));
+        }
+
+        var freed = before - await ReadSettledAsync(client, view, cancellationToken);
+        await refresher.RefreshAsync(live, client, new(view.Node ?? view.QueryNode));
+        var result = freed switch
+        {
+            null => $"Proxmox reports no usage for {view.Id}",
+            > 0 => $"{view.Id} uses {Sizes.Format(freed)} less than before",
+            _ => $"{view.Id} uses no less than before",
+        };
+        var details = $"{new BulkReport(steps).Describe()} {result}.";
+        BulkStep.ThrowIfUnsuccessful([.. steps.Select(step => step.Outcome)], details);
+        if (!steps.Exists(step => step.Outcome is BulkStep.Done))
+        {
+            throw new TaskFailedException($"No guest was trimmed. {details}");
+        }
+
+        run.Report(freed is null ? Verification.NotConfirmed(result) : Verification.Verified(result));
+        return new(freed is < 0 ? 0 : freed, steps);
+    }
+
+    private static async Task<long?> ReadUsedAsync(
+        ProxmoxClient client,
+        StorageView storage,
+        CancellationToken cancellationToken
+    )
+    {
+        client.Forget();
+        try
+        {
+            return (
+                await client.GetStorageAsync(storage.Node ?? storage.QueryNode!, storage.Name, cancellationToken)
+            ).Used;
+        }
+        catch (ProxmoxException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Reads the usage until it stops falling.</summary>
+    private async Task<long?> ReadSettledAsync(
+        ProxmoxClient client,
+        StorageView storage,
+        CancellationToken cancellationToken
+    )
+    {
+        var used = await ReadUsedAsync(client, storage, cancellationToken);
+        for (var reads = 1; reads < MaxSettleReads; reads++)
+        {
+            await Task.Delay(SettleInterval, time, cancellationToken);
+            var next = await ReadUsedAsync(client, storage, cancellationToken);
+            if (!(next < used))
+            {
+                return used ?? next;
+            }
+
+            used = next;
+        }
+
+        return used;
+    }
+
+    private async Task<BulkStep> TrimAsync(
+        GuestHandle handle,
+        Target target,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var guest = handle.Guest;
+        try
+        {
+            await run.RequireAllowedAsync([target], cancellationToken);
+            var error = await trimmer.TrimAsync(handle, cancellationToken);
+            return new(guest.Vmid, guest.Name, error is null ? BulkStep.Done : BulkStep.Failed, error);
+        }
+        catch (Exception e) when (GuestAptRunner.IsCommandError(e))
+        {
+            var outcome = e switch
+            {
+                WrongStateException => BulkStep.Skipped,
+                OutcomeUnknownException => BulkStep.Unknown,
+                _ => BulkStep.Failed,
+            };
+            return new(guest.Vmid, guest.Name, outcome, e.Message);
+        }
+    }
+
+    private (LiveCluster Cluster, StorageView Storage) FindThinStorage(
+        StorageId storage,
+        NodeName? node,
+        ClusterKey? cluster
+    )
+    {
+        try
+        {
+            var found = StorageTools.FindStorage(resolver, storage, node, cluster);
+            return StorageTypes.IsThin(found.Storage.Type)
+                ? found
+                : throw StateErrors.Permanent(
+                    $"{found.Storage.Id} is of type {found.Storage.Type}. Only LVM-thin, ZFS and Ceph RBD storages can be trimmed.",
+                    "storage"
+                );
+        }
+        catch (ReadFailedException e)
+        {
+            throw new WrongStateException(e.Message, "storage");
+        }
+    }
+
+    private async Task<Plan> PlanReclaimSpaceAsync(
+        StorageId storage,
+        NodeName? node,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (live, view) = FindThinStorage(storage, node, cluster);
+        var candidates = await trimmer.FindAsync(live, view, cancellationToken);
+        var skipped = candidates.FindAll(candidate => candidate.Obstacle is not null);
+        var guests = candidates.Except(skipped).Select(candidate => candidate.Guest).ToList();
+        if (guests.Count == 0)
+        {
+            var reasons = skipped
+                .Take(MaxReasons)
+                .Select(candidate => $" {candidate.Guest.DisplayName}: {candidate.Obstacle}");
+            throw new WrongStateException($"No guest on {view.Id} can be trimmed.{string.Concat(reasons)}")
+            {
+                Cause = skipped.Select(candidate => candidate.Cause).SelectCause(),
+            };
+        }
+
+        return new()
+        {
+            Summary = $"Trim {Plural.Format(guests.Count, "guest")} on {view.Id}, one at a time. They keep running.",
+            Changes = [.. guests.Select(guest => new Change(guest.DisplayName, null, "trimmed"))],
+            // A trim changes no file, so a schedule stays valid when guests come and go.
+            Touches =
+            [
+                .. guests.Select(guest => new PlannedTarget(
+                    new(Kind.Guest, PlanText.FormatNumber(guest.Vmid), live.Key),
+                    Effect.Reads
+                )),
+            ],
+            WarningDetails =
+            [
+                .. skipped.Select(c => PlanWarning.Skip(c.Guest.Vmid, c.Guest.DisplayName, c.Obstacle!, c.Cause)),
+                PlanWarning.Note(
+                    "Deleted files can no longer be recovered, also on these guests' other disks. Snapshots keep their space."
+                ),
+            ],
+        };
+    }
+}

@@ -1,0 +1,86 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Http;
+
+namespace Jarvis.Server.Clusters.Queries.Guests;
+
+/// <summary>The settings that decide what can be read from inside a guest.</summary>
+/// <param name="HasAgent">Whether a VM has the QEMU guest agent option.</param>
+/// <param name="MountPoints">The paths of a container's writable mount points.</param>
+internal sealed record GuestOptions(bool HasAgent, IReadOnlyList<string> MountPoints)
+{
+    public static GuestOptions From(Jarvis.Proxmox.GuestConfig config) =>
+        new(
+            config.HasAgent,
+            [
+                .. GuestVolume
+                    .From(config)
+                    .Where(volume => volume.IsMountPoint && volume.GetFlag("ro") is not true)
+                    .Select(volume => volume.MountPath)
+                    .OfType<string>(),
+            ]
+        );
+}
+
+/// <summary>
+/// Remembers the options of running guests, so that background work asks no VM without an agent and enters no container
+/// without a mount point. They are read again after each start of the guest, and every few hours.
+/// </summary>
+internal sealed class GuestOptionCache(LookupService lookupService, TimeProvider clock)
+{
+    private static readonly TimeSpan MaxAge = TimeSpan.FromHours(6);
+
+    private readonly ConditionalWeakTable<LiveCluster, ConcurrentDictionary<int, Entry>> _entries = [];
+
+    /// <summary>Returns null if the options have to be read.</summary>
+    public GuestOptions? Find(LiveCluster cluster, GuestView guest) =>
+        _entries.GetOrCreateValue(cluster).TryGetValue(guest.Vmid, out var entry)
+        && entry.StartedAt == guest.StartedAt
+        && clock.GetElapsedTime(entry.ReadAt) < MaxAge
+            ? entry.Options
+            : null;
+
+    public GuestOptions Save(LiveCluster cluster, GuestView guest, Jarvis.Proxmox.GuestConfig config)
+    {
+        var entries = _entries.GetOrCreateValue(cluster);
+        foreach (var vmid in entries.Keys.Where(id => cluster.Unfiltered.Guest(id) is null))
+        {
+            entries.TryRemove(vmid, out _);
+        }
+
+        return (entries[guest.Vmid] = new(GuestOptions.From(config), guest.StartedAt, clock.GetTimestamp())).Options;
+    }
+
+    /// <summary>Reads unknown options within the call budget.</summary>
+    public async Task<(GuestOptions? Options, ApiError? Error)> GetAsync(
+        LiveCluster cluster,
+        GuestView guest,
+        CancellationToken cancellationToken
+    )
+    {
+        if (Find(cluster, guest) is { } known)
+        {
+            return (known, null);
+        }
+
+        var type = LookupService.GetApiGuestType(guest);
+        var result = await lookupService.RunInBackgroundAsync(
+            cluster,
+            () =>
+                lookupService.QueryAsync(
+                    cluster,
+                    $"options of {guest.Vmid}",
+                    TimeSpan.Zero,
+                    1,
+                    client => client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, CancellationToken.None),
+                    cancellationToken
+                ),
+            cancellationToken
+        );
+        return result.Value is { } config ? (Save(cluster, guest, config), null) : (null, result.Error);
+    }
+
+    private sealed record Entry(GuestOptions Options, DateTimeOffset? StartedAt, long ReadAt);
+}

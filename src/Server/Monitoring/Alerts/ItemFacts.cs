@@ -1,0 +1,15 @@
+using System.Text.Json.Serialization;
+
+namespace Jarvis.Server.Monitoring.Alerts;
+
+/// <summary>The parts of its target that an alert is about, worst first, such as file systems or services.</summary>
+/// <param name="Items">Null if the alert has other facts.</param>
+internal sealed record ItemFacts(IReadOnlyList<AlertItem>? Items) : IAlertFacts<ItemFacts>;
+
+/// <summary>A part of an alert's target. The name of a file system is untrusted text.</summary>
+internal sealed record AlertItem(string Name, long? SizeBytes = null)
+{
+    /// <summary>A second value that the item's command needs.</summary>
+    [JsonIgnore]
+    public string? Value { get; init; }
+}

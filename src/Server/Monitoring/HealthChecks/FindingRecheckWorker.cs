@@ -1,0 +1,50 @@
+using System.Text.Json;
+using Jarvis.Server.Clusters.Activities;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Workers;
+
+namespace Jarvis.Server.Monitoring.HealthChecks;
+
+/// <summary>Updates a cluster's findings after a run of a tool that one of them proposes, so that a fixed one disappears.</summary>
+internal sealed class FindingRecheckWorker(
+    EventLog events,
+    LiveClusters clusters,
+    HealthScanWorker scans,
+    TimeProvider time,
+    WorkerSupervisor supervisor
+) : EventConsumer(events, supervisor, "checks of fixed findings")
+{
+    private readonly Dictionary<string, DateTimeOffset> _checkedAt = new(StringComparer.Ordinal);
+
+    protected override async Task HandleAsync(EventRow row, CancellationToken cancellationToken)
+    {
+        if (
+            row.Event.Type is not ActionHistory.EndedEvent
+            || row.Event.Data?.Deserialize(ActivityJson.Default.ActionRecord) is not { } action
+        )
+        {
+            return;
+        }
+
+        var keys = scans
+            .Findings.Open.Where(finding => finding.State is not FindingState.Dismissed)
+            .Where(finding => finding.Proposals.Prepend(finding.Proposal).Any(call => call?.Tool == action.Tool))
+            .Where(finding => action.MayBeIn(finding.Cluster))
+            .Where(finding => finding.Target == ResourceRef.Cluster || action.Affects(finding.Target))
+            .Select(finding => finding.Cluster)
+            .Distinct();
+        foreach (var cluster in keys.Select(clusters.Find).OfType<LiveCluster>().ToList())
+        {
+            // One check covers all runs that ended before it began.
+            if (_checkedAt.GetValueOrDefault(cluster.Key) <= row.At)
+            {
+                _checkedAt[cluster.Key] = time.GetUtcNow();
+                await RunStepAsync(
+                    token => scans.ScanClusterAsync(cluster, writesReport: false, token),
+                    cancellationToken
+                );
+            }
+        }
+    }
+}

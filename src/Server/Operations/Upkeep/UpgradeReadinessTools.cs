@@ -1,0 +1,137 @@
+using System.ComponentModel;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Operations.Upkeep;
+
+/// <summary>A failure or warning of the checker, in its own words and explained.</summary>
+public sealed record UpgradeFinding(string Message, string Cause, string NextStep);
+
+/// <summary>The result of Proxmox's checker. A node is ready if no check has failed.</summary>
+public sealed record UpgradeReadiness(
+    string Cluster,
+    string Node,
+    [Unit(UnitKind.Identifier)] int TargetVersion,
+    bool IsReady,
+    [Unit(UnitKind.Count)] int Passed,
+    IReadOnlyList<UpgradeFinding> Failures,
+    IReadOnlyList<UpgradeFinding> Warnings,
+    string Guide
+);
+
+/// <summary>The tool that runs Proxmox's checker for the next major version. Jarvis never runs the upgrade.</summary>
+internal sealed class UpgradeReadinessTools(
+    TargetResolver resolver,
+    NodeShellService shellService,
+    ErrorCatalog catalog
+)
+{
+    private const int MaxFindings = 50;
+    private const int MaxMessageLength = 600;
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(4);
+
+    [
+        Tool(
+            Tier.Yellow,
+            Outside = true,
+            Scope = ScopeAccess.WholeClusters,
+            TimeoutSeconds = 300,
+            Plan = nameof(PlanCheckAsync)
+        ),
+        Description(
+            "Runs Proxmox's checker for the next major version on a node, such as pve8to9, and explains each failure. Does not upgrade."
+        )
+    ]
+    [Examples(
+        "check whether {node} is ready for the major upgrade",
+        "run pve8to9 on {node}",
+        "check the upgrade readiness of {node}",
+        "test {node} for the move to Proxmox VE 9"
+    )]
+    [ChangesNothing]
+    [Phrase("check {node} for the next major version")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.Foreground)]
+    public async Task<UpgradeReadiness> CheckUpgradeReadinessAsync(
+        [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (shell, version) = await PrepareAsync(node, cluster, cancellationToken);
+        var program = GetProgram(version);
+        var result = await shellService.RunAsync(
+            shell,
+            new(program, "--full") { AsRoot = true, Timeout = Timeout },
+            cancellationToken
+        );
+        var checklist = UpgradeChecklist.Parse(result.Output)
+            ?? throw new ShellFailedException(
+                $"{program} did not finish on {shell.Node}. Output: {NodeShellService.Tail((result.Output + result.Errors).Trim())}"
+            );
+        var findings = checklist.Findings.ToLookup(finding => finding.IsFailure, finding => finding.Message);
+        return new(
+            shell.Cluster.Key,
+            shell.Node,
+            version + 1,
+            !findings.Contains(true),
+            checklist.Passed,
+            [.. findings[true].Take(MaxFindings).Select(Explain)],
+            [.. findings[false].Take(MaxFindings).Select(Explain)],
+            $"https://pve.proxmox.com/wiki/Upgrade_from_{version}_to_{version + 1}"
+        );
+    }
+
+    private static string GetProgram(int version) => $"pve{version}to{version + 1}";
+
+    private UpgradeFinding Explain(string message)
+    {
+        var known = catalog.ExplainTask(LogScopes.MajorUpgrade, [message]);
+        return new(
+            ShortText.Cut(message, MaxMessageLength),
+            known?.Cause ?? "Jarvis does not know this message of the checker.",
+            known?.NextStep ?? "Look it up in Proxmox's upgrade guide, then run the check again."
+        );
+    }
+
+    private async Task<(NodeShell Shell, int Version)> PrepareAsync(
+        NodeName node,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var version = (
+            await NodeRelease.GetAsync(resolver.GetClient(shell.Cluster), shell.Node, cancellationToken)
+        )?.Major
+            ?? throw new WrongStateException($"The Proxmox VE version of {shell.Node} is unknown.");
+        var program = GetProgram(version);
+        var lookup = await shellService.RunAsync(
+            shell,
+            new("sh", "-c", "command -v \"$0\"", program),
+            cancellationToken
+        );
+        if (lookup.ExitCode != 0)
+        {
+            throw new WrongStateException(
+                $"{shell.Node} has no {program}. It comes with the last updates of Proxmox VE {version}, once version {version + 1} exists."
+            );
+        }
+
+        return await shellService.AllowsUpkeepAsync(shell, cancellationToken)
+            ? (shell, version)
+            : throw new WrongStateException(
+                $"{NodeSetupCommand.DescribeMissingUpkeep(shell.Node)} Or run the checker as root: `{program} --full`"
+            ).WithFixCommands([$"{program} --full"]);
+    }
+
+    private async Task<Plan> PlanCheckAsync(NodeName node, ClusterKey? cluster, CancellationToken cancellationToken)
+    {
+        var (shell, version) = await PrepareAsync(node, cluster, cancellationToken);
+        return new() { Summary = $"Run {GetProgram(version)} --full on {shell.Node}. It does not start the upgrade." };
+    }
+}
