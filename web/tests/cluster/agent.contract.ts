@@ -45,6 +45,12 @@ test('execute_in_guest passes text beyond ASCII in both directions', async ({ sk
   expect(await pingAgent()).toBe(200)
 })
 
+test('get_largest_folders lists the folders of the root file system, largest first', async () => {
+  const { items } = await vm.run<{ items: { path: string; sizeBytes: number }[] }>('get_largest_folders')
+  expect(items).toContainEqual(expect.objectContaining({ path: expect.stringMatching(/^\/usr\b/) }))
+  expect(items).toEqual(items.toSorted((a, b) => b.sizeBytes - a.sizeBytes))
+})
+
 test('get_guest_status reports the state and the CPU use of the guest list', async () => {
   const { maxmem } = await vm.getCurrent()
   expect(await vm.run('get_guest_status')).toMatchObject({ status: 'running', maxMemoryBytes: maxmem })

@@ -116,6 +116,12 @@ describe.each([
   })
 })
 
+test('add_space grows the volume of a container’s mount point, and no other', async () => {
+  const { rootfs } = await container.getConfig()
+  await container.run('add_space', { mount_point: '/srv/data', add_gib: 1 })
+  expect(await container.getConfig()).toMatchObject({ rootfs, mp0: expect.stringContaining('size=2G') })
+})
+
 test('a VM with disks that Jarvis created on a file storage can have snapshots', async ({ skip }) => {
   skip(!FILE_STORAGES.includes(resources.vmStorage.type), 'no directory, NFS or CIFS storage holds VM disks')
   for (const guest of [vm, new Guest('copy-qemu')]) {

@@ -6,6 +6,7 @@ export const buildFix = (change: Partial<ProblemFix> = {}): ProblemFix => ({
   note: null,
   advice: 'Check the power and network.',
   offers: [],
+  commands: [],
   ...change,
 })
 

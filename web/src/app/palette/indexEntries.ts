@@ -15,6 +15,7 @@ import { createLogsEntry } from './logsEntry.ts'
 import { createEntry, type PaletteEntry } from './paletteEntry.ts'
 
 const GUEST_DIALOGS: Readonly<Record<string, GuestDialog['kind']>> = {
+  add_space: 'addSpace',
   add_to_ha: 'addToHa',
   backup_guest: 'backup',
   clone_guest: 'clone',
@@ -41,6 +42,7 @@ const EDIT_LOCATIONS: Readonly<Record<string, EditLocation>> = {
 }
 
 const NODE_DIALOGS: Readonly<Record<string, NodeDialog['kind']>> = {
+  check_upgrade_readiness: 'upgradeReadiness',
   evacuate_node: 'evacuate',
   maintain_node: 'maintenance',
 }

@@ -11,6 +11,7 @@ import { ApprovalDialog } from '../../features/approvals/ApprovalDialog.tsx'
 import { BreakGlassDialog } from '../../features/approvals/BreakGlassDialog.tsx'
 import { JobConfirmationDialog } from '../../features/jobs/JobConfirmationDialog.tsx'
 import { SshSetupDialog } from '../../features/ssh/SshSetupDialog.tsx'
+import { UpgradeReadinessDialog } from '../../features/updates/UpgradeReadinessDialog.tsx'
 
 export default function DialogSwitch({ dialog }: { readonly dialog: ActionDialogState }) {
   const onClose = () => closeActionDialog(dialog)
@@ -48,6 +49,8 @@ export default function DialogSwitch({ dialog }: { readonly dialog: ActionDialog
     case 'evacuate':
     case 'maintenance':
       return <NodeActionDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />
+    case 'upgradeReadiness':
+      return <UpgradeReadinessDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />
     case 'upgradeNode':
     case 'upgradeContainer':
       return <UpgradeActionDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />

@@ -33,6 +33,31 @@ export function getNodeUpdateActions(
   ]
 }
 
+export function getNodeUpkeepActions(cluster: string, node: string): readonly ResourceAction[] {
+  const common = { args: { node, cluster }, danger: false }
+  return [
+    {
+      ...common,
+      label: 'Use the no-subscription repository',
+      title: `Switch ${node} to the no-subscription repository`,
+      tool: 'switch_repository',
+    },
+    {
+      ...common,
+      label: 'Remove old kernels',
+      title: `Remove the old kernels of ${node}`,
+      tool: 'remove_old_kernels',
+    },
+    {
+      ...common,
+      label: 'Check upgrade readiness',
+      title: `Check ${node} for the next major version`,
+      tool: 'check_upgrade_readiness',
+      dialog: { kind: 'upgradeReadiness', cluster, node },
+    },
+  ]
+}
+
 /** A VM is upgraded in the guest update dialog instead. */
 export function getGuestUpdateActions(
   cluster: string,

@@ -83,6 +83,7 @@ export function getGuestManagementActions(cluster: string, guest: GuestView): re
     ...(guest.lock === null ? [] : [createGuestAction(cluster, guest, 'Unlock', 'unlock_guest')]),
     withDialog('Migrate', 'migrate_guest', 'migrate'),
     withDialog('Edit', 'update_guest', 'edit'),
+    withDialog('Add space', 'add_space', 'addSpace'),
     withDialog('Resize disk', 'resize_disk', 'resize'),
     clone,
     getConvertAction(cluster, guest),

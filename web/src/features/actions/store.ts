@@ -87,6 +87,7 @@ export interface GuestDialog {
     | 'migrate'
     | 'edit'
     | 'resize'
+    | 'addSpace'
     | 'clone'
     | 'snapshot'
     | 'backup'
@@ -98,6 +99,8 @@ export interface GuestDialog {
   readonly snapshot?: string | undefined
   /** The node to preselect for a replication job. */
   readonly targetNode?: string | undefined
+  /** What the Add space dialog starts with. */
+  readonly space?: { readonly mountPoint?: string | undefined; readonly gib?: number | undefined } | undefined
   /** Where the Edit dialog opens. */
   readonly location?: EditLocation | undefined
 }
@@ -126,7 +129,7 @@ export interface ProvisioningDialog {
 }
 
 export interface NodeDialog {
-  readonly kind: 'evacuate' | 'maintenance'
+  readonly kind: 'evacuate' | 'maintenance' | 'upgradeReadiness'
   readonly cluster: string
   readonly node: string
 }

@@ -2,10 +2,11 @@ import { useMutation } from '@tanstack/react-query'
 import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import type { Problem } from '../../contract/rest.gen.ts'
 import { getApproval } from '../actions/api.ts'
+import { OfferButton } from '../actions/fixes/OfferButton.tsx'
 import { openApprovalDialog } from '../actions/store.ts'
 import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 import { planFix } from './api.ts'
-import { ProposedFixButton } from './ProposedFixButton.tsx'
+import { getOwnCluster } from './problemDisplay.ts'
 
 interface Props {
   readonly problem: Problem
@@ -26,7 +27,11 @@ export function FixButtons({ problem: { cluster, incidentId, fix }, maxOffers }:
     <>
       {canReview && <ReviewFixButton incidentId={incidentId} />}
       {offers.map((offer) => (
-        <ProposedFixButton key={`${offer.tool} ${offer.arguments}`} cluster={cluster} offer={offer} />
+        <OfferButton
+          key={`${offer.tool} ${offer.arguments}`}
+          cluster={getOwnCluster({ cluster })}
+          offer={offer}
+        />
       ))}
     </>
   )

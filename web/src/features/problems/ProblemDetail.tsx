@@ -16,6 +16,7 @@ import { getProblem } from './api.ts'
 import { DependentsPanel } from './DependentsPanel.tsx'
 import { EvidenceList } from './EvidenceList.tsx'
 import { FixButtons } from './FixButtons.tsx'
+import { FileSystemPanel } from './file-systems/FileSystemPanel.tsx'
 import { HistoryPanel } from './HistoryPanel.tsx'
 import { InvestigationPanel } from './investigation/InvestigationPanel.tsx'
 import { ProblemControls } from './ProblemControls.tsx'
@@ -133,6 +134,16 @@ function Sections({ problem, events }: ProblemHistory) {
           </div>
         </div>
       </Panel>
+      {cluster !== null &&
+        resolvedAt === null &&
+        problem.fileSystems?.map((mountPoint) => (
+          <FileSystemPanel
+            key={mountPoint}
+            cluster={cluster}
+            target={problem.target}
+            mountPoint={mountPoint}
+          />
+        ))}
       {cluster !== null && resolvedAt === null && <DependentsPanel cluster={cluster} id={problem.id} />}
       {hasIncident && resolvedAt !== null && isAdmin && (
         <RunbookDrafts cluster={cluster} incident={incidentId} />

@@ -5,8 +5,10 @@ import type { Problem, ProblemFixState } from '../../contract/rest.gen.ts'
 import { useClockStore } from '../../lib/clockStore.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 import { targetHref } from '../../lib/routing/paths.ts'
+import { Advice } from '../actions/fixes/Advice.tsx'
+import { FixCommands } from '../actions/fixes/FixCommands.tsx'
 import { findTaskLogPath } from './findTaskLogPath.ts'
-import { isSameText } from './problemDisplay.ts'
+import { getOwnCluster, isSameText } from './problemDisplay.ts'
 import './problems.css'
 
 const MAX_AFFECTED_IN_LIST = 8
@@ -67,7 +69,7 @@ export function ProblemFacts({ problem, currentTarget, isComplete = false }: Pro
           <span className="dim">{fix.state === 'planning' ? 'Investigating…' : 'Unknown'}</span>
         </Fact>
       )}
-      {(isOpen || fix.state === 'applied') && <FixFact problem={problem} />}
+      {(isOpen || fix.state === 'applied') && <FixFact problem={problem} isComplete={isComplete} />}
       <StatusFacts problem={problem} />
     </dl>
   )
@@ -128,8 +130,9 @@ function AffectedLinks({ problem, limit }: { readonly problem: Problem; readonly
   )
 }
 
-function FixFact({ problem }: { readonly problem: Problem }) {
-  const { state, action, note, advice } = problem.fix
+function FixFact({ problem, isComplete }: { readonly problem: Problem; readonly isComplete: boolean }) {
+  const { state, action, note, advice, offers, commands } = problem.fix
+  const hasButton = offers.length > 0 || state === 'proposed'
   const prefix = FIX_PREFIXES[state]
   const taskLogPath = findTaskLogPath(problem)
   const { kind, cluster, target } = problem
@@ -140,7 +143,7 @@ function FixFact({ problem }: { readonly problem: Problem }) {
           <b>{prefix}:</b> {action.replace(/\.$/, '')}.
         </>
       ) : (
-        advice
+        <Advice cluster={getOwnCluster(problem)} target={target} text={advice} />
       )}{' '}
       {taskLogPath !== null && (
         <Link className="link" to={taskLogPath} href={taskLogPath}>
@@ -153,6 +156,7 @@ function FixFact({ problem }: { readonly problem: Problem }) {
         </Link>
       )}
       {note !== null && <p className="dim problem-note">{note}</p>}
+      {(isComplete || !hasButton) && <FixCommands commands={commands} collapsed={hasButton || !isComplete} />}
     </Fact>
   )
 }

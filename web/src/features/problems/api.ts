@@ -86,6 +86,8 @@ export const createMaintenanceWindow = (window: WindowRequest): Promise<Maintena
 export const endMaintenanceWindow = (id: string): Promise<void> =>
   api.delete('/api/monitor/windows/{id}', { path: { id } })
 
+export const MONITOR_SETTINGS_KEY = ['monitorSettings']
+
 export const getMonitorSettings = (): Promise<SettingsPage> => api.get('/api/monitor/settings')
 
 export const updateMonitorSettings = (settings: MonitorSettings): Promise<SettingsPage> =>

@@ -10,6 +10,7 @@ import { guestPath } from '../../lib/routing/paths.ts'
 import { ActionButton } from '../actions/buttons/ActionButton.tsx'
 import { useClusterStore } from '../clusters/store.ts'
 import { type StorageUsage, type StorageUse, storageUsageQuery } from './api.ts'
+import { ReclaimButtons } from './ReclaimButtons.tsx'
 import './storage.css'
 
 const KIND_NAMES: Readonly<Record<StorageUse['kind'], string>> = {
@@ -158,6 +159,7 @@ export function StorageUsagePanel({
                 ))}
               </ul>
             </div>
+            <ReclaimButtons cluster={cluster} storage={storage} />
           </div>
         )}
       </QueryBoundary>

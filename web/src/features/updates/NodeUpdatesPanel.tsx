@@ -14,13 +14,14 @@ import { StatusBadge } from '../clusters/resources/StatusBadge.tsx'
 import { getNodeUpdates, type NodeUpdates } from './api.ts'
 import { GuestUpdateList } from './guests/GuestUpdateList.tsx'
 import { UpdateCount } from './UpdateCount.tsx'
+import { UpkeepMenu } from './UpkeepMenu.tsx'
 import './updates.css'
 
 interface Props {
   readonly cluster: string
   readonly node: NodeView
   readonly title: string
-  /** Shows the package list from the start. */
+  /** For the node's own page: shows the package list from the start, and the upkeep actions. */
   readonly expanded?: boolean
 }
 
@@ -74,7 +75,7 @@ function OnlineNodePanel({ cluster, node: { name }, title, expanded = false }: P
   })
   const hasUpdates = (query.data?.total ?? 0) > 0
   return (
-    <Panel title={title}>
+    <Panel title={title} actions={expanded && <UpkeepMenu cluster={cluster} node={name} />}>
       <div className="stack">
         <div className="updates-row">
           <div className="grow">

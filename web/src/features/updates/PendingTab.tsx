@@ -5,6 +5,7 @@ import { AvailabilityNotices } from '../clusters/resources/AvailabilityNotices.t
 import { compareByName, getResourceStatus } from '../clusters/resources/resourceStatus.ts'
 import { useScopedClusters } from '../clusters/useScopedClusters.ts'
 import { DeferredUpdatesPanel } from './DeferredUpdatesPanel.tsx'
+import { GuestCheckControls } from './guests/GuestCheckControls.tsx'
 import { GuestUpdateDialog } from './guests/GuestUpdateDialog.tsx'
 import { NodeUpdatesPanel } from './NodeUpdatesPanel.tsx'
 import { CurrentRollingUpdate, StartRollingUpdateButton } from './rolling/RollingUpdatePanels.tsx'
@@ -45,6 +46,7 @@ function ClusterUpdates({
   eagerPanels,
 }: ClusterUpdatesProps) {
   const isOperator = useHasRole('operator')
+  const isAdmin = useHasRole('admin')
   const hasRollingUpdates = !useIsScopedUser()
   const hasWholeClusters = useHasWholeClusters()
   // A user who cannot update nodes sees only those that have their guests.
@@ -62,6 +64,7 @@ function ClusterUpdates({
           {hasRollingUpdates && nodes.size > 1 && (
             <StartRollingUpdateButton cluster={key} name={header.name} />
           )}
+          {isAdmin && hasWholeClusters && <GuestCheckControls cluster={key} />}
         </fieldset>
       )}
       {hasRollingUpdates && <CurrentRollingUpdate cluster={key} name={header.name} />}

@@ -2,6 +2,7 @@ import { useIsScopedUser } from '../auth/store.ts'
 import { SchedulesPanel } from '../automation/schedules/SchedulesTab.tsx'
 
 const UPDATE_TOOLS = [
+  'check_all_guests',
   'maintain_node',
   'refresh_container_updates',
   'refresh_updates',

@@ -24,6 +24,8 @@ const dialogTools: Readonly<Record<ActionDialog['kind'], string>> = {
   migrate: 'migrate_guest',
   edit: 'update_guest',
   resize: 'resize_disk',
+  addSpace: 'add_space',
+  upgradeReadiness: 'check_upgrade_readiness',
   clone: 'clone_guest',
   snapshot: 'create_snapshot',
   rollback: 'rollback_snapshot',

@@ -3,6 +3,7 @@ import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import { useClusterStore } from '../../clusters/store.ts'
 import { formatGuest } from '../resourceActions.ts'
 import type { GuestDialog } from '../store.ts'
+import { AddSpaceForm } from './AddSpaceForm.tsx'
 import { BackupForm } from './BackupForm.tsx'
 import { CloneForm } from './CloneForm.tsx'
 import { DeleteGuestForm } from './DeleteGuestForm.tsx'
@@ -17,6 +18,7 @@ const kinds = {
   migrate: { title: 'Migrate', Content: MigrateForm },
   edit: { title: 'Edit', Content: EditGuest },
   resize: { title: 'Edit', Content: ResizeDisk },
+  addSpace: { title: 'Add space to', Content: AddSpaceForm },
   clone: { title: 'Clone', Content: CloneForm },
   snapshot: { title: 'Take a snapshot of', Content: SnapshotForm },
   rollback: { title: 'Roll back', Content: RollbackForm },
@@ -30,7 +32,7 @@ interface Props {
 }
 
 export function GuestActionDialog({
-  dialog: { kind, cluster, vmid, snapshot, targetNode, location },
+  dialog: { kind, cluster, vmid, snapshot, targetNode, location, space },
   onClose,
 }: Props) {
   const guest = useClusterStore(({ clusters }) => clusters[cluster]?.guests.get(vmid))
@@ -44,6 +46,7 @@ export function GuestActionDialog({
           snapshot={snapshot}
           targetNode={targetNode}
           location={location}
+          space={space}
           onClose={onClose}
         />
       ) : (

@@ -1,19 +1,30 @@
-import { Fragment } from 'react'
 import type { TaskExplanation } from '../../../contract/rest.gen.ts'
-import { ActionButton } from '../../actions/buttons/ActionButton.tsx'
+import { Advice } from '../../actions/fixes/Advice.tsx'
+import { FixCommands } from '../../actions/fixes/FixCommands.tsx'
+import { OfferButton } from '../../actions/fixes/OfferButton.tsx'
 
 interface Props {
   readonly cluster: string
+  readonly node: string | undefined
   readonly explanation: TaskExplanation
 }
 
 /** The cause of a failed task and its fix. An unknown error has only its first unusual line. */
-export function TaskFailure({ cluster, explanation: { cause, nextStep, line, fix } }: Props) {
+export function TaskFailure({ cluster, node, explanation: { cause, nextStep, line, fix, command } }: Props) {
+  const fact = (label: string, text: string | null) =>
+    text !== null && (
+      <>
+        <dt>{label}</dt>
+        <dd>
+          <Advice cluster={cluster} target={node && `node/${node}`} text={text} />
+        </dd>
+      </>
+    )
   return (
     <>
       <dl className="task-failure">
-        {cause !== null && <Fact label="Cause" text={cause} />}
-        {nextStep !== null && <Fact label="Next step" text={nextStep} />}
+        {fact('Cause', cause)}
+        {fact('Next step', nextStep)}
         <dt>{cause === null ? 'First unusual line' : 'Log line'}</dt>
         <dd>
           <code>{line}</code>
@@ -21,28 +32,10 @@ export function TaskFailure({ cluster, explanation: { cause, nextStep, line, fix
       </dl>
       {fix && (
         <div className="inline">
-          <ActionButton
-            cluster={cluster}
-            request={{ title: fix.inWords, tool: fix.tool, args: { ...JSON.parse(fix.arguments), cluster } }}
-          >
-            {fix.inWords}
-          </ActionButton>
+          <OfferButton cluster={cluster} offer={fix} />
         </div>
       )}
-    </>
-  )
-}
-
-/** Shows text between backticks as code. */
-function Fact({ label, text }: { readonly label: string; readonly text: string }) {
-  return (
-    <>
-      <dt>{label}</dt>
-      <dd>
-        {[...text.matchAll(/`([^`]+)`|`?[^`]+/g)].map(({ 0: part, 1: code, index }) => (
-          <Fragment key={index}>{code ? <code>{code}</code> : part}</Fragment>
-        ))}
-      </dd>
+      {command && <FixCommands commands={[command]} />}
     </>
   )
 }

@@ -42,7 +42,7 @@ export function TaskLogDialog({ cluster, upid, task, onClose }: Props) {
       <div className="stack">
         {task && <p className="dim">{describeTask(task)}</p>}
         {task?.state === 'failed' && task.exitStatus && <p className="text-bad">{task.exitStatus}</p>}
-        {explanation && <TaskFailure cluster={cluster} explanation={explanation} />}
+        {explanation && <TaskFailure cluster={cluster} node={upid.split(':')[1]} explanation={explanation} />}
         <QueryBoundary subject="the task log" query={log}>
           {({ pages }) => (
             <pre className="task-log">{pages.flatMap(({ lines }) => lines).join('\n') || 'No output'}</pre>

@@ -6,12 +6,12 @@ interface Props {
   readonly cluster: string
   /** `guest/VMID`, `node/NAME` or `storage/ID`. Default: the datacenter. */
   readonly target?: string
-  readonly tab?: 'firewall' | 'network' | 'storage' | 'replication' | 'ha-groups' | 'ha-rules'
+  readonly tab?: string
   readonly label?: string
 }
 
-/** Links to a place in the Proxmox web UI. The demo has none. */
-export function ProxmoxLink({ cluster, target, tab, label = 'Open in Proxmox' }: Props) {
+/** Null while it loads, and for the demo, which has no Proxmox web UI. */
+export function useProxmoxUrl({ cluster, target, tab }: Omit<Props, 'label'>): string | null {
   const { data } = useQuery({
     queryKey: ['proxmoxLink', cluster, target, tab],
     queryFn: () =>
@@ -21,11 +21,17 @@ export function ProxmoxLink({ cluster, target, tab, label = 'Open in Proxmox' }:
       }),
     meta: { keepAfterAction: true },
   })
-  if (!data?.url) {
+  return data?.url ?? null
+}
+
+/** Links to a place in the Proxmox web UI. */
+export function ProxmoxLink({ label = 'Open in Proxmox', ...place }: Props) {
+  const url = useProxmoxUrl(place)
+  if (url === null) {
     return null
   }
   return (
-    <a className="btn btn-bare" href={data.url} target="_blank" rel="noreferrer">
+    <a className="btn btn-bare" href={url} target="_blank" rel="noreferrer">
       {label} <ExternalLink size={14} />
     </a>
   )

@@ -1,11 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
 import { Panel } from '../../../components/layout/Panel.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
-import { UsageBar } from '../../../components/status/UsageBar.tsx'
 import type { GuestSystemInfo } from '../../../contract/rest.gen.ts'
-import { formatUsage, safeRatio } from '../../../lib/format.ts'
 import { isRunning } from '../../clusters/resources/guestFacts.ts'
 import { getGuestSystemInfo } from '../api.ts'
+import { FileSystemRow } from './FileSystemRow.tsx'
 import type { GuestProps } from './guestProps.ts'
 
 const REFETCH_INTERVAL_MS = 60_000
@@ -26,7 +25,7 @@ export function SystemPanel({ cluster, guest }: GuestProps) {
           {(info) => (
             <div className="stack">
               <Addresses info={info} />
-              <FileSystems info={info} />
+              <FileSystems cluster={cluster} guest={guest} info={info} />
             </div>
           )}
         </QueryBoundary>
@@ -53,18 +52,12 @@ function Addresses({ info }: { readonly info: GuestSystemInfo }) {
   )
 }
 
-function FileSystems({ info }: { readonly info: GuestSystemInfo }) {
+function FileSystems({ cluster, guest, info }: GuestProps & { readonly info: GuestSystemInfo }) {
   if (info.fileSystems.length === 0) {
     const reason = info.fileSystemsReason ?? 'No file systems reported'
     return reason !== info.addressesReason && <p className="dim">{reason}</p>
   }
-  return info.fileSystems.map(({ mountPoint, type, usedBytes, totalBytes }) => (
-    <UsageBar
-      key={mountPoint}
-      label={type ? `${mountPoint} (${type})` : mountPoint}
-      fraction={safeRatio(usedBytes, totalBytes)}
-      text={formatUsage(usedBytes, totalBytes)}
-      showLabel
-    />
+  return info.fileSystems.map((usage) => (
+    <FileSystemRow key={usage.mountPoint} cluster={cluster} vmid={guest.vmid} usage={usage} />
   ))
 }

@@ -5,8 +5,8 @@ import type {
   InvestigationReport,
   InvestigationStep,
 } from '../../../contract/rest.gen.ts'
+import { OfferButton } from '../../actions/fixes/OfferButton.tsx'
 import { useHasRole } from '../../auth/store.ts'
-import { ProposedFixButton } from '../ProposedFixButton.tsx'
 import { formatStepName } from './StepList.tsx'
 
 const CLAIM_BADGES: Readonly<Record<ClaimStatus, { readonly label: string; readonly tone: BadgeTone }>> = {
@@ -52,7 +52,7 @@ export function ReportSection({ cluster, report, steps, showFixes }: Props) {
         <div className="inline">
           <span className="dim">Suggested fixes:</span>
           {fixes.map((fix) => (
-            <ProposedFixButton key={`${fix.tool} ${fix.arguments}`} cluster={cluster} offer={fix} />
+            <OfferButton key={`${fix.tool} ${fix.arguments}`} cluster={cluster} offer={fix} />
           ))}
         </div>
       )}

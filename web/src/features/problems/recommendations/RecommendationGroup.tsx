@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { Advice } from '../../actions/fixes/Advice.tsx'
 import type { Recommendation } from './groupByKind.ts'
 import { RecommendationRow } from './RecommendationRow.tsx'
 
@@ -9,7 +10,7 @@ export function RecommendationGroup({
   scope,
   findings,
 }: { readonly scope: string } & Pick<Recommendation, 'findings'>) {
-  const [{ title, summary, impact, fix }] = findings
+  const [{ title, summary, impact, fix, cluster, target }] = findings
   const [isOpen, setOpen] = useState(false)
   const [limit, setLimit] = useState(PAGE_SIZE)
   return (
@@ -24,7 +25,7 @@ export function RecommendationGroup({
           <div className="recommendation-body">
             {fix !== null && (
               <p>
-                <b>Fix:</b> {fix}
+                <b>Fix:</b> <Advice cluster={cluster} target={target} text={fix} />
               </p>
             )}
             <ul>

@@ -8,10 +8,11 @@ import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import type { Finding } from '../../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../../lib/format.ts'
 import { targetHref } from '../../../lib/routing/paths.ts'
+import { FixCommands } from '../../actions/fixes/FixCommands.tsx'
+import { OfferButton } from '../../actions/fixes/OfferButton.tsx'
 import { useHasRole, useIsScopedUser } from '../../auth/store.ts'
 import { decideFinding } from '../api.ts'
 import { EvidenceList } from '../EvidenceList.tsx'
-import { ProposedFixButton } from '../ProposedFixButton.tsx'
 import { useClusterLabel } from '../useClusterLabel.ts'
 
 const FIX_LABELS: Readonly<Record<string, string>> = {
@@ -59,6 +60,12 @@ function Row({
           </details>
         )}
         {fixes}
+        {finding.state !== 'dismissed' && (
+          <FixCommands
+            commands={finding.commands}
+            collapsed={Boolean(finding.proposal ?? finding.proposals?.[0])}
+          />
+        )}
       </div>
       <div className="inline">{children}</div>
     </li>
@@ -83,7 +90,7 @@ export function RecommendationRow({ scope, finding }: Props) {
         proposals.length > 0 && (
           <div className="inline">
             {proposals.map((offer) => (
-              <ProposedFixButton key={offer.arguments} cluster={cluster} offer={offer} />
+              <OfferButton key={offer.arguments} cluster={cluster} offer={offer} />
             ))}
           </div>
         )
@@ -91,9 +98,7 @@ export function RecommendationRow({ scope, finding }: Props) {
     >
       {canManage && (
         <>
-          {proposal && (
-            <ProposedFixButton cluster={cluster} offer={proposal} label={FIX_LABELS[proposal.tool]} />
-          )}
+          {proposal && <OfferButton cluster={cluster} offer={proposal} label={FIX_LABELS[proposal.tool]} />}
           {state === 'new' && (
             <button
               type="button"

@@ -18,6 +18,7 @@ const finding = {
   fix: 'Back up the guest.',
   summary,
   why: [],
+  commands: [],
   by: 'admin',
   foundAt: '2026-06-01T07:00:00Z',
 }

@@ -1,6 +1,6 @@
 import type { Finding } from '../../../contract/rest.gen.ts'
 
-/** The findings of one kind, which share their title, impact and fix. */
+/** The findings with one remedy. The most important one gives the title, impact and fix. */
 export interface Recommendation {
   readonly kind: string
   readonly findings: readonly [Finding, ...Finding[]]
@@ -10,11 +10,12 @@ export interface Recommendation {
 export function groupByKind(findings: readonly Finding[]): Recommendation[] {
   const groups = new Map<string, [Finding, ...Finding[]]>()
   for (const finding of findings.toSorted((a, b) => a.rank - b.rank)) {
-    const group = groups.get(finding.kind)
+    const key = finding.group ?? finding.kind
+    const group = groups.get(key)
     if (group) {
       group.push(finding)
     } else {
-      groups.set(finding.kind, [finding])
+      groups.set(key, [finding])
     }
   }
   return [...groups]

@@ -6,9 +6,14 @@ import { TitledDialog } from '../../../../components/overlays/TitledDialog.tsx'
 import { ErrorMessage } from '../../../../components/status/ErrorMessage.tsx'
 import type { AlertThreshold, MeasureSettings } from '../../../../contract/rest.gen.ts'
 import { replayThreshold } from '../../../../features/problems/api.ts'
+import {
+  formatMeasureName,
+  getClearThreshold,
+  parseThreshold,
+  type ThresholdChange,
+} from '../../../../features/problems/thresholds.ts'
 import { formatCount, formatTimestamp } from '../../../../lib/format.ts'
 import { getDefaultScope, type Scope, ScopeFields } from './ScopeFields.tsx'
-import { formatMeasureName, getClearThreshold, parseThreshold, type ThresholdChange } from './thresholds.ts'
 
 interface Props {
   readonly measure: MeasureSettings

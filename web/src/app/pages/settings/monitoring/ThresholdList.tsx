@@ -5,20 +5,23 @@ import { ErrorMessage } from '../../../../components/status/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../../components/status/QueryBoundary.tsx'
 import type { MeasureSettings, SettingsPage } from '../../../../contract/rest.gen.ts'
 import { useHasRole } from '../../../../features/auth/store.ts'
-import { getMonitorSettings, updateMonitorSettings } from '../../../../features/problems/api.ts'
-import { ThresholdDialog } from './ThresholdDialog.tsx'
+import {
+  getMonitorSettings,
+  MONITOR_SETTINGS_KEY,
+  updateMonitorSettings,
+} from '../../../../features/problems/api.ts'
 import {
   applyThresholdChange,
   formatMeasureName,
   formatThreshold,
+  getBaseMeasure,
   type ThresholdChange,
-} from './thresholds.ts'
-
-const QUERY_KEY = ['monitorSettings']
+} from '../../../../features/problems/thresholds.ts'
+import { ThresholdDialog } from './ThresholdDialog.tsx'
 
 /** The alert thresholds and their overrides for single targets. */
 export function ThresholdList() {
-  const settings = useQuery({ queryKey: QUERY_KEY, queryFn: getMonitorSettings })
+  const settings = useQuery({ queryKey: MONITOR_SETTINGS_KEY, queryFn: getMonitorSettings })
   return (
     <QueryBoundary subject="thresholds" query={settings} lines={8}>
       {(page) => <Thresholds {...page} />}
@@ -33,7 +36,7 @@ function Thresholds({ measures, settings }: SettingsPage) {
   const save = useMutation({
     mutationFn: (change: ThresholdChange) => updateMonitorSettings(applyThresholdChange(settings, change)),
     onSuccess: (page) => {
-      client.setQueryData(QUERY_KEY, page)
+      client.setQueryData(MONITOR_SETTINGS_KEY, page)
       setEdited(null)
     },
   })
@@ -42,9 +45,9 @@ function Thresholds({ measures, settings }: SettingsPage) {
     setEdited(measure)
   }
   const overrides = Object.entries(settings.targets).flatMap(([target, thresholds]) =>
-    measures.flatMap((measure) => {
-      const threshold = thresholds[measure.name]
-      return threshold ? [{ target, measure, threshold }] : []
+    Object.entries(thresholds).flatMap(([name, threshold]) => {
+      const measure = measures.find((candidate) => candidate.name === getBaseMeasure(name))
+      return measure ? [{ target, measure: { ...measure, name }, threshold }] : []
     }),
   )
   return (

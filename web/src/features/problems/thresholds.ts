@@ -1,5 +1,5 @@
-import type { AlertThreshold, MeasureSettings, MonitorSettings } from '../../../../contract/rest.gen.ts'
-import { capitalize, formatCount } from '../../../../lib/format.ts'
+import type { AlertThreshold, MeasureSettings, MonitorSettings } from '../../contract/rest.gen.ts'
+import { capitalize, formatCount } from '../../lib/format.ts'
 
 export interface ThresholdChange {
   readonly measure: string
@@ -19,8 +19,19 @@ const MEASURE_NAMES: Readonly<Record<string, string>> = {
   'task-hours': 'Task duration',
 }
 
+export const GUEST_DISK = 'guest-disk'
+const FILE_SYSTEM_PREFIX = `${GUEST_DISK}:`
+
+/** The name under which a guest's settings hold the thresholds of one file system. */
+export const getFileSystemMeasure = (mountPoint: string): string => FILE_SYSTEM_PREFIX + mountPoint
+
+export const getBaseMeasure = (name: string): string =>
+  name.startsWith(FILE_SYSTEM_PREFIX) ? GUEST_DISK : name
+
 export const formatMeasureName = (name: string): string =>
-  MEASURE_NAMES[name] ?? capitalize(name.replaceAll('-', ' '))
+  name.startsWith(FILE_SYSTEM_PREFIX)
+    ? `File system ${name.slice(FILE_SYSTEM_PREFIX.length)}`
+    : (MEASURE_NAMES[name] ?? capitalize(name.replaceAll('-', ' ')))
 
 function formatValue(value: number | null, unit: string): string {
   if (value === null) {
@@ -36,6 +47,9 @@ export function formatThreshold(
   threshold: AlertThreshold,
   { unit, usual: defaults }: Pick<MeasureSettings, 'unit' | 'usual'>,
 ): string {
+  if (threshold.ignored) {
+    return 'Ignored'
+  }
   const minutes = threshold.forMinutes ?? defaults.forMinutes
   const warning = formatValue(threshold.warning ?? defaults.warning, unit)
   const critical = formatValue(threshold.critical ?? defaults.critical, unit)

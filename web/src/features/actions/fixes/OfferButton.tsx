@@ -1,0 +1,52 @@
+import type { ProposedCall } from '../../../contract/rest.gen.ts'
+import { ActionButton } from '../buttons/ActionButton.tsx'
+import type { ActionDialog } from '../store.ts'
+
+interface Props {
+  /** Null for an action on a backup server. */
+  readonly cluster: string | null
+  readonly offer: ProposedCall
+  /** Replaces the server's description where the row already names the target. */
+  readonly label?: string | undefined
+}
+
+interface OfferArguments {
+  readonly guest?: number
+  readonly node?: string
+  readonly mount_point?: string
+  readonly add_gib?: number
+}
+
+/** An amount that users may want to change, or a result that they need to read, opens a dialog. */
+function findDialog(cluster: string, tool: string, args: OfferArguments): ActionDialog | undefined {
+  if (tool === 'add_space' && args.guest !== undefined) {
+    return {
+      kind: 'addSpace',
+      cluster,
+      vmid: args.guest,
+      space: { mountPoint: args.mount_point, gib: args.add_gib },
+    }
+  }
+  return tool === 'check_upgrade_readiness' && args.node !== undefined
+    ? { kind: 'upgradeReadiness', cluster, node: args.node }
+    : undefined
+}
+
+/** Runs a proposed call through the safety gate as the signed-in user. */
+export function OfferButton({ cluster, offer, label }: Props) {
+  const args = JSON.parse(offer.arguments)
+  const request = {
+    title: offer.inWords,
+    tool: offer.tool,
+    args: cluster === null ? args : { ...args, cluster },
+  }
+  return (
+    <ActionButton
+      cluster={cluster ?? ''}
+      request={request}
+      dialog={findDialog(cluster ?? '', offer.tool, args)}
+    >
+      {label ?? offer.inWords}
+    </ActionButton>
+  )
+}

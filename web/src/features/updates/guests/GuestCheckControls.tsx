@@ -1,0 +1,53 @@
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { Switch } from '../../../components/forms/Switch.tsx'
+import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
+import { getTimeZone } from '../../../lib/timeZone.ts'
+import { ActionButton } from '../../actions/buttons/ActionButton.tsx'
+import { runTool } from '../../actions/runs/runTool.ts'
+import { useOnToolRunFinished } from '../../actions/runs/useOnToolRunFinished.ts'
+import { deleteSchedule, setSchedulePaused, useSchedules } from '../../automation/schedules/api.ts'
+
+const CHECK_TOOL = 'check_all_guests'
+
+/** A check counts for a day, so one missed run leaves no gap. */
+const TWICE_A_DAY = '0 6,18 * * *'
+
+/** Checks all guests for updates, now or regularly. The switch is a schedule, so each run passes the safety gate. */
+export function GuestCheckControls({ cluster }: { readonly cluster: string }) {
+  const client = useQueryClient()
+  const { data } = useSchedules(cluster)
+  const schedules = data?.items.filter(({ tool }) => tool === CHECK_TOOL) ?? []
+  const refresh = () => client.invalidateQueries({ queryKey: ['schedules'] })
+  useOnToolRunFinished(() => void refresh())
+  const turnOff = useMutation({
+    mutationFn: () => Promise.all(schedules.map(({ id }) => deleteSchedule(id))),
+    onSettled: refresh,
+  })
+  const paused = schedules.find((schedule) => schedule.paused)
+  const resume = useMutation({ mutationFn: (id: string) => setSchedulePaused(id, false), onSettled: refresh })
+  const turnOn = () => (paused ? resume.mutate(paused.id) : void create())
+  const create = () =>
+    runTool({
+      title: 'Check guests for updates twice a day',
+      confirmLabel: 'Turn on',
+      tool: 'create_schedule',
+      args: { tool: CHECK_TOOL, args: { cluster }, schedule: TWICE_A_DAY, time_zone: getTimeZone() },
+    })
+  return (
+    <>
+      <ActionButton
+        cluster={cluster}
+        request={{ title: 'Check all guests for updates', tool: CHECK_TOOL, args: { cluster } }}
+      >
+        Check all guests
+      </ActionButton>
+      <Switch
+        label="Check guests twice a day"
+        checked={schedules.some(({ nextRunAt }) => nextRunAt !== null)}
+        disabled={data === undefined || turnOff.isPending || resume.isPending}
+        onChange={(isOn) => (isOn ? turnOn() : turnOff.mutate())}
+      />
+      <ErrorMessage error={turnOff.error ?? resume.error} />
+    </>
+  )
+}
