@@ -21,7 +21,7 @@ public sealed record BulkReport(IReadOnlyList<BulkStep> Guests)
 
     private static string DescribeStep(BulkStep step) =>
         step.Outcome is BulkStep.Failed or BulkStep.Unknown
-            ? $"{ResourceRef.FormatGuest(step.Name, step.Vmid)}: {step.Detail}"
+            ? $"{ResourceRef.FormatGuest(step.Name, step.Vmid)}: {step.Detail?.TrimEnd('.')}"
             : ResourceRef.FormatGuest(step.Name, step.Vmid);
 }
 

@@ -19,6 +19,8 @@ public sealed class ReadBackTests(SharedServers shared) : IClassFixture<SharedSe
         Assert.Equal(
             [
                 "analyze_camera_snapshot ChangesNothing",
+                "check_all_guests NoReadBack",
+                "check_upgrade_readiness ChangesNothing",
                 "execute_command NoReadBack",
                 "execute_in_guest NoReadBack",
                 "execute_ssh ChangesNothing",

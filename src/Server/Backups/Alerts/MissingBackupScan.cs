@@ -24,10 +24,13 @@ internal sealed class MissingBackupScan(
             return;
         }
 
-        // Without any job, one recommendation covers all guests.
-        var hasJob = !sources.Status.AreJobsKnown || sources.Status.Jobs.Any(job => job.Enabled);
         var evaluator = await evaluators.CreateAsync(cluster, sources, cancellationToken);
-        foreach (var verdict in evaluator.EvaluateAll(cluster.Current.View))
+        var verdicts = evaluator.EvaluateAll(cluster.Current.View).ToList();
+        // Without any job or any backup, one entry covers all guests.
+        var isReportedOnce =
+            (sources.Status.AreJobsKnown && !sources.Status.Jobs.Any(job => job.Enabled))
+            || NoBackupsCondition.Evaluate(cluster.Current.View, sources.Status, verdicts, null) is not null;
+        foreach (var verdict in verdicts)
         {
             if (verdict.Coverage.Protection is BackupProtection.Unknown)
             {
@@ -45,7 +48,7 @@ internal sealed class MissingBackupScan(
             }
 
             scan.Checked.Add((Kind, guest.Ref));
-            if (verdict.Missing is { } summary && hasJob)
+            if (verdict.Missing is { } summary && !isReportedOnce)
             {
                 scan.AddFinding(
                     Kind,

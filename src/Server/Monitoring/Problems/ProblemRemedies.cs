@@ -31,9 +31,17 @@ internal static class ProblemRemedies
         // The incident's own fix has passed the guardrails of its runbook.
         var proposedTool = fix.State is ProblemFixState.Manual ? null : incident?.Proposal?.Tool;
         ProposedCall[] ofError = known?.Offer is { } offer ? [new(offer.Tool, offer.Arguments, offer.Description)] : [];
+        List<ProposedCall> offers =
+        [
+            .. ofError,
+            .. general.Offers.Where(call => call.Tool != proposedTool),
+            .. fix.Offers,
+        ];
         return fix with
         {
-            Offers = [.. ofError, .. general.Offers.Where(call => call.Tool != proposedTool), .. fix.Offers],
+            Offers = offers,
+            // "No automatic fix" would contradict the button below it.
+            Note = offers.Count > 0 && incident is { IsEscalatedWithoutFix: true } ? null : fix.Note,
             Commands = known?.Command is { } command ? [command] : general.Commands,
         };
     }

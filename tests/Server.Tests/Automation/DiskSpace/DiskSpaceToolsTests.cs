@@ -162,13 +162,17 @@ public sealed class DiskSpaceToolsTests
     }
 
     [Fact]
-    public async Task Reclaiming_runs_on_a_schedule()
+    public async Task A_schedule_also_trims_a_guest_that_was_not_running_when_it_was_created()
     {
         await using var rig = await ScheduleTestSupport.StartAsync();
 
-        await rig.ScheduleAsync("reclaim_space", new { storage = "local-lvm", node = "pve3" }, rig.InSeconds(90));
+        await rig.ScheduleAsync("reclaim_space", new { storage = "local-lvm", node = "pve3" }, rig.InSeconds(300));
+        await rig.RunAsync("start_vm", new { guest = 105 });
 
-        ScheduleTestSupport.AssertSucceeded(await rig.FinishRunsAsync(1));
+        var runs = await rig.FinishRunsAsync(1);
+        ScheduleTestSupport.AssertSucceeded(runs);
+        var run = await rig.Cluster.RequestAsync($"/api/tools/runs/{runs[0].AuditId}");
+        Assert.Equal(["104 done", "105 done"], ListOutcomes(run.GetProperty("result").GetProperty("guests")));
     }
 
     private static IEnumerable<string> ListOutcomes(JsonElement steps) =>

@@ -1,4 +1,5 @@
 using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Backups.Alerts;
 using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Monitoring.Alerts;
 
@@ -166,22 +167,30 @@ public sealed class HardwareCheckTests
     public async Task Two_nodes_keep_quorum_through_a_QDevice_and_its_loss_is_reported()
     {
         await using var lab = await CheckHarness.StartAsync("fleet", nodes: 2, guests: 4);
-        Assert.Empty(await lab.RunRoutineAsync());
+        Assert.Empty(await RunFleetRoutineAsync(lab));
         var qdevice = await lab.FaultAsync("qdevice", "cluster");
         var lost = await lab.FaultAsync("qdevice-lost", "cluster");
         await lab.AdvanceAsync(CacheExpiry);
-        Assert.Contains("Connect failed", Assert.Single(await lab.RunRoutineAsync()).Summary, StringComparison.Ordinal);
+        Assert.Contains(
+            "Connect failed",
+            Assert.Single(await RunFleetRoutineAsync(lab)).Summary,
+            StringComparison.Ordinal
+        );
 
         await lab.Simulator.RemoveFaultAsync(lost, CheckHarness.Cancellation);
         await lab.Simulator.RemoveFaultAsync(qdevice, CheckHarness.Cancellation);
         await lab.AdvanceAsync(CacheExpiry);
-        Assert.Contains("is not running", Assert.Single(await lab.RunRoutineAsync()).Summary, StringComparison.Ordinal);
+        Assert.Contains(
+            "is not running",
+            Assert.Single(await RunFleetRoutineAsync(lab)).Summary,
+            StringComparison.Ordinal
+        );
 
         await lab.FaultAsync("qdevice", "cluster");
         await lab.FaultAsync("node-off", lab.Cluster.Current.View.Nodes[1].Name);
         var view = await lab.AdvanceAsync(CacheExpiry);
         Assert.True(view.Header.Quorate);
-        Assert.Empty(await lab.RunRoutineAsync());
+        Assert.Empty(await RunFleetRoutineAsync(lab));
         Assert.Empty(lab.EvaluateThresholds());
         Assert.Equal(
             [("node checks", false), ("backups", false)],
@@ -202,8 +211,12 @@ public sealed class HardwareCheckTests
                 .GetString()
         );
         Assert.True(lab.Cluster.Current.View.Header.Quorate);
-        Assert.Empty(await lab.RunRoutineAsync());
+        Assert.Empty(await RunFleetRoutineAsync(lab));
         Assert.Empty(lab.EvaluateThresholds());
         Assert.Empty(lab.Unchecked);
     }
+
+    /// <summary>The fleet has no backups, which is a problem of its own.</summary>
+    private static async Task<List<AlertCondition>> RunFleetRoutineAsync(CheckHarness lab) =>
+        [.. (await lab.RunRoutineAsync()).Where(condition => condition.Kind is not NoBackupsCondition.Kind)];
 }

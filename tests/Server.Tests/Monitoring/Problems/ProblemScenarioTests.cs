@@ -117,7 +117,7 @@ public sealed class ProblemScenarioTests
         var advice = Assert.Single(lines, line =>
             line.Contains("extend the thin pool", StringComparison.OrdinalIgnoreCase)
         );
-        Assert.StartsWith("What to do: Run fstrim", advice, StringComparison.Ordinal);
+        Assert.StartsWith("What to do: Reclaim space", advice, StringComparison.Ordinal);
     }
 
     [Fact]
