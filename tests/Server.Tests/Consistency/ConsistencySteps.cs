@@ -260,7 +260,7 @@ internal static class ConsistencySteps
         return $"fault {fault} ends";
     }
 
-    private static async Task<string?> InjectAsync(
+    public static async Task<string?> InjectAsync(
         ConsistencyWorld world,
         string kind,
         string target,

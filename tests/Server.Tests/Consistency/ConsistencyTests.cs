@@ -47,6 +47,11 @@ public sealed class ConsistencyTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
+    public Task A_full_file_system_and_its_fix_agree_everywhere() =>
+        PlaySequenceAsync(DiskSpaceSteps.FillAsync, DiskSpaceSteps.AddSpaceAsync);
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public Task HA_and_replication_agree_between_the_page_the_guest_and_the_prediction() =>
         PlaySequenceAsync(HaSteps.ToggleHaAsync, HaSteps.RunReplicationAsync, HaSteps.ToggleHaAsync);
 

@@ -15,7 +15,8 @@ public sealed class ReplicationCheckTests
         var noBase = await FailAsync(lab, "No common base snapshot on volume(s) local-zfs:vm-102-disk-0");
         Assert.Equal("Replication of db (102) to pve3 is failing: No common replication snapshot.", noBase.Summary);
         Assert.Contains("snapshot in common", Evidence.FindCause(noBase.Evidence), StringComparison.Ordinal);
-        Assert.Null(noBase.GetFacts<KnownErrorFacts>());
+        Assert.Null(noBase.GetFacts<KnownErrorFacts>()?.Offer);
+        Assert.Equal(new("pve2", "pvesr status --guest 102"), noBase.GetFacts<KnownErrorFacts>()?.Command);
 
         var locked = await FailAsync(lab, "CT is locked (snapshot)");
         var offer = locked.GetFacts<KnownErrorFacts>()?.Offer;
@@ -31,7 +32,7 @@ public sealed class ReplicationCheckTests
         var unreachable = await FailAsync(lab, "ssh: connect to host 10.0.0.13 port 22: No route to host");
         Assert.Equal("run_replication", unreachable.GetFacts<KnownErrorFacts>()?.Offer?.Tool);
         var full = await FailAsync(lab, "cannot receive new filesystem stream: out of space");
-        Assert.Null(full.GetFacts<KnownErrorFacts>());
+        Assert.Null(full.GetFacts<KnownErrorFacts>()?.Offer);
     }
 
     private static async Task<AlertCondition> FailAsync(CheckHarness lab, string error)
