@@ -142,7 +142,7 @@ internal sealed class DiskForecaster(
         )
         {
             HasVolatileSummary = true,
-            Facts = AlertFacts.Write(new ItemFacts([new(usage.MountPoint, usage.TotalBytes)])),
+            Facts = AlertFacts.Write(new ItemFacts([new(usage.MountPoint, usage.GrowableBytes)])),
         };
     }
 }

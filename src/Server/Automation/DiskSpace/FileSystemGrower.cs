@@ -122,14 +122,16 @@ internal sealed class FileSystemGrower(
         await run.RequireAsync(async token =>
         {
             bytes = (await reader.ReadLayoutAsync(handle, mountPoint, token)).FileSystem?.Bytes;
-            var gained = bytes - steps.Layout.FileSystem!.Bytes;
-            return Verification.FromRead(
-                gained >= steps.AddedBytes * MinGainedShare,
-                $"{subject} has {Sizes.Format(bytes)}, which is {Sizes.Format(gained)} more"
-            );
+            return CheckGained(subject, bytes, bytes - steps.Layout.FileSystem!.Bytes, steps.AddedBytes);
         });
         return (slot, bytes);
     }
+
+    public static Verification CheckGained(string subject, long? bytes, long? gained, long planned) =>
+        Verification.FromRead(
+            gained >= planned * MinGainedShare,
+            $"{subject} has {Sizes.Format(bytes)}, which is {Sizes.Format(gained)} more"
+        );
 
     private static string Describe(GuestHandle handle, string mountPoint) =>
         $"{MountUsage.Show(mountPoint)} of {handle.Guest.DisplayName}";

@@ -95,21 +95,53 @@ internal sealed class FileSystemTools(
     {
         var handle = resolver.GetGuest(guest, cluster);
         var config = await handle.ReadConfigAsync(cancellationToken);
-        AddedSpaceReport report;
+        var path = Normalize(mountPoint);
         if (handle.Type is GuestType.Qemu)
         {
-            var (disk, bytes) = await grower.GrowAsync(handle, Normalize(mountPoint), addGib, run, cancellationToken);
-            report = new(mountPoint, disk, bytes);
-        }
-        else
-        {
-            var slot = FindContainerSlot(handle, config, mountPoint);
-            await resizer.GrowAsync(handle, slot, addGib, run, cancellationToken);
-            report = new(mountPoint, slot, null);
+            var (disk, bytes) = await grower.GrowAsync(handle, path, addGib, run, cancellationToken);
+            await monitored.RefreshAsync(handle.Cluster, handle.Guest, config, cancellationToken);
+            return new(mountPoint, disk, bytes);
         }
 
+        var slot = FindContainerSlot(handle, config, mountPoint);
+        var before = await MeasureAsync(handle, path, cancellationToken);
+        await resizer.GrowAsync(handle, slot, addGib, run, cancellationToken);
+        var after = await MeasureAsync(handle, path, cancellationToken);
+        if (after - before is { } gained)
+        {
+            await run.RequireAsync(_ =>
+                Task.FromResult(
+                    FileSystemGrower.CheckGained(
+                        $"{MountUsage.Show(path)} of {handle.Guest.DisplayName}",
+                        after,
+                        gained,
+                        (long)addGib << 30
+                    )
+                )
+            );
+        }
+
+        return new(mountPoint, slot, after);
+    }
+
+    /// <summary>Returns the size of a container's mount point. Null for its root disk, or if it cannot be measured.</summary>
+    private async Task<long?> MeasureAsync(GuestHandle handle, string path, CancellationToken cancellationToken)
+    {
+        if (path is "/" || handle.Guest.Status is not GuestStatus.Running)
+        {
+            return null;
+        }
+
+        var config = await handle.Client.GetGuestConfigNowAsync(
+            handle.Guest.Node,
+            handle.Type,
+            handle.Vmid,
+            cancellationToken
+        );
         await monitored.RefreshAsync(handle.Cluster, handle.Guest, config, cancellationToken);
-        return report;
+        return monitored.GetUsage(handle.Cluster, handle.Vmid) is { IsStale: false } usage
+            ? usage.Mounts.FirstOrDefault(mount => mount.MountPoint == path)?.TotalBytes
+            : null;
     }
 
     private static string? FindAgentObstacle(GuestHandle handle, GuestConfig config) =>

@@ -58,7 +58,7 @@ internal sealed class GuestSpaceReader(GuestAppShell shell, TargetResolver resol
                 "mount_point"
             ),
             _ => throw new WrongStateException(
-                $"Cannot measure the folders of {handle.Guest.DisplayName}. It needs a POSIX shell and du."
+                $"Cannot measure the folders of {handle.Guest.DisplayName}. It needs a POSIX shell, du and awk."
             ),
         };
     }

@@ -211,7 +211,8 @@ internal sealed class ReclaimTools(
 
         return new()
         {
-            Summary = $"Trim {Plural.Format(guests.Count, "guest")} on {view.Id}, one at a time. They keep running.",
+            Summary =
+                $"Trim {Plural.Format(guests.Count, "guest")} on {view.Id}, one at a time. Running guests keep running.",
             Changes = [.. guests.Select(guest => new Change(guest.DisplayName, null, "trimmed"))],
             // A trim changes no file, so a schedule stays valid when guests come and go.
             Touches =

@@ -92,7 +92,7 @@ internal sealed class FileSystemEvaluator
             }
         }
 
-        var isWaiting = false;
+        List<AlertSeverity> waiting = [];
         foreach (var (mountPoint, state) in before ?? [])
         {
             var isUnknown = isCurrent ? usage!.Unmeasured.Contains(mountPoint) : mountPoint != Root;
@@ -103,11 +103,14 @@ internal sealed class FileSystemEvaluator
             )
             {
                 Save(target, mountPoint, state);
-                isWaiting = true;
+                waiting.Add(state.Severity.Value);
             }
         }
 
-        return breaches.Count > 0 ? (true, CreateCondition(guest, breaches)) : (!isWaiting, null);
+        // An alert must not end or drop because its worst file system is unknown.
+        return waiting.Exists(unknown => breaches.TrueForAll(breach => breach.Severity < unknown))
+            ? (false, null)
+            : (true, breaches.Count > 0 ? CreateCondition(guest, breaches) : null);
     }
 
     private static IReadOnlyList<MountUsage> GetMounts(GuestView guest, FileSystemUsage? usage)
@@ -146,9 +149,16 @@ internal sealed class FileSystemEvaluator
                 AlertCause.ForComponent(breach.Path, GetLabel(guest, breach).Split(' ')[0])
             ),
             Facts = AlertFacts.Write(
-                new ItemFacts(breaches.ConvertAll(b => new AlertItem(b.Mount.MountPoint, b.Mount.TotalBytes)))
+                new ItemFacts(breaches.ConvertAll(b => new AlertItem(b.Mount.MountPoint, b.Mount.GrowableBytes)))
             ),
         };
+        if (breaches.TrueForAll(breach => breach.Mount.LimitedBy is not null))
+        {
+            var advice =
+                $"Free up space on {worst.Mount.LimitedBy}, whose space {worst.Path} shares. Enlarging the volume does not help.";
+            return condition with { Evidence = [.. condition.Evidence, Evidence.ForAdvice(advice)] };
+        }
+
         return isRootDisk && breaches.Count == 1 && guest.DiskLimitedBy is { } storage
             ? BlameStorage(condition, storage)
             : condition;

@@ -60,7 +60,7 @@ internal sealed class DiskResizer(ProxmoxTaskRunner taskRunner)
         );
         var resizable = GuestVolume
             .From(config)
-            .Where(v => v.IsDataDisk && v.Options["size"] is not null)
+            .Where(v => v.IsDataDisk && (v.Options["size"] is not null || (v.IsHostPath && v.Slot == disk)))
             .ToDictionary(v => v.Slot);
         if (!resizable.TryGetValue(disk, out var volume))
         {

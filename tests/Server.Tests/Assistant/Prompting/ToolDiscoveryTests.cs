@@ -92,7 +92,7 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
         var declarations = ToolDeclarations.Create(Catalogue, withJobTools);
         var listed = declarations.Single(tool => tool.Name == "find_tools").Description.Split(": ")[^1];
 
-        var known = declarations.Select(tool => tool.Name).Concat(listed.TrimEnd('.').Split(", "));
+        var known = declarations.Select(tool => tool.Name).Concat(listed.TrimEnd('.').Split(' '));
 
         Assert.Equal(
             Offered.Select(tool => tool.Name).Concat(["call_tool", "find_tools", "read_more"]).Order(),

@@ -50,7 +50,7 @@ public sealed class DiskSpaceToolsTests
     public async Task A_mount_point_of_a_container_grows()
     {
         await using var rig = await ToolRig.StartAsync();
-        rig.ConfigureAsRoot(103, ("mp0", "local-lvm:4,mp=/srv/media"));
+        rig.ConfigureAsRoot(103, ("mp0", "local-lvm:4,mp=/srv/media"), ("mp1", "/mnt/nas,mp=/nas"));
         await rig.AdvanceOneMinuteAsync();
 
         await rig.RunAsync(
@@ -67,6 +67,11 @@ public sealed class DiskSpaceToolsTests
         Assert.Equal(
             ("8G", "6G"),
             (await GetSizeAsync(rig, "pve2/lxc/103", "rootfs"), await GetSizeAsync(rig, "pve2/lxc/103", "mp0"))
+        );
+        await rig.AssertRefusedAsync(
+            "add_space",
+            new { guest = 103, mount_point = "/nas" },
+            "it is the host path /mnt/nas"
         );
         await rig.AssertRefusedAsync("add_space", new { guest = 103, mount_point = "/srv" }, "has no mount point /srv");
     }

@@ -1,6 +1,7 @@
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Backups.Alerts;
 using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Tests.Monitoring.Checks;

@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Clusters.Queries.Guests;
@@ -21,6 +22,30 @@ internal sealed record FileSystemUsage(IReadOnlyList<MountUsage> Mounts)
 internal sealed record MountUsage(string MountPoint, long UsedBytes, long TotalBytes)
 {
     public const int MaxPathLength = 200;
+
+    /// <summary>A subvolume that reports less than this share of its quota has run into the end of its pool.</summary>
+    private const double MinQuotaShare = 0.9;
+
+    /// <summary>Where space has to be freed if a larger volume would not help. Null if the file system can grow.</summary>
+    public string? LimitedBy { get; private init; }
+
+    /// <summary>The size from which a growth is proposed, or null.</summary>
+    public long? GrowableBytes => LimitedBy is null ? TotalBytes : null;
+
+    /// <summary>Adds what a container's configuration says about this mount point.</summary>
+    public MountUsage OnVolume(GuestVolume volume)
+    {
+        var isLimited =
+            volume.Source.Contains("subvol-", StringComparison.Ordinal)
+            && (volume.SizeBytes is not > 0 || TotalBytes < volume.SizeBytes * MinQuotaShare);
+        return this with
+        {
+            LimitedBy =
+                volume.IsHostPath ? $"the node's path {Show(volume.Source)}"
+                : isLimited ? $"the storage {volume.Storage}"
+                : null,
+        };
+    }
 
     /// <summary>The guest chooses its mount points, and alerts reach notifications and model prompts.</summary>
     public static string Show(string mountPoint) =>

@@ -173,8 +173,14 @@ internal sealed class GuestFileSystems(
         )
         {
             var wanted = paths[guest.Vmid]!;
-            var missing = wanted.Except(mounts.Select(mount => mount.MountPoint)).ToList();
-            var measured = mounts.Where(mount => wanted.Contains(mount.MountPoint));
+            var missing = wanted
+                .Select(volume => volume.MountPath!)
+                .Except(mounts.Select(mount => mount.MountPoint))
+                .ToList();
+            var measured =
+                from mount in mounts
+                join volume in wanted on mount.MountPoint equals volume.MountPath
+                select mount.OnVolume(volume);
             entries[guest.Vmid] = error is null
                 ? CreateReading(cluster, guest, measured, missing)
                 : CreateFailure(cluster, guest, error);

@@ -8,8 +8,8 @@ namespace Jarvis.Server.Clusters.Queries.Guests;
 
 /// <summary>The settings that decide what can be read from inside a guest.</summary>
 /// <param name="HasAgent">Whether a VM has the QEMU guest agent option.</param>
-/// <param name="MountPoints">The paths of a container's writable mount points.</param>
-internal sealed record GuestOptions(bool HasAgent, IReadOnlyList<string> MountPoints)
+/// <param name="MountPoints">A container's writable mount points.</param>
+internal sealed record GuestOptions(bool HasAgent, IReadOnlyList<GuestVolume> MountPoints)
 {
     public static GuestOptions From(Jarvis.Proxmox.GuestConfig config) =>
         new(
@@ -17,9 +17,9 @@ internal sealed record GuestOptions(bool HasAgent, IReadOnlyList<string> MountPo
             [
                 .. GuestVolume
                     .From(config)
-                    .Where(volume => volume.IsMountPoint && volume.GetFlag("ro") is not true)
-                    .Select(volume => volume.MountPath)
-                    .OfType<string>(),
+                    .Where(volume =>
+                        volume.IsMountPoint && volume.MountPath is not null && volume.GetFlag("ro") is not true
+                    ),
             ]
         );
 }

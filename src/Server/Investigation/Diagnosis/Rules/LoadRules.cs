@@ -125,7 +125,7 @@ internal static class LoadRules
             ? new(
                 Causes.CpuSaturated,
                 $"All CPUs of {node.Name} are busy.",
-                "Migrate a busy guest to another node, or give the guests fewer cores or a CPU limit.",
+                "Give the busiest guests fewer cores or a CPU limit. In a cluster, you can also migrate one.",
                 [Measure(fault, $"CPU usage of {node.Name}: {node.CpuPercent:0}%.")]
             )
             : null;

@@ -17,7 +17,7 @@ interface OfferArguments {
   readonly add_gib?: number
 }
 
-/** An amount that users may want to change, or a result that they need to read, opens a dialog. */
+/** A value that users may want to change, or a result that they need to read, opens a dialog. */
 function findDialog(cluster: string, tool: string, args: OfferArguments): ActionDialog | undefined {
   if (tool === 'add_space' && args.guest !== undefined) {
     return {
@@ -26,6 +26,10 @@ function findDialog(cluster: string, tool: string, args: OfferArguments): Action
       vmid: args.guest,
       space: { mountPoint: args.mount_point, gib: args.add_gib },
     }
+  }
+  // A container on a directory storage needs another mode.
+  if (tool === 'backup_guest' && args.guest !== undefined) {
+    return { kind: 'backup', cluster, vmid: args.guest }
   }
   return tool === 'check_upgrade_readiness' && args.node !== undefined
     ? { kind: 'upgradeReadiness', cluster, node: args.node }

@@ -80,7 +80,7 @@ function FolderTable({ cluster, vmid, mountPoint }: Props) {
             rows={items}
             columns={COLUMNS}
             getRowId={({ path }) => path}
-            empty="No large folders"
+            empty={warning ? 'No folder was measured' : 'No large folders'}
           />
           {warning && <p className="dim">{warning}</p>}
         </>

@@ -1,0 +1,70 @@
+using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Tests.Clusters;
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
+
+namespace Jarvis.Server.Tests.Monitoring.Detection;
+
+public sealed class FileSystemEvaluatorTests
+{
+    private const long Gib = 1L << 30;
+    private readonly FileSystemEvaluator _evaluator = new("lab", []);
+    private TimeSpan _at;
+
+    [Theory]
+    [InlineData("local-lvm:vm-101-disk-1,mp=/data,size=100G", null)]
+    [InlineData("tank:subvol-101-disk-1,mp=/data,size=100G", null)]
+    [InlineData("tank:subvol-101-disk-1,mp=/data,size=500G", "Free up space on the storage tank,")]
+    [InlineData("/mnt/nas,mp=/data", "Free up space on the node's path /mnt/nas,")]
+    public void A_mount_point_that_cannot_grow_names_where_to_free_space(string setting, string? advice)
+    {
+        var mount = new MountUsage("/data", 97 * Gib, 100 * Gib).OnVolume(
+            new("mp0", PropertyString.Parse(setting, "volume"))
+        );
+
+        var condition = Evaluate(50, new([mount])).Condition!;
+
+        Assert.Equal(advice, Evidence.Find(condition.Evidence, EvidenceKind.Advice)?[..advice!.Length]);
+        Assert.Equal(advice is null, mount.GrowableBytes is not null);
+    }
+
+    [Theory]
+    [InlineData(50)]
+    [InlineData(91)]
+    public void An_alert_stays_while_its_worst_file_system_is_not_measured(int rootPercent)
+    {
+        var full = Evaluate(rootPercent, new([new("/data", 97, 100)])).Condition!;
+        Assert.Equal(AlertSeverity.Critical, full.Severity);
+
+        Assert.Equal((false, null), Evaluate(rootPercent, new([]) { Unmeasured = ["/data"] }));
+
+        var (isMeasured, condition) = Evaluate(rootPercent, new([new("/data", 10, 100)]));
+        Assert.Equal((true, rootPercent > 90), (isMeasured, condition is not null));
+    }
+
+    /// <summary>Returns the result after the values have been constant for several minutes.</summary>
+    private (bool IsMeasured, AlertCondition? Condition) Evaluate(int rootPercent, FileSystemUsage usage)
+    {
+        var guest = TrackerHarness.CreateGuest(101, type: GuestType.Container) with
+        {
+            Disk = rootPercent,
+            MaxDisk = 100,
+        };
+        (bool, AlertCondition?) result = default;
+        for (var i = 0; i < 12; i++)
+        {
+            _at += TimeSpan.FromSeconds(32);
+            result = _evaluator.Evaluate(
+                guest,
+                guest.Ref,
+                usage,
+                new(),
+                new(_at, Readings.Start + _at, (_, _) => null)
+            );
+        }
+
+        return result;
+    }
+}
