@@ -26,7 +26,7 @@ echo "filesystem $3 $2 $(stat -f -c '%S %b' "$mount" | awk '{ printf "%.0f", $1 
 # Btrfs has an anonymous device number, and /dev/root is not a real name.
 if [ -e "/sys/dev/block/$1" ]; then name=$(readlink -f "/sys/dev/block/$1"); else name=$(readlink -f "$4"); fi
 name=${name##*/}
-[ -n "$name" ] && [ -e "$blocks/$name" ] || finish
+if [ -z "$name" ] || [ ! -e "$blocks/$name" ]; then finish; fi
 
 kind=plain
 case $name in md*) kind=raid ;; loop*) kind=loop ;; esac
