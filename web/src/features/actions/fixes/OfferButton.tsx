@@ -1,4 +1,5 @@
 import type { ProposedCall } from '../../../contract/rest.gen.ts'
+import { useClusterStore } from '../../clusters/store.ts'
 import { ActionButton } from '../buttons/ActionButton.tsx'
 import type { ActionDialog } from '../store.ts'
 
@@ -18,7 +19,12 @@ interface OfferArguments {
 }
 
 /** A value that users may want to change, or a result that they need to read, opens a dialog. */
-function findDialog(cluster: string, tool: string, args: OfferArguments): ActionDialog | undefined {
+function findDialog(
+  cluster: string,
+  tool: string,
+  args: OfferArguments,
+  isContainer: boolean,
+): ActionDialog | undefined {
   if (tool === 'add_space' && args.guest !== undefined) {
     return {
       kind: 'addSpace',
@@ -28,7 +34,7 @@ function findDialog(cluster: string, tool: string, args: OfferArguments): Action
     }
   }
   // A container on a directory storage needs another mode.
-  if (tool === 'backup_guest' && args.guest !== undefined) {
+  if (tool === 'backup_guest' && args.guest !== undefined && isContainer && Object.keys(args).length === 1) {
     return { kind: 'backup', cluster, vmid: args.guest }
   }
   return tool === 'check_upgrade_readiness' && args.node !== undefined
@@ -39,6 +45,9 @@ function findDialog(cluster: string, tool: string, args: OfferArguments): Action
 /** Runs a proposed call through the safety gate as the signed-in user. */
 export function OfferButton({ cluster, offer, label }: Props) {
   const args = JSON.parse(offer.arguments)
+  const isContainer = useClusterStore(
+    ({ clusters }) => clusters[cluster ?? '']?.guests.get(args.guest)?.type === 'container',
+  )
   const request = {
     title: offer.inWords,
     tool: offer.tool,
@@ -48,7 +57,7 @@ export function OfferButton({ cluster, offer, label }: Props) {
     <ActionButton
       cluster={cluster ?? ''}
       request={request}
-      dialog={findDialog(cluster ?? '', offer.tool, args)}
+      dialog={findDialog(cluster ?? '', offer.tool, args, isContainer)}
     >
       {label ?? offer.inWords}
     </ActionButton>
