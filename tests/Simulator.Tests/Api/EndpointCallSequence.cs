@@ -152,6 +152,13 @@ internal static class EndpointCallSequence
     private static IEnumerable<Step> NodeSteps() =>
         [
             Post("/nodes/pve1/apt/update"),
+            Put("/nodes/pve1/apt/repositories", ("handle", "test")),
+            Post(
+                "/nodes/pve1/apt/repositories",
+                ("path", "/etc/apt/sources.list.d/pve-test.sources"),
+                ("index", "0"),
+                ("enabled", "0")
+            ),
             Post("/nodes/pve1/services/cron/restart"),
             Post("/nodes/pve1/services/cron/stop"),
             Post("/nodes/pve1/services/cron/start"),
