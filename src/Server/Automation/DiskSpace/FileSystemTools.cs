@@ -69,7 +69,9 @@ internal sealed class FileSystemTools(
         Plan = nameof(PlanAddSpaceAsync)
     )]
     [Description(
-        "Gives a guest's file system more space. In a running Linux VM, grows the disk, the partition, LVM and the file system, and refuses other layouts first. Cannot be undone."
+        "Gives a guest's file system more space. "
+            + "In a running Linux VM, grows the disk, the partition, LVM and the file system, "
+            + "and refuses other layouts first. Cannot be undone."
     )]
     [Examples(
         "add space to {guest}",

@@ -196,7 +196,8 @@ internal sealed record GrowthSteps
             var content = next.Content is "unknown" ? "" : $" ({next.Content})";
             throw Refuse(
                 subject,
-                $"the partition {next.Name}{content} follows {partition.Name}, so new space at the end of the disk would not be usable. Move or remove that partition first."
+                $"the partition {next.Name}{content} follows {partition.Name}, "
+                    + "so new space at the end of the disk would not be usable. Move or remove that partition first."
             );
         }
 

@@ -30,7 +30,8 @@ internal sealed class KernelTools(NodeShellService shellService, AptRunner apt)
         Outline = nameof(OutlineRemoveOldKernels)
     )]
     [Description(
-        "Removes a node's old kernels. Keeps the running one, the two newest, the newest of the previous series, pinned ones, and those that a meta-package needs."
+        "Removes a node's old kernels. Keeps the running one, the two newest, "
+            + "the newest of the previous series, pinned ones, and those that a meta-package needs."
     )]
     [Examples(
         "remove the old kernels on {node}",
