@@ -60,7 +60,11 @@ internal sealed partial class ErrorExplainer(ErrorCatalog catalog, Lazy<ToolCata
         // A backup job has no guest of its own.
         var target = task.Id.Length > 0 ? task.Id : FailedGuest().Match(explanation.Line).Groups["vmid"].Value;
         var guest = FindGuest(cluster, task.Type, target);
-        var fix = CreateOffer(explanation.Fix, guest, task.Node);
+        // A task that has left the cluster's short list has no known end.
+        var listed = cluster.Current.View.Tasks.FirstOrDefault(other => other.Upid == task.ToString());
+        var failedAt = listed?.EndedAt ?? task.StartTime;
+        var isSettled = TaskSettlement.IsSettled(cluster, task.Type, task.Id, task.Node, failedAt);
+        var fix = isSettled ? null : CreateOffer(explanation.Fix, guest, task.Node);
         return new(explanation.Title, explanation.Cause, explanation.NextStep, explanation.Line, fix)
         {
             Command = explanation.CreateCommand(guest?.Vmid, task.Node),

@@ -75,25 +75,6 @@ internal sealed class TaskPatrol(
         return isLocked ? condition with { Parent = key } : condition;
     }
 
-    /// <summary>Whether the task has since succeeded, or its guest is in the state that the task was to reach.</summary>
-    private static bool IsSettled(LiveCluster cluster, TaskView task)
-    {
-        var guest = ErrorExplainer.FindGuest(cluster, task.Type, task.Target);
-        var isReached = task.Type switch
-        {
-            "qmstart" or "vzstart" => guest?.Status is GuestStatus.Running,
-            "qmstop" or "vzstop" or "qmshutdown" or "vzshutdown" => guest?.Status is GuestStatus.Stopped,
-            _ => false,
-        };
-        return isReached
-            || cluster.Current.View.Tasks.Any(later =>
-                (later.Type, later.Target) == (task.Type, task.Target)
-                && (guest is not null || later.Node == task.Node)
-                && later.StartedAt >= task.EndedAt
-                && later.State is TaskState.Ok or TaskState.Warning
-            );
-    }
-
     private void Observe(LiveCluster cluster, IReadOnlyList<AlertCondition> previous)
     {
         foreach (var condition in previous)
@@ -123,12 +104,13 @@ internal sealed class TaskPatrol(
 
         foreach (var (upid, failure) in _failures.ToList())
         {
-            var period = DailyTypes.Contains(failure.Task.Type) ? DailyTaskPeriod : JournalPatrol.QuietPeriod;
-            if (!(time.GetUtcNow() - failure.Task.EndedAt < period))
+            var task = failure.Task;
+            var period = DailyTypes.Contains(task.Type) ? DailyTaskPeriod : JournalPatrol.QuietPeriod;
+            if (!(time.GetUtcNow() - task.EndedAt < period))
             {
                 _failures.Remove(upid);
             }
-            else if (IsSettled(cluster, failure.Task))
+            else if (TaskSettlement.IsSettled(cluster, task.Type, task.Target, task.Node, task.EndedAt))
             {
                 failure.IsPending = false;
                 failure.Condition = null;

@@ -47,6 +47,24 @@ public sealed class TaskExplanationTests
     }
 
     [Fact]
+    public async Task A_failed_shutdown_offers_Stop_only_until_the_VM_has_stopped()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var failed = PatrolTests.RunTask(rig.Cluster.Simulators[0], "qmshutdown", "VM quit/powerdown failed");
+
+        Assert.Equal("stop_vm", (await ReadFixAsync()).GetProperty("tool").GetString());
+
+        await rig.RunAsync("stop_vm", new { guest = 102 }, confirmed: true);
+        Assert.Equal(JsonValueKind.Null, (await ReadFixAsync()).ValueKind);
+
+        async Task<JsonElement> ReadFixAsync()
+        {
+            var log = await rig.Cluster.RequestAsync($"/api/clusters/lab1/tasks/{Uri.EscapeDataString(failed)}/log");
+            return log.GetProperty("explanation").GetProperty("fix");
+        }
+    }
+
+    [Fact]
     public async Task A_failed_action_has_the_explanation_and_the_health_endpoint_names_a_broken_entry()
     {
         await using var rig = await ToolRig.StartAsync();

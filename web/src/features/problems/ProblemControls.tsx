@@ -6,10 +6,12 @@ import { Select } from '../../components/forms/Select.tsx'
 import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import type { Problem } from '../../contract/rest.gen.ts'
-import { useHasRole } from '../auth/store.ts'
+import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 import { acknowledgeProblem, silenceProblem } from './api.ts'
 import { refreshProblems } from './live.ts'
 import { useIsSilenced } from './ProblemFacts.tsx'
+import { IgnoreProblemButton } from './recommendations/IgnoreProblemButton.tsx'
+import { hasOwnFinding } from './recommendations/useFindings.ts'
 
 const MAX_REASON_LENGTH = 300
 
@@ -25,6 +27,7 @@ const SILENCE_DURATIONS = [
 export function ProblemControls({ problem }: { readonly problem: Problem }) {
   const { id, title, alertId, incidentId, acknowledgedBy } = problem
   const isOperator = useHasRole('operator')
+  const isScoped = useIsScopedUser()
   const isSilenced = useIsSilenced(problem)
   const [dialog, setDialog] = useState<'acknowledge' | 'silence' | null>(null)
   const [minutes, setMinutes] = useState<string>(SILENCE_DURATIONS[0][0])
@@ -57,6 +60,7 @@ export function ProblemControls({ problem }: { readonly problem: Problem }) {
           Silence… <span className="sr-only">{title}</span>
         </button>
       )}
+      {hasOwnFinding(problem) && !isScoped && <IgnoreProblemButton problem={problem} />}
       <ErrorMessage error={endSilence.error} />
       {dialog === 'acknowledge' && (
         <ReasonDialog verb="Acknowledge" send={(reason) => acknowledgeProblem(id, reason)} onClose={close}>

@@ -144,13 +144,19 @@ export function IgnoredRecommendationRow({ scope, finding }: Props) {
   )
 }
 
-function IgnoreDialog({ finding, onClose }: { readonly finding: Finding; readonly onClose: () => void }) {
+interface IgnoreProps {
+  readonly finding: Finding
+  readonly noun?: 'recommendation' | 'problem'
+  readonly onClose: () => void
+}
+
+export function IgnoreDialog({ finding, noun = 'recommendation', onClose }: IgnoreProps) {
   const [reason, setReason] = useState('')
   const ignore = useFindingDecision(finding.id, 'dismissed')
   return (
-    <TitledDialog title="Ignore this recommendation?" onClose={onClose}>
+    <TitledDialog title={`Ignore this ${noun}?`} onClose={onClose}>
       <Form
-        submitLabel="Ignore recommendation"
+        submitLabel={`Ignore ${noun}`}
         busy={ignore.isPending}
         canSubmit={reason.trim() !== ''}
         error={ignore.error}
@@ -162,7 +168,7 @@ function IgnoreDialog({ finding, onClose }: { readonly finding: Finding; readonl
           label="Reason"
           value={reason}
           maxLength={300}
-          hint="Later health checks will not repeat this recommendation."
+          hint={`Later health checks will not repeat this ${noun}.`}
           onChange={(event) => setReason(event.target.value)}
         />
       </Form>

@@ -1,9 +1,11 @@
-import { fireEvent, screen } from '@testing-library/react'
+import { fireEvent, screen, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch } from '../../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../../tests/support/render.tsx'
+import type { Problem } from '../../../contract/rest.gen.ts'
 import { useSessionStore } from '../../auth/store.ts'
 import { DailyDigest } from '../DailyDigest.tsx'
+import { ProblemControls } from '../ProblemControls.tsx'
 import { RecommendationsPanel } from './RecommendationsPanel.tsx'
 
 const summary = 'ci has no backup.'
@@ -83,6 +85,30 @@ it('lists one line per kind, most important first', async () => {
   expect(screen.getAllByText(summary)).toHaveLength(10)
   fireEvent.click(screen.getByText('Show 20 more'))
   expect(screen.getAllByText(summary)).toHaveLength(30)
+})
+
+it('shows a cluster without backups as one problem, which can be ignored', async () => {
+  const problem = { id: 'p1', cluster: 'lab', kind: 'no-backups', title: 'No backups', silencedUntil: null }
+  const noJob = { ...finding, id: 'f2', kind: 'backup-no-job', title: 'No backup job is enabled' }
+  const items = [finding, noJob].map((item) => ({ ...item, state: 'new' }))
+  mockFetch({
+    'GET /api/findings?cluster=lab': { status: 200, body: { reports: [], items } },
+    'GET /api/problems?cluster=lab&state=open': { status: 200, body: { items: [problem], count: 1 } },
+    'POST /api/findings/f2/decide': { status: 200, body: {} },
+  })
+  renderWithProviders(
+    <>
+      <ProblemControls problem={problem as Problem} />
+      <RecommendationsPanel cluster="lab" />
+    </>,
+  )
+  await screen.findByText('No recent backup')
+  await waitFor(() => expect(screen.queryByText(noJob.title)).toBeNull())
+
+  fireEvent.click(await screen.findByRole('button', { name: 'Ignore… No backups' }))
+  fireEvent.change(await screen.findByLabelText('Reason'), { target: { value: 'Backed up by restic' } })
+  fireEvent.click(screen.getByRole('button', { name: 'Ignore problem' }))
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
 })
 
 it('shows the text of the latest digest', async () => {

@@ -6,13 +6,14 @@ import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import type { Finding, HealthScanReport } from '../../../contract/rest.gen.ts'
 import { formatCount, formatTimestamp, formatUsd } from '../../../lib/format.ts'
 import { useHasRole, useIsScopedUser } from '../../auth/store.ts'
-import { useLiveQuery } from '../../events/useLiveQuery.ts'
-import { getFindings, runHealthCheck } from '../api.ts'
+import { runHealthCheck } from '../api.ts'
 import { CollapsedSection } from '../CollapsedSection.tsx'
 import { useClusterLabel } from '../useClusterLabel.ts'
+import { useProblems } from '../useProblems.ts'
 import { groupByKind } from './groupByKind.ts'
 import { RecommendationGroup } from './RecommendationGroup.tsx'
 import { IgnoredRecommendationRow } from './RecommendationRow.tsx'
+import { isFindingOf, useFindings } from './useFindings.ts'
 
 const INITIAL_GROUPS = 6
 
@@ -20,12 +21,7 @@ const INITIAL_GROUPS = 6
 export function RecommendationsPanel({ cluster }: { readonly cluster: string }) {
   const isScoped = useIsScopedUser()
   const canManage = useHasRole('operator') && !isScoped
-  const findings = useLiveQuery({
-    queryKey: ['findings', cluster],
-    queryFn: () => getFindings(cluster),
-    cluster,
-    refreshOn: ['finding.', 'round.'],
-  })
+  const findings = useFindings(cluster)
   const reportVersion = `${cluster} ${findings.data?.reports.map(({ at }) => at).join() ?? ''}`
   // The check has finished when the reports differ from those shown at its start.
   const check = useMutation({ mutationFn: (_versionAtStart: string) => runHealthCheck() })
@@ -72,7 +68,9 @@ interface ListProps {
 
 function Recommendations({ scope, items, hasRun }: ListProps) {
   const [showAll, setShowAll] = useState(false)
-  const groups = groupByKind(items.filter(({ state }) => state !== 'dismissed'))
+  const problems = useProblems(scope).data?.items ?? []
+  const isProblem = (finding: Finding) => problems.some((problem) => isFindingOf(finding, problem))
+  const groups = groupByKind(items.filter((finding) => finding.state !== 'dismissed' && !isProblem(finding)))
   const ignored = items.filter(({ state }) => state === 'dismissed')
   const shown = showAll ? groups : groups.slice(0, INITIAL_GROUPS)
   return (
