@@ -23,6 +23,15 @@ public sealed record HostDelegates
     /// <summary>Whether callers with this scope can use the named tool. By default, they can use none.</summary>
     public Func<string, AccessScope, bool> AllowsScoped { get; init; } = static (_, _) => false;
 
+    /// <summary>Whether a cluster is the simulator inside this process. By default, none is.</summary>
+    public Func<string, bool> IsSimulatedCluster { get; init; } = static _ => false;
+
+    /// <summary>
+    /// Whether the named ORANGE tool cannot affect anything real when its targets are simulated. Such a call needs an
+    /// approval, but not the passphrase.
+    /// </summary>
+    public Func<string, bool> StaysInSimulator { get; init; } = static _ => false;
+
     /// <summary>Predicts the side effects of a call, such as loss of quorum.</summary>
     public Func<Intended, CancellationToken, ValueTask<IReadOnlyList<Consequence>>> Foresee { get; init; } =
         static (_, _) => ValueTask.FromResult<IReadOnlyList<Consequence>>([]);

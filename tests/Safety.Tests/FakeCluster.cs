@@ -54,6 +54,11 @@ internal sealed class FakeCluster
 
     public Func<TargetQuery, Exception?> LookupError { get; set; } = _ => null;
 
+    public string? SimulatedCluster { get; set; }
+
+    /// <summary>The ORANGE tool that stays in the simulator.</summary>
+    public string? SimulatedTool { get; set; }
+
     public HostDelegates Host =>
         new()
         {
@@ -66,6 +71,8 @@ internal sealed class FakeCluster
             AccountIdOf = (user, _) =>
                 ValueTask.FromResult<Guid?>(AccountIds.TryGetValue(user, out var id) ? id : null),
             AllowsScoped = (tool, _) => tool is not "get_status",
+            IsSimulatedCluster = cluster => cluster == SimulatedCluster,
+            StaysInSimulator = tool => tool == SimulatedTool,
             Foresee = (_, _) => ValueTask.FromResult<IReadOnlyList<Consequence>>(Consequences),
             Snapshot = (guest, name, _) =>
             {

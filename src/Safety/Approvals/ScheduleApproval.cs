@@ -23,6 +23,10 @@ public sealed record ScheduleApproval
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ScheduleApproval>? Steps { get; init; }
 
+    /// <summary>Whether the call needed no passphrase because its targets were simulated. It never runs on real ones.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSimulated { get; init; }
+
     public string ApprovedBy { get; init; } = "";
 
     /// <summary>Whether a user other than the creator approved the schedule.</summary>

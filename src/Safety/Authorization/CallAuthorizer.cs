@@ -227,6 +227,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             RequestsLeft = requestsLeft,
             DeniedUntil = deniedUntil,
             Now = context.Clock.Now,
+            IsSimulated = call.Tier is Tier.Orange && SimulationRules.Covers(call, context.Host),
         };
 
     private string? GetStateError(PreparedToolCall call, Turn turn)

@@ -65,6 +65,9 @@ internal sealed record GateInput
     public string? StoreProblem { get; init; }
     public required bool KeywordSet { get; init; }
 
+    /// <summary>Whether the call is ORANGE and <see cref="SimulationRules"/> covers it.</summary>
+    public bool IsSimulated { get; init; }
+
     /// <summary>The writes left in the caller's budget before this call.</summary>
     public required int BudgetLeft { get; init; }
 

@@ -269,7 +269,11 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
                 VerdictCode.DenyRole,
                 $"The two-person rule now applies to a target. {terms.Renewal}"
             ),
-            { Tier: Tier.Orange, KeywordSet: false } => new(
+            { Tier: Tier.Orange, IsSimulated: false } when approval.IsSimulated => new(
+                VerdictCode.DenyState,
+                $"This {terms.Noun} was approved for a simulated cluster. {terms.Renewal}"
+            ),
+            { Tier: Tier.Orange, KeywordSet: false, IsSimulated: false } => new(
                 VerdictCode.DenyState,
                 "The approval passphrase was removed, which turns off ORANGE calls."
             ),
@@ -320,6 +324,11 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
         if (HasBreakGlass(call))
         {
             return PreApproved(Consent.BreakGlass, "break-glass");
+        }
+
+        if (call.IsSimulated)
+        {
+            return RequireApproval(call, null);
         }
 
         if (!call.KeywordSet)

@@ -55,6 +55,7 @@ internal sealed class ScheduleRequestPreparer(
             Arguments = WithCluster(call),
             Tier = call.Tier,
             Guests = await PinGuestsAsync(call, cancellationToken),
+            IsSimulated = call.Tier is Tier.Orange && SimulationRules.Covers(call, host),
         };
 
     private async Task<ScheduleApproval> CreateJobApprovalAsync(

@@ -45,6 +45,9 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
 
     public bool IsRunning => _simulator is not null;
 
+    /// <summary>Whether a cluster is this simulator. A cluster that is only marked as simulated is not.</summary>
+    public bool Simulates(string cluster) => cluster == Key && IsRunning;
+
     /// <summary>The simulated Home Assistant, or null if the demo is not running.</summary>
     public DemoHome? Home { get; private set; }
 

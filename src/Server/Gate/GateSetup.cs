@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Server.Demo;
 using Jarvis.Server.Gate.Endpoints;
 using Jarvis.Server.Gate.OAuth;
 using Jarvis.Server.Gate.Targets;
@@ -71,6 +72,8 @@ internal static class GateSetup
                     ScopeOf = callers.GetCurrentScopeAsync,
                     AccountIdOf = callers.GetAccountIdAsync,
                     AllowsScoped = (tool, scope) => catalog.Find(tool)?.Scope.Allows(scope) is true,
+                    IsSimulatedCluster = services.GetRequiredService<DemoSimulator>().Simulates,
+                    StaysInSimulator = tool => ToolFacts.Get(tool).Has(ToolTraits.StaysInSimulator),
                     Foresee = services.GetRequiredService<ImpactAnalyzer>().AnalyzeAsync,
                     Survey = services.GetRequiredService<PlanSurveyor>().SurveyAsync,
                     Snapshot = targets.SnapshotAsync,

@@ -62,6 +62,7 @@ internal sealed class GuestUpdateTools(
             | ToolTraits.OneTargetAtATime
             | ToolTraits.EndsWithTask
             | ToolTraits.ChangesVolumes
+            | ToolTraits.StaysInSimulator
     )]
     [OfferedTo(Audiences.SmallChat)]
     public async Task<GuestUpdateList> SafeUpdateGuestAsync(

@@ -32,7 +32,7 @@ internal sealed class DeleteGuestTools(TargetResolver resolver, DeletionPlanner 
     )]
     [ReadBack("the final backup on the storage, and that the guest no longer exists")]
     [Phrase("{final_backup=false}delete {guest} without a final backup", "delete {guest}")]
-    [Traits(ToolTraits.PublicPlan)]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.StaysInSimulator)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Allocate")]
     public Task<DeletedGuest> DeleteGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Removes)] GuestRef guest,

@@ -109,7 +109,7 @@ internal sealed class DeletedGuestTools(
     )]
     [ReadBack("the backups on the storage")]
     [Phrase("delete the final backup of {planned_guest}", "delete the final backup of a deleted guest")]
-    [Traits(ToolTraits.PublicPlan)]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.StaysInSimulator)]
     public async Task<DeletedGuest> DeleteFinalBackupAsync(
         [Description(IdDescription), ValuesFrom("get_deleted_guests"), MaxLength(64)] string id,
         ToolRun run,

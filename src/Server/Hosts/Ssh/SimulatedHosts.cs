@@ -6,7 +6,7 @@ namespace Jarvis.Server.Hosts.Ssh;
 internal sealed class SimulatedHosts(DemoSimulator simulator, DemoShell shell)
 {
     /// <summary>Whether a cluster's nodes are simulated.</summary>
-    public bool IsSimulated(string cluster) => cluster == DemoSimulator.Key && simulator.IsRunning;
+    public bool IsSimulated(string cluster) => simulator.Simulates(cluster);
 
     /// <summary>Returns the host of a simulated node, or the reason why it has none.</summary>
     public (SshHost? Host, string? Reason) Find(string cluster, string node)

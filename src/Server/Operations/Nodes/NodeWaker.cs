@@ -86,7 +86,7 @@ internal sealed class NodeWaker(
             return destination;
         }
 
-        if (cluster == DemoSimulator.Key && demo.IsRunning)
+        if (demo.Simulates(cluster))
         {
             return demo.GetWakeEndpoint();
         }

@@ -60,7 +60,9 @@ internal sealed class RebootTools(
     )]
     [ReadBack("the node's boot time and the status of its guests")]
     [Phrase("reboot node {node}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes)]
+    [Traits(
+        ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes | ToolTraits.StaysInSimulator
+    )]
     [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Node, "Sys.PowerMgmt")]
     public async Task<RebootReport> RebootNodeAsync(

@@ -56,6 +56,12 @@ internal enum ToolTraits
 
     /// <summary>Rewrites, moves or resizes a guest's volumes, so its plan names the other guests that have them.</summary>
     ChangesVolumes = 1 << 14,
+
+    /// <summary>
+    /// On the embedded demo, this ORANGE tool reaches only the simulator, so it needs no passphrase there. Never for a tool
+    /// that uses SSH to a demo node, which leads to the machine that runs Jarvis.
+    /// </summary>
+    StaysInSimulator = 1 << 15,
 }
 
 /// <summary>The places that offer only some tools.</summary>

@@ -1,10 +1,11 @@
 using System.Text;
 using Jarvis.Safety;
+using Jarvis.Server.Demo;
 
 namespace Jarvis.Server.Automation.Power.Plans;
 
 /// <summary>Sends the steps of a power plan through the safety gate.</summary>
-internal sealed class PowerPlanInvoker(SafetyKernel kernel)
+internal sealed class PowerPlanInvoker(SafetyKernel kernel, DemoSimulator demo)
 {
     private const string Channel = "power";
 
@@ -34,7 +35,9 @@ internal sealed class PowerPlanInvoker(SafetyKernel kernel)
         }
 
         // A dry run assumes that the passphrase is set.
-        return kernel.Keyword.IsSet ? null : "The approval passphrase was removed, which turns off the power plan.";
+        return kernel.Keyword.IsSet || demo.Simulates(cluster)
+            ? null
+            : "The approval passphrase was removed, which turns off the power plan.";
     }
 
     /// <summary>Starts the step. Returns the run's audit ID, or the refusal.</summary>

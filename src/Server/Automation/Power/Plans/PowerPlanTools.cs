@@ -108,7 +108,9 @@ internal sealed class PowerPlanTools(
         "{step=start}start the cluster",
         "run the power plan"
     )]
-    [Traits(ToolTraits.RestartsNodes | ToolTraits.StopsCluster | ToolTraits.NotSchedulable)]
+    [Traits(
+        ToolTraits.RestartsNodes | ToolTraits.StopsCluster | ToolTraits.NotSchedulable | ToolTraits.StaysInSimulator
+    )]
     public async Task<PowerSequenceReport> RunPowerPlanAsync(
         PowerPlanStep step,
         PowerPlanSettings settings,

@@ -36,7 +36,13 @@ internal sealed class ClusterPowerTools(
     [ReadBack("whether the node still answers")]
     [Title("Shut down node")]
     [Phrase("shut down node {node}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes)]
+    [Traits(
+        ToolTraits.PublicPlan
+            | ToolTraits.Slow
+            | ToolTraits.AffectsAllGuests
+            | ToolTraits.RestartsNodes
+            | ToolTraits.StaysInSimulator
+    )]
     [NeedsPrivileges(AclPaths.Node, "Sys.PowerMgmt")]
     public Task<PowerSequenceReport> ShutdownNodeAsync(
         [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
@@ -85,6 +91,7 @@ internal sealed class ClusterPowerTools(
             | ToolTraits.AffectsAllGuests
             | ToolTraits.RestartsNodes
             | ToolTraits.StopsCluster
+            | ToolTraits.StaysInSimulator
     )]
     public Task<PowerSequenceReport> ShutdownClusterAsync(
         ToolRun run,
@@ -115,7 +122,13 @@ internal sealed class ClusterPowerTools(
     [ReadBack("the status of the nodes and guests, HA's state and the service checks")]
     [Title("Start after shutdown")]
     [Phrase("start node {node} and its guests", "start the cluster")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow | ToolTraits.RestartsNodes | ToolTraits.OnlyStarts)]
+    [Traits(
+        ToolTraits.PublicPlan
+            | ToolTraits.Slow
+            | ToolTraits.RestartsNodes
+            | ToolTraits.OnlyStarts
+            | ToolTraits.StaysInSimulator
+    )]
     public async Task<PowerSequenceReport> StartClusterAsync(
         ToolRun run,
         [Description("undo the shutdown of only this node")] NodeName? node = null,

@@ -5,6 +5,5 @@ namespace Jarvis.Server.Monitoring.ServiceChecks.Probes;
 /// <summary>Connects service checks to the demo's simulator.</summary>
 internal sealed class SimulatedServices(DemoSimulator simulator) : ISimulatedServices
 {
-    public bool? AreUp(string cluster, int vmid) =>
-        cluster == DemoSimulator.Key && simulator.IsRunning ? simulator.AreServicesUp(vmid) : null;
+    public bool? AreUp(string cluster, int vmid) => simulator.Simulates(cluster) ? simulator.AreServicesUp(vmid) : null;
 }
