@@ -51,7 +51,7 @@ function ClusterAutonomy({
   const level = AUTONOMY_LEVELS[monitored.level]
   return (
     <>
-      <Link className="link problem-autonomy" to="/settings/monitoring" title={level?.description}>
+      <Link className="card-link" to="/settings/monitoring" title={level?.description}>
         {clusterLabel ? `Automatic fixes in ${clusterLabel}` : 'Automatic fixes'}: {level?.name}
       </Link>
       {monitored.mayAct === false && <span>Monitor only: the API token cannot apply fixes.</span>}

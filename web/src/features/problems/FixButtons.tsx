@@ -10,31 +10,29 @@ import { getOwnCluster } from './problemDisplay.ts'
 
 interface Props {
   readonly problem: Problem
-  /** Limits the offers in a list, where they also give way to a proposed fix. */
-  readonly maxOffers?: number
+  /** A list shows the first button in the row, and the others under Details. Default: all. */
+  readonly only?: 'first' | 'others'
 }
 
 /** The fix that awaits approval, and the actions that a user can run instead. */
-export function FixButtons({ problem: { cluster, incidentId, fix }, maxOffers }: Props) {
+export function FixButtons({ problem: { cluster, incidentId, fix }, only }: Props) {
   const isOperator = useHasRole('operator')
   const isScoped = useIsScopedUser()
   if (!isOperator || cluster === null || fix.state === 'running' || fix.state === 'verifying') {
     return null
   }
   const canReview = fix.state === 'proposed' && incidentId !== null && !isScoped
-  const offers = canReview && maxOffers !== undefined ? [] : fix.offers.slice(0, maxOffers)
-  return (
-    <>
-      {canReview && <ReviewFixButton incidentId={incidentId} />}
-      {offers.map((offer) => (
-        <OfferButton
-          key={`${offer.tool} ${offer.arguments}`}
-          cluster={getOwnCluster({ cluster })}
-          offer={offer}
-        />
-      ))}
-    </>
-  )
+  const buttons = [
+    ...(canReview ? [<ReviewFixButton key="review" incidentId={incidentId} />] : []),
+    ...fix.offers.map((offer) => (
+      <OfferButton
+        key={`${offer.tool} ${offer.arguments}`}
+        cluster={getOwnCluster({ cluster })}
+        offer={offer}
+      />
+    )),
+  ]
+  return only === 'first' ? buttons.slice(0, 1) : buttons.slice(only === 'others' ? 1 : 0)
 }
 
 /** Plans the proposed fix on the current state and opens the approval dialog. */

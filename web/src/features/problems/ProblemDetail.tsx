@@ -5,7 +5,7 @@ import { Panel } from '../../components/layout/Panel.tsx'
 import { Badge, type BadgeTone } from '../../components/status/Badge.tsx'
 import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
-import type { Problem, ProblemFixState, ProblemHistory } from '../../contract/rest.gen.ts'
+import type { Problem, ProblemHistory } from '../../contract/rest.gen.ts'
 import { describeError } from '../../lib/api/errors.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 import { scopedPath } from '../../lib/routing/paths.ts'
@@ -21,23 +21,14 @@ import { HistoryPanel } from './HistoryPanel.tsx'
 import { InvestigationPanel } from './investigation/InvestigationPanel.tsx'
 import { ProblemControls } from './ProblemControls.tsx'
 import { ProblemFacts } from './ProblemFacts.tsx'
-import { getOwnCluster, problemPath } from './problemDisplay.ts'
+import { FIX_STATE_LABELS, getOwnCluster, problemPath } from './problemDisplay.ts'
 import { PROBLEMS_KEY, useProblems } from './useProblems.ts'
-
-const STATE_LABELS: Readonly<Record<ProblemFixState, string>> = {
-  manual: 'Needs attention',
-  planning: 'Investigating',
-  proposed: 'Awaiting approval',
-  running: 'Applying fix',
-  verifying: 'Verifying fix',
-  applied: 'Fix applied',
-}
 
 function getState({ resolvedAt, level, fix, notChecked }: Problem): { label: string; tone: BadgeTone } {
   if (resolvedAt !== null) {
     return { label: 'Resolved', tone: 'ok' }
   }
-  const label = notChecked ? 'Not checked' : STATE_LABELS[fix.state]
+  const label = notChecked ? 'Not checked' : FIX_STATE_LABELS[fix.state]
   return { label, tone: level === 'critical' ? 'bad' : 'warn' }
 }
 

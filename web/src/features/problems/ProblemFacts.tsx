@@ -8,7 +8,8 @@ import { targetHref } from '../../lib/routing/paths.ts'
 import { Advice } from '../actions/fixes/Advice.tsx'
 import { FixCommands } from '../actions/fixes/FixCommands.tsx'
 import { findTaskLogPath } from './findTaskLogPath.ts'
-import { getOwnCluster, isSameText } from './problemDisplay.ts'
+import { getOwnCluster } from './problemDisplay.ts'
+import { getCause, getMeasurement } from './problemLead.ts'
 import './problems.css'
 
 const MAX_AFFECTED_IN_LIST = 8
@@ -31,11 +32,12 @@ interface Props {
 export const useIsSilenced = ({ silencedUntil }: Problem): boolean =>
   useClockStore(({ now }) => silencedUntil !== null && Date.parse(silencedUntil) > now)
 
-/** What is affected, the cause, the fix, and who acknowledged or silenced the problem. */
+/** What is affected, the fix, and who acknowledged or silenced the problem. A row shows the cause itself. */
 export function ProblemFacts({ problem, currentTarget, isComplete = false }: Props) {
-  const { title, summary, related, affected, cause, modelCause, fix } = problem
+  const { related, affected, fix } = problem
   const isOpen = problem.resolvedAt === null
-  const hasDetails = !isSameText(summary, title) && !isSameText(summary, cause ?? '')
+  const measurement = getMeasurement(problem)
+  const hasCause = getCause(problem) !== null || problem.modelCause !== null
   return (
     <dl className="problem-facts" data-complete={isComplete}>
       {problem.notChecked && (
@@ -48,7 +50,7 @@ export function ProblemFacts({ problem, currentTarget, isComplete = false }: Pro
           <AffectedLinks problem={problem} limit={isComplete ? affected.length : MAX_AFFECTED_IN_LIST} />
         </Fact>
       )}
-      {hasDetails && (isComplete || cause === null) && <Fact label="Details">{summary}</Fact>}
+      {measurement !== null && (isComplete || hasCause) && <Fact label="State">{measurement}</Fact>}
       {isComplete && related.length > 0 && (
         <Fact label="Related">
           <ul>
@@ -58,21 +60,31 @@ export function ProblemFacts({ problem, currentTarget, isComplete = false }: Pro
           </ul>
         </Fact>
       )}
-      {cause !== null && <Fact label="Cause">{cause}</Fact>}
-      {cause === null && modelCause !== null && (
+      {isComplete && (hasCause || problem.cause === null) && (
         <Fact label="Cause">
-          <span className="dim">Suggested by a language model:</span> {modelCause}
-        </Fact>
-      )}
-      {cause === null && modelCause === null && (isComplete || !hasDetails) && (
-        <Fact label="Cause">
-          <span className="dim">{fix.state === 'planning' ? 'Investigating…' : 'Unknown'}</span>
+          <Cause problem={problem} fallback="Unknown" />
         </Fact>
       )}
       {(isOpen || fix.state === 'applied') && <FixFact problem={problem} isComplete={isComplete} />}
       <StatusFacts problem={problem} />
     </dl>
   )
+}
+
+/** The cause that Jarvis found, or else the one that a model suggested. */
+export function Cause({ problem, fallback }: { readonly problem: Problem; readonly fallback: string }) {
+  const cause = getCause(problem)
+  if (cause !== null) {
+    return cause
+  }
+  if (problem.modelCause !== null) {
+    return (
+      <>
+        <span className="dim">Suggested by a language model:</span> {problem.modelCause}
+      </>
+    )
+  }
+  return problem.fix.state === 'planning' && problem.cause === null ? 'Investigating…' : fallback
 }
 
 function StatusFacts({ problem }: { readonly problem: Problem }) {
@@ -156,7 +168,7 @@ function FixFact({ problem, isComplete }: { readonly problem: Problem; readonly 
         </Link>
       )}
       {note !== null && <p className="dim problem-note">{note}</p>}
-      {(isComplete || !hasButton) && <FixCommands commands={commands} collapsed={hasButton || !isComplete} />}
+      {(isComplete || !hasButton) && <FixCommands commands={commands} collapsed={hasButton} />}
     </Fact>
   )
 }

@@ -42,7 +42,9 @@ it('shows what each problem affects, its cause and its fix', async () => {
   expect(screen.getByText('2 open')).toBeTruthy()
   expect(node?.textContent).toMatch(/pve2, ci \(104\) and 3 more.*Check the power and network/)
   expect(screen.getByRole('link', { name: 'ci (104)' }).getAttribute('href')).toBe('/c/a/guest/104')
-  expect(guest?.textContent).toMatch(/ran out of memory.*Awaiting approval: Start db \(102\).*Review fix/)
+  expect(guest?.textContent).toMatch(
+    /ran out of memory.*Review fix.*Details.*Awaiting approval: Start db \(102\)/,
+  )
 })
 
 it('labels a cause that a language model suggested', async () => {

@@ -31,7 +31,7 @@ function ProblemsPanel({ scope, problems, error, currentTarget }: Props) {
     <>
       {error && <p className="stale-notice">Cannot load problems. {describeError(error).message}</p>}
       {worst && (
-        <Panel title="Problems" className={`resource-problems resource-problems-${worst.level}`}>
+        <Panel title="Problems" className={`card-alert resource-problems resource-problems-${worst.level}`}>
           <ProblemList scope={scope} problems={problems} currentTarget={currentTarget} />
         </Panel>
       )}

@@ -1,4 +1,4 @@
-import type { Problem } from '../../contract/rest.gen.ts'
+import type { Problem, ProblemFixState } from '../../contract/rest.gen.ts'
 import { formatCount } from '../../lib/format.ts'
 import { isDeviceCluster } from '../../lib/routing/paths.ts'
 import { buildPath } from '../../lib/routing/urlPath.ts'
@@ -25,8 +25,11 @@ export function getProblemTone(problems: readonly Problem[] | undefined): 'bad' 
   return worst.level === 'critical' ? 'bad' : 'warn'
 }
 
-/** Whether two texts differ only in case and in a final period. */
-export function isSameText(left: string, right: string): boolean {
-  const normalize = (text: string) => text.replace(/\.$/, '').toLowerCase()
-  return normalize(left) === normalize(right)
+export const FIX_STATE_LABELS: Readonly<Record<ProblemFixState, string>> = {
+  manual: 'Needs attention',
+  planning: 'Investigating',
+  proposed: 'Awaiting approval',
+  running: 'Applying fix',
+  verifying: 'Verifying fix',
+  applied: 'Fix applied',
 }
