@@ -4,6 +4,7 @@ import { formatGuest, getGuestPowerActions } from '../../features/actions/resour
 import { startAction } from '../../features/actions/runs/startAction.ts'
 import { runWithSsh } from '../../features/actions/ssh/availability.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
+import { hasOtherNodes } from '../../features/clusters/hasOtherNodes.ts'
 import { focusOrOpenTerminal } from '../../features/terminal/store.ts'
 import { createCommand, createEntry, type PaletteEntry } from './paletteEntry.ts'
 
@@ -54,10 +55,11 @@ export function getGuestCommands(cluster: Cluster, guest: GuestView): PaletteEnt
       keywords: `${vmid} ${keywords}`,
       action,
     })
-  const commands = GUEST_DIALOGS.filter(({ kind }) => !guest.template || kind === 'clone').map(
-    ({ kind, verb, keywords }) =>
+  const commands = GUEST_DIALOGS.filter(({ kind }) => !guest.template || kind === 'clone')
+    .filter(({ kind }) => kind !== 'migrate' || hasOtherNodes(cluster))
+    .map(({ kind, verb, keywords }) =>
       createGuestCommand(verb, '…', keywords, () => openActionDialog({ kind, cluster: cluster.key, vmid })),
-  )
+    )
   if (guest.status === 'running') {
     const openConsole = () => focusOrOpenTerminal(cluster.key, `console/${vmid}`, name)
     commands.push(createGuestCommand('Open text console of', '', CONSOLE_KEYWORDS, openConsole))
@@ -73,7 +75,8 @@ export function getPowerCommands(cluster: Cluster, guest: GuestView): PaletteEnt
 }
 
 /** The commands of a cluster and of its online nodes. */
-export function getClusterCommands({ key: cluster, header, nodes }: Cluster): PaletteEntry[] {
+export function getClusterCommands(state: Cluster): PaletteEntry[] {
+  const { key: cluster, header, nodes } = state
   const onlineNodes = [...nodes.values()].filter(({ missing, status }) => !missing && status === 'online')
   return [
     ...CLUSTER_DIALOGS.map(({ kind, title, keywords }) =>
@@ -86,9 +89,13 @@ export function getClusterCommands({ key: cluster, header, nodes }: Cluster): Pa
         'ssh shell console',
         () => void runWithSsh(cluster, node, () => focusOrOpenTerminal(cluster, `node/${node}`, node)),
       ),
-      createCommand(`Migrate all guests from ${node}…`, header.name, 'drain evacuate', () =>
-        openActionDialog({ kind: 'evacuate', cluster, node }),
-      ),
+      ...(hasOtherNodes(state)
+        ? [
+            createCommand(`Migrate all guests from ${node}…`, header.name, 'drain evacuate', () =>
+              openActionDialog({ kind: 'evacuate', cluster, node }),
+            ),
+          ]
+        : []),
       createCommand(`Update and reboot ${node}…`, header.name, 'maintenance upgrade', () =>
         openActionDialog({ kind: 'maintenance', cluster, node }),
       ),

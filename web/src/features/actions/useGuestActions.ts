@@ -1,5 +1,6 @@
 import type { MenuItem } from '../../components/overlays/Menu.tsx'
 import type { GuestView } from '../../contract/hubs.gen.ts'
+import { useHasOtherNodes } from '../clusters/hasOtherNodes.ts'
 import { useActionsBlocked } from './permissions/useActionsBlocked.ts'
 import { isScopeDenial, useDeniedActions } from './permissions/useDeniedActions.ts'
 import { startAction } from './runs/startAction.ts'
@@ -8,13 +9,15 @@ import type { ResourceAction } from './store.ts'
 /** Which of a guest's actions are disabled, and why. Privileges are loaded only while `enabled`. */
 export function useGuestActions(cluster: string, guest: GuestView, enabled = true) {
   const blockedReason = useActionsBlocked()
+  const canMigrate = useHasOtherNodes(cluster)
   const guestDenials = useDeniedActions(cluster, enabled ? guest.vmid : null)
   const nodeDenials = useDeniedActions(cluster, enabled ? guest.node : null)
   const findDenial = ({ tool }: ResourceAction) =>
     guestDenials.find((denied) => denied.tool === tool) ?? nodeDenials.find((denied) => denied.tool === tool)
   const getDisabledReason = (action: ResourceAction) => blockedReason ?? findDenial(action)?.reason
   return {
-    isInScope: (action: ResourceAction) => !isScopeDenial(findDenial(action)),
+    isOffered: (action: ResourceAction) =>
+      !isScopeDenial(findDenial(action)) && (canMigrate || action.tool !== 'migrate_guest'),
     getDisabledReason,
     getDenials: (actions: readonly ResourceAction[]) => actions.flatMap((action) => findDenial(action) ?? []),
     toMenuItem: (action: ResourceAction): MenuItem => {

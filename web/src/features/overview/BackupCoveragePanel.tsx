@@ -14,7 +14,7 @@ import { summarizeBackups } from './backupSummary.ts'
 import { DataNotices } from './DataNotices.tsx'
 import type { PanelProps } from './panelProps.ts'
 
-const MAX_GUESTS = 3
+const MAX_GUESTS = 2
 
 const STATES: Readonly<Record<BackupProtection, { readonly label: string; readonly tone: string }>> = {
   ok: { label: 'Backed up', tone: 'ok' },

@@ -4,7 +4,7 @@ import { ViewSwitch } from '../../components/layout/ViewSwitch.tsx'
 import { Loading } from '../../components/status/Notice.tsx'
 import { GuestMapView } from './guestMap/GuestMapView.tsx'
 import { MAP_VIEWS, useMapViewStore } from './mapViewStore.ts'
-import type { PanelProps } from './panelProps.ts'
+import { isSingleNode, type PanelProps } from './panelProps.ts'
 
 const views = {
   Guests: GuestMapView,
@@ -17,7 +17,7 @@ export function ClusterMapPanel({ scope, clusters }: PanelProps) {
   const View = views[view]
   return (
     <Panel
-      title="Cluster map"
+      title={isSingleNode(clusters) ? 'Guests' : 'Cluster map'}
       className="overview-map"
       actions={
         <ViewSwitch

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { formatCount, formatPercent, UNKNOWN } from '../../lib/format.ts'
+import { formatCount, formatPercent, safeRatio, UNKNOWN } from '../../lib/format.ts'
 import { countGuests } from '../clusters/countGuests.ts'
 import { clusterUsage } from '../clusters/trendStore.ts'
 import type { ClusterStatus } from '../clusters/useClusterStatuses.ts'
@@ -20,6 +20,7 @@ export function getTotals(clusters: readonly ClusterStatus[]) {
   return {
     nodes: formatShare(online, nodeCount),
     guests: formatShare(running, total),
+    runningShare: safeRatio(running, total) ?? 0,
     templates,
     ...clusterUsage(...liveStates),
     description:

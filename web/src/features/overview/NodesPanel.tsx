@@ -12,7 +12,7 @@ import { nodePath, scopedPath } from '../../lib/routing/paths.ts'
 import { countGuests } from '../clusters/countGuests.ts'
 import { getMemoryFraction } from '../clusters/resources/nodeMemory.ts'
 import { DataNotices } from './DataNotices.tsx'
-import type { PanelProps } from './panelProps.ts'
+import { isSingleNode, type PanelProps } from './panelProps.ts'
 import { getStatus, type Row, rankNodes } from './rankings.ts'
 
 const Trends = lazy(() => import('./trends/Trends.tsx'))
@@ -32,13 +32,14 @@ export function NodesPanel({ scope, clusters }: PanelProps) {
   const total = clusters.reduce((sum, { state }) => sum + (state?.nodes.size ?? 0), 0)
   return (
     <Panel
-      title="Nodes"
+      title={isSingleNode(clusters) ? 'Node' : 'Nodes'}
       className="overview-nodes"
       actions={<ViewSwitch label="Node view" options={VIEWS} value={view} onChange={setView} />}
-      link={{
-        label: total > rows.length ? `All ${formatCount(total, 'node')}` : 'All nodes',
-        to: scopedPath(scope, 'nodes'),
-      }}
+      link={
+        total > rows.length
+          ? { label: `All ${formatCount(total, 'node')}`, to: scopedPath(scope, 'nodes') }
+          : undefined
+      }
     >
       <DataNotices clusters={clusters} subject="nodes" emptyTitle="No nodes" isEmpty={rows.length === 0} />
       {view === 'Trends' ? (

@@ -1,6 +1,11 @@
 import { act, fireEvent, screen, within } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { buildClusterView, buildGuest, clusterHeader } from '../../../tests/support/clusterFixtures.ts'
+import {
+  buildClusterView,
+  buildGuest,
+  buildNode,
+  clusterHeader,
+} from '../../../tests/support/clusterFixtures.ts'
 import { healthDetails, healthProblem } from '../../../tests/support/health.ts'
 import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { buildFix, buildProblem, problemsReply } from '../../../tests/support/problems.ts'
@@ -75,8 +80,44 @@ it('has six panels, health first, and does not count templates as guests', () =>
   ])
   expect(screen.getByTestId('health').textContent).toContain('Healthy')
   expect(panel('Nodes').getByText('2 of 3 guests running')).toBeTruthy()
-  expect(panel('Cluster map').getByText('2/3')).toBeTruthy()
-  expect(panel('Cluster map').getByText('plus 1 template')).toBeTruthy()
+  expect(within(screen.getByRole('list', { name: 'Key figures' })).getByText('2/3')).toBeTruthy()
+  expect(within(screen.getByRole('list', { name: 'Key figures' })).getByText('plus 1 template')).toBeTruthy()
+})
+
+it('says nothing about clusters for one node, and names the nodes of a cluster', () => {
+  renderOverview('a')
+  expect(panel('Cluster map').getByRole('heading', { name: 'pve1' })).toBeTruthy()
+  act(() => addCluster('a', { nodes: [buildNode('pve1')] }))
+  expect(document.body.textContent).not.toMatch(/cluster/i)
+  expect(panel('Guests').queryByRole('heading', { name: 'pve1' })).toBeNull()
+})
+
+it('leads with a running job and its stages', async () => {
+  const run = {
+    auditId: 'j1',
+    tool: 'run_job',
+    tier: 'red',
+    actor: 'ada',
+    title: 'Run a job',
+    progress: null,
+  }
+  const step = { ...run, auditId: 's1', tool: 'start_vm', title: 'Start idle (100)' }
+  const steps = [
+    { number: 1, summary: 'Take a snapshot', state: 'completed' },
+    { number: 2, summary: 'Start idle (100)', state: 'running' },
+  ]
+  mockFetch({
+    'GET /api/tools/runs': {
+      status: 200,
+      body: [run, step, { ...step, auditId: 's2', actor: 'bob', title: 'Start busy (101)' }],
+    },
+    'GET /api/jobs/j1': { status: 200, body: { report: { title: 'Move', status: 'running', steps } } },
+  })
+  renderWithProviders(<OverviewPage cluster="a" params={{}} />)
+  const job = within(await screen.findByRole('region', { name: 'Running the job “Move”' }))
+  expect(job.getByRole('listitem', { current: 'step' }).textContent).toContain('Start idle (100)')
+  expect(screen.getByText('Starting busy (101)…')).toBeTruthy()
+  expect(screen.queryByText('Starting idle (100)…')).toBeNull()
 })
 
 it('shows the guests by name, and remembers the choice of the globe', async () => {
@@ -162,6 +203,7 @@ it('shows nothing as healthy once the cluster is unreachable', async () => {
   expect(panel('Cluster map').getByRole('link', { name: /^busy.*unknown$/ })).toBeTruthy()
   expect(panel('Cluster map').queryByRole('link', { name: /running$/ })).toBeNull()
   expect(screen.queryByText(/Backed up/)).toBeNull()
+  expect(screen.getByRole('list', { name: 'Key figures' }).textContent).not.toMatch(/\d[%/]/)
 })
 
 it('says that backups are unknown, not missing, once the cluster is unreachable', async () => {

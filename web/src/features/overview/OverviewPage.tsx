@@ -1,18 +1,23 @@
 import { Link } from '@tanstack/react-router'
-import { ChartLine, FileText, History } from 'lucide-react'
+import { FileText, History } from 'lucide-react'
+import { lazy, Suspense } from 'react'
 import { Page } from '../../components/layout/Page.tsx'
+import { ErrorBoundary } from '../../components/status/ErrorBoundary.tsx'
 import type { PageProps } from '../../lib/routing/pageProps.ts'
-import { scopedPath } from '../../lib/routing/paths.ts'
 import { buildPath } from '../../lib/routing/urlPath.ts'
 import { useHasWholeClusters, useIsScopedUser } from '../auth/store.ts'
 import { useClusterStatuses } from '../clusters/useClusterStatuses.ts'
 import { BackupCoveragePanel } from './BackupCoveragePanel.tsx'
 import { ClusterMapPanel } from './ClusterMapPanel.tsx'
+import { KeyFigures } from './figures/KeyFigures.tsx'
 import { HealthPanel } from './health/HealthPanel.tsx'
 import { NodesPanel } from './NodesPanel.tsx'
+import { isSingleNode } from './panelProps.ts'
 import { StoragePanel } from './StoragePanel.tsx'
 import { TopConsumersPanel } from './TopConsumersPanel.tsx'
 import './overview.css'
+
+const RunningNow = lazy(() => import('./now/RunningNow.tsx'))
 
 export default function OverviewPage({ cluster }: PageProps) {
   return <Overview key={cluster} scope={cluster} />
@@ -31,9 +36,6 @@ function Overview({ scope }: { readonly scope: string }) {
       actions={
         hasWholeClusters && (
           <>
-            <Link className="btn btn-bare" to={scopedPath(scope, 'capacity')}>
-              <ChartLine size={14} /> Capacity
-            </Link>
             {!isScoped && (
               <Link className="btn btn-bare" to="/report">
                 <FileText size={14} /> Weekly report
@@ -41,17 +43,23 @@ function Overview({ scope }: { readonly scope: string }) {
             )}
             {single && (
               <Link className="btn btn-bare" to={buildPath('c', single.key, 'past')}>
-                <History size={14} /> Cluster history
+                <History size={14} /> {isSingleNode(clusters) ? 'History' : 'Cluster history'}
               </Link>
             )}
           </>
         )
       }
     >
+      <ErrorBoundary name="The current activity">
+        <Suspense>
+          <RunningNow />
+        </Suspense>
+      </ErrorBoundary>
       <div className="overview">
+        <KeyFigures scope={scope} clusters={clusters} />
         <HealthPanel scope={scope} clusters={clusters} />
         <NodesPanel scope={scope} clusters={clusters} />
-        <TopConsumersPanel scope={scope} clusters={clusters} />
+        <TopConsumersPanel clusters={clusters} />
         <BackupCoveragePanel scope={scope} clusters={clusters} />
         <StoragePanel scope={scope} clusters={clusters} />
         <ClusterMapPanel scope={scope} clusters={clusters} />

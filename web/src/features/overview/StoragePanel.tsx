@@ -5,10 +5,10 @@ import type { StorageView } from '../../contract/hubs.gen.ts'
 import { capitalize, formatBytes, formatCount, safeRatio } from '../../lib/format.ts'
 import { scopedPath, storagePath } from '../../lib/routing/paths.ts'
 import { DataNotices } from './DataNotices.tsx'
-import type { PanelProps } from './panelProps.ts'
+import { isSingleNode, type PanelProps } from './panelProps.ts'
 import { type Row, rankStorages } from './rankings.ts'
 
-const MAX_STORAGES = 7
+const MAX_STORAGES = 5
 
 export function StoragePanel({ scope, clusters }: PanelProps) {
   const rows = rankStorages(clusters, MAX_STORAGES)
@@ -34,21 +34,32 @@ export function StoragePanel({ scope, clusters }: PanelProps) {
       )}
       <ul className="overview-list">
         {rows.map((row) => (
-          <StorageRow key={`${row.cluster.key} ${row.item.id}`} row={row} showCluster={clusters.length > 1} />
+          <StorageRow
+            key={`${row.cluster.key} ${row.item.id}`}
+            row={row}
+            showCluster={clusters.length > 1}
+            showNode={!isSingleNode(clusters)}
+          />
         ))}
       </ul>
     </Panel>
   )
 }
 
-function StorageRow({ row, showCluster }: { readonly row: Row<StorageView>; readonly showCluster: boolean }) {
+interface RowProps {
+  readonly row: Row<StorageView>
+  readonly showCluster: boolean
+  readonly showNode: boolean
+}
+
+function StorageRow({ row, showCluster, showNode }: RowProps) {
   const { cluster, item: storage } = row
   const { used, total } = storage
   const status = storage.missing ? 'missing' : storage.status
   const available = status === 'available'
   const details = [
     showCluster && cluster.name,
-    storage.shared ? 'shared' : storage.node,
+    showNode && (storage.shared ? 'shared' : storage.node),
     available && used !== null && total !== null && `${formatBytes(Math.max(0, total - used))} free`,
   ]
   return (

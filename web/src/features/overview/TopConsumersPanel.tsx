@@ -5,15 +5,15 @@ import { ViewSwitch } from '../../components/layout/ViewSwitch.tsx'
 import { UsageBar } from '../../components/status/UsageBar.tsx'
 import type { GuestView } from '../../contract/hubs.gen.ts'
 import { formatByteRate, formatBytes, safeRatio } from '../../lib/format.ts'
-import { guestPath, scopedPath } from '../../lib/routing/paths.ts'
+import { guestPath } from '../../lib/routing/paths.ts'
 import { formatGuest } from '../actions/resourceActions.ts'
 import { DataNotices } from './DataNotices.tsx'
 import type { PanelProps } from './panelProps.ts'
 import { CONSUMER_METRICS, type ConsumerMetric, getConsumption, rankGuests } from './rankings.ts'
 
-const MAX_GUESTS = 7
+const MAX_GUESTS = 5
 
-export function TopConsumersPanel({ scope, clusters }: PanelProps) {
+export function TopConsumersPanel({ clusters }: Pick<PanelProps, 'clusters'>) {
   const [metric, setMetric] = useState<ConsumerMetric>('CPU')
   const rows = useMemo(() => rankGuests(clusters, metric, MAX_GUESTS), [clusters, metric])
   return (
@@ -21,7 +21,6 @@ export function TopConsumersPanel({ scope, clusters }: PanelProps) {
       title="Top consumers"
       className="overview-consumers"
       actions={<ViewSwitch label="Rank by" options={CONSUMER_METRICS} value={metric} onChange={setMetric} />}
-      link={{ label: 'All guests', to: scopedPath(scope, 'guests') }}
     >
       <DataNotices
         clusters={clusters}
@@ -40,9 +39,7 @@ export function TopConsumersPanel({ scope, clusters }: PanelProps) {
               <Link className="link truncate" to={guestPath(cluster.key, guest.vmid)}>
                 {formatGuest(guest)}
               </Link>
-              <span className="overview-detail truncate">
-                {clusters.length > 1 ? cluster.name : guest.node}
-              </span>
+              {clusters.length > 1 && <span className="overview-detail truncate">{cluster.name}</span>}
             </div>
             <Consumption guest={guest} metric={metric} />
           </li>

@@ -5,3 +5,7 @@ export interface PanelProps {
   readonly scope: string
   readonly clusters: readonly ClusterStatus[]
 }
+
+/** One node without a cluster needs no node names and nothing about clusters. */
+export const isSingleNode = (clusters: readonly ClusterStatus[]): boolean =>
+  clusters.length === 1 && clusters[0]?.state?.nodes.size === 1

@@ -27,10 +27,10 @@ export function GuestActionMenu({ cluster, guest }: Props) {
 }
 
 function ActiveMenu({ cluster, guest }: Props) {
-  const { isInScope, getDenials, toMenuItem } = useGuestActions(cluster, guest)
+  const { isOffered, getDenials, toMenuItem } = useGuestActions(cluster, guest)
   const getItems = (): readonly MenuEntry[] => {
     const power = getGuestPowerActions(cluster, guest)
-    const management = getGuestManagementActions(cluster, guest).filter(isInScope)
+    const management = getGuestManagementActions(cluster, guest).filter(isOffered)
     const denials = getDenials([...power, ...management])
     return [
       denials.length > 0 && {

@@ -23,9 +23,9 @@ interface Props {
 export function GuestActions({ cluster, guest, extraItems = [] }: Props) {
   const isOperator = useHasRole('operator')
   const isPhone = useIsPhone()
-  const { isInScope, getDisabledReason, getDenials, toMenuItem } = useGuestActions(cluster, guest, isOperator)
+  const { isOffered, getDisabledReason, getDenials, toMenuItem } = useGuestActions(cluster, guest, isOperator)
   const power = getGuestPowerActions(cluster, guest)
-  const management = getGuestManagementActions(cluster, guest).filter(isInScope)
+  const management = getGuestManagementActions(cluster, guest).filter(isOffered)
   const actions = [...power, ...management]
   if (!isOperator || actions.length === 0) {
     return null

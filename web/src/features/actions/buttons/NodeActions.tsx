@@ -2,6 +2,7 @@ import { ChevronDown } from 'lucide-react'
 import { Menu } from '../../../components/overlays/Menu.tsx'
 import type { NodeView } from '../../../contract/hubs.gen.ts'
 import { useHasRole, useHasWholeClusters } from '../../auth/store.ts'
+import { useHasOtherNodes } from '../../clusters/hasOtherNodes.ts'
 import { useActionsBlocked } from '../permissions/useActionsBlocked.ts'
 import { getBulkActions, getNodeActions, getOfflineNodeActions } from '../resourceActions.ts'
 import { startAction } from '../runs/startAction.ts'
@@ -12,6 +13,7 @@ export function NodeActions({ cluster, node }: { readonly cluster: string; reado
   const isOperator = useHasRole('operator')
   const hasWholeClusters = useHasWholeClusters()
   const blockedReason = useActionsBlocked()
+  const canMigrate = useHasOtherNodes(cluster)
   const label = `Actions for ${node.name}`
   if (!isOperator || !hasWholeClusters || node.missing || node.status === 'unknown') {
     return null
@@ -29,7 +31,12 @@ export function NodeActions({ cluster, node }: { readonly cluster: string; reado
   )
   return (
     <>
-      <ActionButtons label={label} actions={getNodeActions(cluster, node.name)} />
+      <ActionButtons
+        label={label}
+        actions={getNodeActions(cluster, node.name).filter(
+          ({ tool }) => canMigrate || tool !== 'evacuate_node',
+        )}
+      />
       <Menu
         label="Bulk actions"
         trigger={

@@ -5,9 +5,8 @@ import { statusAppearance } from '../../../components/status/statusAppearance.ts
 import { formatCount } from '../../../lib/format.ts'
 import { guestPath, scopedPath } from '../../../lib/routing/paths.ts'
 import { useHealthStore } from '../../clusters/healthStore.ts'
-import { ClusterTotals, getTotals } from '../ClusterTotals.tsx'
 import { DataNotices } from '../DataNotices.tsx'
-import type { PanelProps } from '../panelProps.ts'
+import { isSingleNode, type PanelProps } from '../panelProps.ts'
 import { buildGuestMap, type MapGroup, type MapGuest } from './guestMap.ts'
 import './guest-map.css'
 
@@ -29,6 +28,7 @@ export function GuestMapView({ scope, clusters }: PanelProps) {
             key={`${group.cluster.key} ${group.node}`}
             group={group}
             showCluster={clusters.length > 1}
+            showNode={!isSingleNode(clusters)}
           />
         ))}
         {hiddenNodes > 0 && (
@@ -37,18 +37,23 @@ export function GuestMapView({ scope, clusters }: PanelProps) {
           </Link>
         )}
       </div>
-      <ClusterTotals totals={getTotals(clusters)} />
     </div>
   )
 }
 
-function NodeGroup({ group, showCluster }: { readonly group: MapGroup; readonly showCluster: boolean }) {
+interface GroupProps {
+  readonly group: MapGroup
+  readonly showCluster: boolean
+  readonly showNode: boolean
+}
+
+function NodeGroup({ group, showCluster, showNode }: GroupProps) {
   const { cluster, node, guests, total } = group
   const allUrl = `${scopedPath(cluster.key, 'guests')}?${new URLSearchParams({ node })}`
   return (
     <div>
       <div className="guest-map-node">
-        <h3>{showCluster ? `${node} · ${cluster.name}` : node}</h3>
+        {showNode && <h3>{showCluster ? `${node} · ${cluster.name}` : node}</h3>}
         {total > guests.length && (
           <Link className="link" to={allUrl} href={allUrl}>
             All {formatCount(total, 'guest')}
@@ -72,7 +77,7 @@ const GuestTile = memo(
     <li data-state={state} data-critical={isCritical}>
       <Link to={guestPath(cluster, vmid)} title={`${name} (${vmid}): ${state}`}>
         <StatusIcon {...statusAppearance(state === 'problem' ? getLevel(isCritical) : state)} />
-        <span className="truncate">{name}</span> <span className="dim">({vmid})</span>
+        <span className="truncate">{name}</span> <span className="sr-only">({vmid})</span>
         <span className="sr-only">, {state}</span>
       </Link>
     </li>

@@ -34,7 +34,7 @@ export function HealthPanel({ scope, clusters }: PanelProps) {
   return (
     <Panel
       title="Health"
-      className={`overview-health health-${level}`}
+      className={`overview-health health-${level} ${level === 'warning' || level === 'critical' ? 'card-alert' : ''}`}
       link={{ label: 'All problems', to: scopedPath(scope, 'problems') }}
     >
       <div data-testid="health" data-level={level}>

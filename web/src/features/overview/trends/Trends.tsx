@@ -8,11 +8,8 @@ import type { ClusterStatus } from '../../clusters/useClusterStatuses.ts'
 import { type ChartDefinition, networkChart } from '../../history/chartDefinitions.ts'
 import { MetricCharts } from '../../history/MetricHistorySection.tsx'
 import { metricHistoryOptions } from '../../history/useMetricHistory.ts'
-import { appendLiveUsage, combineHistories, type History } from './clusterHistory.ts'
+import { appendLiveUsage, combineHistories, type History, MAX_HISTORY_NODES } from './clusterHistory.ts'
 import './trends.css'
-
-/** Each node's history is one request. */
-const MAX_HISTORY_NODES = 32
 
 const usageCharts: readonly ChartDefinition[] = [
   {

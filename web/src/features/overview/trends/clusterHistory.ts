@@ -3,6 +3,9 @@ import type { MetricsResponse } from '../../../contract/rest.gen.ts'
 import { safeRatio } from '../../../lib/format.ts'
 import type { ClusterTrend } from '../../clusters/trendStore.ts'
 
+/** Each node's history is one request. */
+export const MAX_HISTORY_NODES = 32
+
 export interface NodeHistory {
   readonly node: NodeView
   readonly metrics: MetricsResponse
