@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { groupSections } from '../src/app/pages/settings/sectionGroups.ts'
+import { getSectionPath, groupSections } from '../src/app/pages/settings/sectionGroups.ts'
 import { sections } from '../src/app/pages/settings/sections.ts'
 import { allDestinations, destinations, getDestinationPath } from '../src/app/routing/destinations.ts'
 import { automationTabs } from '../src/features/automation/tabs.ts'
@@ -34,9 +34,7 @@ const createTabEntries = (
       }),
     )
 
-const scopedSettings = groupSections(sections, 'admin', true).flatMap(({ links }) =>
-  links.map(({ path }) => path),
-)
+const scopedSettings = groupSections('admin', true).flat().map(getSectionPath)
 
 const entries = [
   ...allDestinations.map((page) => createEntry('page', getDestinationPath(page, ''), page)),

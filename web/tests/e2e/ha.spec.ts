@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test'
 import { expectActionResult } from '../support/actionResults.ts'
-import { checkAccessibility, collectPageErrors, mainNavigation, signIn } from '../support/pageHelpers.ts'
+import { checkAccessibility, collectPageErrors, openSection, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
 let lab: Simulator
@@ -31,7 +31,7 @@ test('follows the fixes of a prediction until the guest fails over, and removes 
   const pageErrors = collectPageErrors(page)
   const dialog = page.getByRole('dialog')
   await signIn(page, server.url, '/c/lab')
-  await mainNavigation(page).getByRole('link', { name: 'HA and replication' }).click()
+  await openSection(page, 'HA and replication')
   await expect(row(page, 'HA guests', 'nextcloud (120)')).toContainText('Started')
   await expect(row(page, 'Replication jobs', 'postgres (121)')).toContainText('OK')
 

@@ -5,7 +5,7 @@ import {
   collectPageErrors,
   guestTable,
   liveIndicator,
-  mainNavigation,
+  openSection,
   readGuestList,
   signIn,
 } from '../support/pageHelpers.ts'
@@ -51,11 +51,11 @@ test('shows the cluster’s nodes and guests with their metrics', {
 
   const running = guests.filter((guest) => guest.status === 'running').length
   const total = guests.filter((guest) => guest.template !== 1).length
-  await expect(page.getByRole('region', { name: 'Cluster map' })).toContainText(
-    `Guests running${running}/${total}`,
+  await expect(page.getByRole('list', { name: 'Key figures' })).toContainText(
+    `Guests running ${running}/${total}`,
   )
 
-  await mainNavigation(page).getByRole('link', { name: 'Nodes' }).click()
+  await openSection(page, 'Nodes')
   await expect(nodeTable(page).getByRole('rowheader')).toHaveCount(nodes.length)
   for (const node of nodes) {
     await expect(nodeRow(page, node.node)).toContainText(/online/i)
@@ -96,7 +96,7 @@ test('finds a guest by search, filter, sort and keyboard', { tag: '@journey' }, 
   if (!container?.name) {
     throw new Error('the lab has no running container')
   }
-  await mainNavigation(page).getByRole('link', { name: 'Guests' }).click()
+  await openSection(page, 'Guests')
   await page.getByLabel('Search guests').fill(container.name)
   await expect(table.getByRole('rowheader').first()).toContainText(container.name)
   await page.getByLabel('Search guests').fill('')
@@ -121,11 +121,11 @@ test('shows a node that loses power as offline', { tag: '@journey' }, async ({ p
   await signIn(page, server.url)
   await expect(liveIndicator(page)).toHaveText('Live')
   const node = Object.keys(lab.ready.fingerprints).at(-1) ?? ''
-  await mainNavigation(page).getByRole('link', { name: 'Nodes' }).click()
+  await openSection(page, 'Nodes')
   await expect(nodeRow(page, node)).toContainText(/online/i)
   const fault = await lab.injectFault('node-off', node)
   await expect(nodeRow(page, node)).toContainText(/offline/i)
-  await mainNavigation(page).getByRole('link', { name: 'Overview' }).click()
+  await openSection(page, 'Overview')
   await expect(page.getByTestId('health')).toContainText(`${node} is offline`, { ignoreCase: true })
   await lab.clearFault(fault)
 })

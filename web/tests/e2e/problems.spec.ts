@@ -76,6 +76,7 @@ test('shows the same problems on every page, and silences one with a reason', as
 
   const open = page.getByRole('region', { name: 'Open problems' })
   await expect(open).toContainText('ran out of memory')
+  await open.getByRole('listitem').filter({ hasText: 'Node pve3 is offline' }).getByText('Details').click()
   await expect(open.getByRole('button', { name: 'Silence… Node pve3 is offline' })).toBeVisible()
   await expect(open.getByRole('listitem')).toHaveCount(2)
   await expect(page.getByRole('main').getByText('2 open')).toBeVisible()
@@ -98,6 +99,7 @@ test('shows the same problems on every page, and silences one with a reason', as
   await name.getByRole('link').click()
   const own = page.getByRole('region', { name: 'Problems' }).getByRole('listitem')
   await expect(own).toContainText('ran out of memory')
+  await own.getByText('Details').click()
   await own.getByRole('button', { name: 'Silence…' }).click()
   await page.getByRole('dialog').getByLabel('Reason').fill('More memory arrives tomorrow')
   await checkAccessibility(page, 'silence dialog')

@@ -6,6 +6,7 @@ import {
   collectPageErrors,
   liveIndicator,
   mainNavigation,
+  openSection,
   signIn,
   waitForPageLoad,
 } from '../support/pageHelpers.ts'
@@ -92,7 +93,7 @@ test('the rail opens each section, and the assistant stays open across pages', a
   await assistant.click()
   for (const section of SECTIONS) {
     const link = mainNavigation(page).getByRole('link', { name: section })
-    await link.click()
+    await openSection(page, section)
     await expect(page).toHaveURL(`${server.url}/c/lab/${section.toLowerCase()}`)
     await expect(link).toHaveAttribute('aria-current', 'page')
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible()

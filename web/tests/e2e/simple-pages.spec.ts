@@ -20,7 +20,7 @@ const map = (page: Page) => page.getByRole('region', { name: 'Cluster map' })
 test('the map names the guests, and the globe is remembered', async ({ page }) => {
   await signIn(page, server.url, '/c/lab')
   await expect(map(page).getByRole('link', { name: /^immich \(111\)/ })).toBeVisible()
-  await expect(page.getByRole('link', { name: 'Capacity' })).toBeVisible()
+  await expect(page.getByRole('img', { name: 'CPU usage in the last 24 hours', exact: true })).toBeVisible()
   await expect(page.getByRole('link', { name: 'Weekly report' })).toBeVisible()
   await checkAccessibility(page, 'the overview')
   await map(page).getByRole('radio', { name: 'Globe' }).check({ force: true })

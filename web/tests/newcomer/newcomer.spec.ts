@@ -27,7 +27,7 @@ test('connects a real cluster from the one-time link', async ({ page }) => {
   await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Overview' }).click()
   await expect(
     page
-      .getByRole('region', { name: 'Nodes' })
+      .getByRole('region', { name: /^Nodes?$/ })
       .getByRole('link', { name: Object.keys(lab.ready.fingerprints)[0] ?? '' })
       .first(),
   ).toBeVisible()

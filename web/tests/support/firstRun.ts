@@ -9,7 +9,7 @@ async function expectDashboard(page: Page): Promise<void> {
   await expect(liveIndicator(page)).toHaveText('Live')
   await expect(
     page
-      .getByRole('region', { name: 'Nodes' })
+      .getByRole('region', { name: /^Nodes?$/ })
       .getByRole('link', { name: /, online$/ })
       .first(),
   ).toBeVisible()

@@ -54,6 +54,21 @@ export const guestTable = (page: Page) => page.getByRole('table', { name: 'Guest
 
 export const mainNavigation = (page: Page) => page.getByRole('navigation', { name: 'Main' })
 
+const SIDEBAR_GROUPS: Readonly<Record<string, readonly string[]>> = {
+  Datacenter: ['Nodes', 'Storage', 'Power', 'HA and replication', 'Capacity'],
+  Maintenance: ['Updates', 'Automation'],
+}
+
+/** Opens a page from the sidebar, through its group if that is closed. */
+export async function openSection(page: Page, name: string): Promise<void> {
+  const link = mainNavigation(page).getByRole('link', { name })
+  const [group] = Object.entries(SIDEBAR_GROUPS).find(([, pages]) => pages.includes(name)) ?? []
+  if (group !== undefined) {
+    await link.or(mainNavigation(page).getByRole('link', { name: group })).click()
+  }
+  await link.click()
+}
+
 /** Reads the guest table of the selected cluster, after opening it if necessary. The table must not be virtualized. */
 export async function readGuestList(page: Page): Promise<ReadonlyMap<number, GuestListRow>> {
   if (!new URL(page.url()).pathname.endsWith('/guests')) {

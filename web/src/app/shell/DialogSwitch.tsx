@@ -20,15 +20,7 @@ export default function DialogSwitch({ dialog }: { readonly dialog: ActionDialog
       if (dialog.plan.steps) {
         return <JobConfirmationDialog key={dialog.request.tool} dialog={dialog} onClose={onClose} />
       }
-      return (
-        <ConfirmationDialog
-          request={dialog.request}
-          plan={dialog.plan}
-          planDigest={dialog.planDigest}
-          destructive={dialog.destructive}
-          onClose={onClose}
-        />
-      )
+      return <ConfirmationDialog key={dialog.request.title} dialog={dialog} onClose={onClose} />
     case 'approval':
       return <ApprovalDialog key={dialog.approval.id} approval={dialog.approval} onClose={onClose} />
     case 'breakGlass':

@@ -94,9 +94,18 @@ it('shows counts in the rail, and only the configured integrations', async () =>
   await open('/c/east/guests')
   expect((await findRailLink(/^Guests 1$/)).getAttribute('aria-current')).toBe('page')
   expect((await findRailLink(/^Overview/)).getAttribute('aria-current')).toBeNull()
-  await findRailLink(/^Nodes 1\s*offline$/)
+  await findRailLink(/^Datacenter 1\s*offline$/)
   await findRailLink(/^Cameras/)
   expect(screen.queryByRole('link', { name: /^Home/ })).toBeNull()
+})
+
+it('lists the pages of a group only while one of them is open', async () => {
+  await open('/c/east/guests')
+  await findRailLink(/^Datacenter/)
+  expect(screen.queryByRole('link', { name: /^Storage/ })).toBeNull()
+  fireEvent.click(await findRailLink(/^Datacenter/))
+  expect((await findRailLink(/^Nodes/)).getAttribute('aria-current')).toBe('page')
+  expect((await findRailLink(/^Storage/)).getAttribute('href')).toBe('/c/east/storage')
 })
 
 it('stays in the section when the user selects all clusters, and shows the worst connection state', async () => {
@@ -105,7 +114,7 @@ it('stays in the section when the user selects all clusters, and shows the worst
   fireEvent.click(await screen.findByRole('link', { name: 'All clusters' }))
   await screen.findByText('Page of all')
   expect(location.pathname).toBe('/guests')
-  expect((await findRailLink(/^Nodes/)).getAttribute('href')).toBe('/nodes')
+  expect((await findRailLink(/^Datacenter/)).getAttribute('href')).toBe('/nodes')
   const header = { ...clusterHeader, blindSince: '2026-01-31T12:00:00Z' }
   act(() => setCluster(clusterFromView(buildClusterView('west', [], { header }), 2)))
   await screen.findByText(/^west: Cluster unreachable since/)

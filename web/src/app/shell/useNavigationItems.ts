@@ -1,23 +1,5 @@
-import {
-  Activity,
-  AppWindow,
-  Archive,
-  Boxes,
-  Cctv,
-  HardDrive,
-  House,
-  LayoutDashboard,
-  type LucideIcon,
-  PackageCheck,
-  Plug,
-  Server,
-  Settings,
-  ShieldCheck,
-  TriangleAlert,
-  Workflow,
-} from 'lucide-react'
+import type { LucideIcon } from 'lucide-react'
 import { useShallow } from 'zustand/react/shallow'
-import { useDiscoveredClusters } from '../../features/apps/useDiscoveredClusters.ts'
 import { useHasWholeClusters, useIsScopedUser } from '../../features/auth/store.ts'
 import type { Cluster } from '../../features/clusters/clusterState.ts'
 import { useClusterStore } from '../../features/clusters/store.ts'
@@ -26,9 +8,8 @@ import { useProblems } from '../../features/problems/useProblems.ts'
 import { usePathname } from '../../lib/routing/navigation.ts'
 import { destinations, getDestinationPath } from '../routing/destinations.ts'
 import { getScopedPage, useScope } from '../routing/scope.ts'
+import { type NavigationGroup, SECTIONS, type SectionId } from './navigationTree.ts'
 import { useIntegrations } from './useIntegrations.ts'
-
-type SectionId = keyof typeof destinations
 
 export interface NavigationBadge {
   readonly count: number
@@ -42,32 +23,14 @@ export interface NavigationItem {
   readonly id: SectionId
   readonly title: string
   readonly icon: LucideIcon
+  readonly group: NavigationGroup | undefined
   readonly href: string
   readonly current: boolean
   readonly badge: NavigationBadge | undefined
 }
 
-const SECTIONS: readonly (readonly [SectionId, LucideIcon])[] = [
-  ['overview', LayoutDashboard],
-  ['guests', Boxes],
-  ['apps', AppWindow],
-  ['nodes', Server],
-  ['storage', HardDrive],
-  ['backups', Archive],
-  ['ha', ShieldCheck],
-  ['power', Plug],
-  ['updates', PackageCheck],
-  ['problems', TriangleAlert],
-  ['activity', Activity],
-  ['automation', Workflow],
-  ['home', House],
-  ['cameras', Cctv],
-  ['settings', Settings],
-]
-
 /** Pages that are highlighted as another section. */
 const PARENT_SECTIONS = new Map([
-  ['capacity', 'nodes'],
   ['tasks', 'activity'],
   ['audit', 'activity'],
   ['tools', 'settings'],
@@ -120,15 +83,16 @@ export function useNavigationItems(): readonly NavigationItem[] {
   const hasWholeClusters = useHasWholeClusters()
   const configured: Partial<Record<SectionId, boolean>> = {
     ...useIntegrations(),
-    apps: useDiscoveredClusters(scope).length > 0,
+    capacity: hasWholeClusters,
     ha: supportsHa && hasWholeClusters,
     power: !useIsScopedUser(),
   }
   const badges = useBadges(scope)
-  return SECTIONS.filter(([id]) => configured[id] !== false || id === section).map(([id, icon]) => ({
+  return SECTIONS.filter(([id]) => configured[id] !== false || id === section).map(([id, icon, group]) => ({
     id,
     title: destinations[id].title,
     icon,
+    group,
     href: getDestinationPath(destinations[id], scope),
     current: id === section,
     badge: badges[id],

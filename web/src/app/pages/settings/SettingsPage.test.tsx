@@ -1,31 +1,44 @@
 import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
+import { mockFetch } from '../../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { type Role, useSessionStore } from '../../../features/auth/store.ts'
 import SettingsPage from './SettingsPage.tsx'
-import { groupSections } from './sectionGroups.ts'
+import { getRelatedLinks, getSectionPath, groupSections } from './sectionGroups.ts'
 import { sections } from './sections.ts'
 
-const getPaths = (role: Role) =>
-  groupSections(sections, role).flatMap(({ links }) => links.map(({ path }) => path))
+const getPaths = (role: Role, isScoped = false) => [
+  ...groupSections(role, isScoped).flat().map(getSectionPath),
+  ...getRelatedLinks(role, isScoped).map(({ path }) => path),
+]
 
-it('lists every section and related page exactly once for an administrator', () => {
-  const expected = [
-    ...sections.map(({ id }) => `/settings/${id}`),
-    '/manual',
-    '/tools',
-    '/spend',
-    '/docs',
-    '/setup',
-  ]
+it('has twelve pages, and lists every section and related page exactly once for an administrator', () => {
+  const expected = [...sections.map(getSectionPath), '/manual', '/tools', '/spend', '/docs', '/setup']
   expect(expected).toContain('/settings/notifications')
   expect(getPaths('admin').toSorted()).toEqual(expected.toSorted())
+  expect(groupSections('admin')).toHaveLength(12)
 })
 
-it('hides restricted links and empty groups from a viewer', () => {
-  expect(getPaths('viewer')).toContain('/settings/account')
+it('hides restricted sections and empty pages', () => {
+  expect(groupSections('viewer').map(([first]) => first?.title)).toEqual([
+    'Account',
+    'Appearance',
+    'Monitoring',
+    'Memory',
+    'Voice',
+    'About',
+  ])
   expect(getPaths('viewer')).not.toContain('/spend')
-  expect(groupSections(sections, 'viewer').map(({ title }) => title)).not.toContain('Access')
+  expect(getPaths('operator', true)).not.toContain('/settings/monitoring')
+})
+
+it('opens the page that holds a section', () => {
+  mockFetch({})
+  useSessionStore.setState({ role: 'admin' })
+  renderWithProviders(<SettingsPage cluster="" params={{ section: 'ssh' }} />)
+  expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Clusters')
+  expect(screen.getByRole('heading', { level: 2, name: 'SSH' })).toBeTruthy()
+  expect(screen.getByRole('link', { name: /^Clusters/ }).getAttribute('aria-current')).toBe('page')
 })
 
 it.each([

@@ -1,6 +1,6 @@
 import type { Role } from '../../../contract/rest.gen.ts'
 import { hasRole } from '../../../features/auth/store.ts'
-import type { SettingsSection } from './sections.ts'
+import { type SettingsSection, sections } from './sections.ts'
 
 export interface SettingsLink {
   readonly title: string
@@ -10,44 +10,28 @@ export interface SettingsLink {
   readonly external?: boolean
 }
 
-export interface SettingsGroup {
-  readonly title: string
-  readonly links: readonly SettingsLink[]
-}
+/** The sections of each settings page. The first names the page, and the URL of any of them opens it. */
+const PAGES: readonly (readonly string[])[] = [
+  ['account', 'apps'],
+  ['appearance', 'wall'],
+  ['clusters', 'ssh', 'app-discovery'],
+  ['monitoring', 'ups', 'watchers'],
+  ['notifications', 'telegram'],
+  ['models', 'web-search', 'memory'],
+  ['voice', 'speech'],
+  ['users', 'sso'],
+  ['safety'],
+  ['keys'],
+  ['home', 'cameras'],
+  ['about'],
+]
 
-/** Holds every section that no other group lists. */
-const DEFAULT_GROUP = 'System'
-
-const groups: readonly (SettingsGroup & { readonly sectionIds: readonly string[] })[] = [
-  { title: 'Personal', sectionIds: ['account', 'appearance', 'apps'], links: [] },
-  {
-    title: 'Infrastructure',
-    sectionIds: ['clusters', 'ssh', 'app-discovery', 'ups', 'monitoring', 'notifications', 'watchers'],
-    links: [],
-  },
-  { title: 'Access', sectionIds: ['users', 'sso', 'safety', 'keys', 'wall'], links: [] },
-  {
-    title: 'Assistant',
-    sectionIds: ['models', 'memory', 'voice'],
-    links: [{ title: 'AI spending', path: '/spend', role: 'operator' }],
-  },
-  { title: 'Integrations', sectionIds: ['home', 'cameras', 'telegram'], links: [] },
-  {
-    title: 'Developer',
-    sectionIds: [],
-    links: [
-      { title: 'Run a tool', path: '/tools' },
-      { title: 'API reference', path: '/docs', external: true },
-    ],
-  },
-  {
-    title: DEFAULT_GROUP,
-    sectionIds: [],
-    links: [
-      { title: 'Setup wizard', path: '/setup', role: 'admin' },
-      { title: 'Manual', path: '/manual' },
-    ],
-  },
+const LINKS: readonly SettingsLink[] = [
+  { title: 'Setup wizard', path: '/setup', role: 'admin' },
+  { title: 'Manual', path: '/manual' },
+  { title: 'AI spending', path: '/spend', role: 'operator' },
+  { title: 'Run a tool', path: '/tools' },
+  { title: 'API reference', path: '/docs', external: true },
 ]
 
 /** These pages cover the whole server, so a user with a scope cannot open them. */
@@ -59,26 +43,19 @@ export const UNSCOPED_PATHS = new Set([
   '/spend',
 ])
 
-const findGroupTitle = (sectionId: string) =>
-  groups.find((group) => group.sectionIds.includes(sectionId))?.title ?? DEFAULT_GROUP
+export const getSectionPath = ({ id }: SettingsSection): string => `/settings/${id}`
 
-/** Groups the sections and related pages that a role may open. Empty groups are omitted. */
-export function groupSections(
-  sections: readonly SettingsSection[],
-  role: Role | null,
-  isScoped = false,
-): readonly SettingsGroup[] {
-  return groups
-    .map((group) => {
-      const sectionLinks = sections
-        .filter((section) => findGroupTitle(section.id) === group.title)
-        .map((section) => ({ title: section.title, path: `/settings/${section.id}`, role: section.role }))
-      return {
-        title: group.title,
-        links: [...sectionLinks, ...group.links].filter(
-          (link) => hasRole(role, link.role) && !(isScoped && UNSCOPED_PATHS.has(link.path)),
-        ),
-      }
-    })
-    .filter((group) => group.links.length > 0)
-}
+const canOpen = (path: string, required: Role | undefined, role: Role | null, isScoped: boolean) =>
+  hasRole(role, required) && !(isScoped && UNSCOPED_PATHS.has(path))
+
+/** The settings pages, each with the sections that a user may open. Empty pages are omitted. */
+export const groupSections = (role: Role | null, isScoped = false): readonly (readonly SettingsSection[])[] =>
+  PAGES.map((ids) =>
+    ids
+      .flatMap((id) => sections.filter((section) => section.id === id))
+      .filter((section) => canOpen(getSectionPath(section), section.role, role, isScoped)),
+  ).filter((page) => page.length > 0)
+
+/** The related pages outside Settings that a user may open. */
+export const getRelatedLinks = (role: Role | null, isScoped = false): readonly SettingsLink[] =>
+  LINKS.filter((link) => canOpen(link.path, link.role, role, isScoped))
