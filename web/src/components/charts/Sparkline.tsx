@@ -34,8 +34,7 @@ export function Sparkline({ values, label, max, color = 1 }: Props) {
   const top = max ?? Math.max(0, ...values.map((value) => value ?? 0)) * 1.25
   const segments = getSegments(values, top || 1)
   const toLine = (points: (typeof segments)[number]) => `M${points.join(' ')}`
-  const toArea = (points: (typeof segments)[number]) =>
-    `${toLine(points)}V${HEIGHT}H${points[0]?.[0] ?? 0}Z`
+  const toArea = (points: (typeof segments)[number]) => `${toLine(points)}V${HEIGHT}H${points[0]?.[0] ?? 0}Z`
   return (
     <svg
       className="sparkline"

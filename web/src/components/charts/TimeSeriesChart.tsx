@@ -1,6 +1,7 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { formatDate, formatTime } from '../../lib/format.ts'
 import { insertGaps } from '../../lib/series.ts'
+import { TONE_TOKENS } from './chartColors.ts'
 import { TimeSeriesTable } from './TimeSeriesTable.tsx'
 import { type AxisUnit, type ChartHandle, createChart, type TimeSeries } from './uplotChart.ts'
 import './time-series-chart.css'
@@ -117,14 +118,14 @@ export function TimeSeriesChart({
         <span className="plot-name">{label}</span>
         <span className="plot-keys">
           {lines.map((line) => (
-            <span key={line.name} className={`chart-key tone-${line.tone}`}>
+            <span key={line.name} className="chart-key" style={{ color: `var(${TONE_TOKENS[line.tone]})` }}>
               <i />
               {(lines.length > 1 || line.name !== label) && <span>{line.name}</span>}
               <b>{format(value(line))}</b>
             </span>
           ))}
         </span>
-        <span className="plot-at mono">{isLatest ? 'latest' : formatSampleTime(times[index])}</span>
+        <span className="plot-at">{isLatest ? 'latest' : formatSampleTime(times[index])}</span>
       </figcaption>
       <div
         ref={host}

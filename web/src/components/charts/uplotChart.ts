@@ -2,6 +2,7 @@ import uPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
 import { getCssVariable, onResize } from '../../lib/browser/canvas.ts'
 import { formatShortDate, formatShortTime } from '../../lib/format.ts'
+import { TONE_TOKENS } from './chartColors.ts'
 
 export interface TimeSeries {
   readonly name: string
@@ -28,7 +29,6 @@ export interface ChartHandle {
   readonly destroy: () => void
 }
 
-const TONE_TOKENS = { accent: '--accent', plain: '--text', good: '--green', info: '--cyan' } as const
 const SECONDS_PER_DAY = 86_400
 const HEIGHT = 170
 
@@ -55,8 +55,8 @@ function toUplotOptions(
   width: number,
 ): uPlot.Options {
   const axis = {
-    stroke: getCssVariable('--soft'),
-    font: `11px ${getCssVariable('--mono')}`,
+    stroke: getCssVariable('--dim'),
+    font: `11px ${getCssVariable('--sans')}`,
     grid: { stroke: getCssVariable('--line'), width: 1 },
     ticks: { show: false },
   }
