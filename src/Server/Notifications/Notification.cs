@@ -110,6 +110,10 @@ internal sealed record Notification
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Part { get; init; }
 
+    /// <summary>The linked page has all details, so a push shows only the beginning of the text.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasDetailsPage { get; init; }
+
     /// <summary>The latest notification of each part. Null if the thread has only one.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Notification>? Parts { get; init; }

@@ -65,14 +65,17 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
         {
             Severity = ParseSeverity(alert.Severity),
             Part = alert.Id,
+            HasDetailsPage = true,
             Rank = ProblemKind.Get(alert.Kind ?? "").Rank,
             Title = alert.Summary,
-            Text = JoinLines([
-                row.Event.Summary == alert.Summary ? "" : row.Event.Summary,
-                row.Event.Type is "alert.cleared" ? "" : FormatCause(alert.Evidence),
-                .. FormatEvidence(alert.Evidence, alert.Summary),
-                row.Event.Type is "alert.cleared" ? "" : FormatAdvice(alert.Kind, row.Event.Target, alert.Evidence),
-            ]),
+            Text = JoinParagraphs(
+                [
+                    row.Event.Summary == alert.Summary ? "" : row.Event.Summary,
+                    row.Event.Type is "alert.cleared" ? "" : FormatCause(alert.Evidence),
+                    row.Event.Type is "alert.cleared" ? "" : FormatAdvice(alert.Kind, row.Event.Target, alert.Evidence),
+                ],
+                FormatEvidence(alert.Evidence, alert.Summary)
+            ),
             IsResolved = alert.ClearedAt is not null || row.Event.Type is "alert.cleared",
             NeedsNoReminder = alert.AcknowledgedBy is not null || alert.IsNotChecked,
             SilencedUntil = alert.SilencedUntil,

@@ -42,30 +42,33 @@ internal sealed class IncidentNotifier() : EventNotifier("incident")
         {
             Severity = AlertNotifier.ParseSeverity(incident.Severity),
             Part = incident.PrimaryAlertId,
+            HasDetailsPage = true,
             Rank = ProblemKind.Get(incident.Kind ?? "").Rank,
             Title = incident.Summary,
             Incident = true,
-            Text = JoinLines([
-                // The summary of the proposing event already states the proposal. Later events replace that text.
-                row.Event.Type
-                    is "incident.proposed"
-                    ? ""
-                    : DescribeProposal(incident),
-                RemoveAdvice(DescribeStep(row.Event, incident), incident),
-                incident.LikelyCause is { } cause
-                    ? $"Likely cause: {cause}"
-                    : AlertNotifier.FormatCause(incident.Evidence),
-                incident.ModelCause is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
-                .. AlertNotifier.FormatEvidence(incident.Evidence, incident.Summary),
-                incident.NeedsOperator
-                    ? AlertNotifier.FormatAdvice(
-                        incident.Kind,
-                        row.Event.Target,
-                        incident.Evidence,
-                        incident.FreeSpaceAdvice ?? incident.NextStep
-                    )
-                    : "",
-            ]),
+            Text = JoinParagraphs(
+                [
+                    // The summary of the proposing event already states the proposal. Later events replace that text.
+                    row.Event.Type
+                        is "incident.proposed"
+                        ? ""
+                        : DescribeProposal(incident),
+                    RemoveAdvice(DescribeStep(row.Event, incident), incident),
+                    incident.LikelyCause is { } cause
+                        ? $"Likely cause: {cause}"
+                        : AlertNotifier.FormatCause(incident.Evidence),
+                    incident.ModelCause is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
+                    incident.NeedsOperator
+                        ? AlertNotifier.FormatAdvice(
+                            incident.Kind,
+                            row.Event.Target,
+                            incident.Evidence,
+                            incident.FreeSpaceAdvice ?? incident.NextStep
+                        )
+                        : "",
+                ],
+                AlertNotifier.FormatEvidence(incident.Evidence, incident.Summary)
+            ),
             IsResolved = row.Event.Type is "incident.resolved",
             Urgent = row.Event.Type is "incident.proposed" or "incident.escalated",
             IsNews = IsNews(row.Event, incident),

@@ -69,7 +69,9 @@ internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) 
                 ["tag"] = notification.Thread,
                 ["quiet"] = notification.IsResolved || message.IsQuiet,
             }.ToJsonString();
-        var body = MessageText.Shorten(message.Text, text => Serialize(text).Length <= MaxPayloadBytes);
+        var body = MessageText.Shorten(LockScreenText.Create(message), text =>
+            Serialize(text).Length <= MaxPayloadBytes
+        );
         var pushMessage = new PushMessage(Serialize(body))
         {
             TimeToLive = SecondsPerDay,

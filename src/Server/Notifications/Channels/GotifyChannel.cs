@@ -35,10 +35,11 @@ internal sealed class GotifyChannel(ChannelHttpClient http) : NotificationChanne
             extras["client::notification"] = new JsonObject { ["click"] = new JsonObject { ["url"] = $"{link}" } };
         }
 
+        var text = $"{LockScreenText.Create(message)}\n{message.Link}".Trim();
         var body = new JsonObject
         {
             ["title"] = message.Notification.Headline,
-            ["message"] = message.Body is { Length: > 0 } text ? text : message.Notification.Headline,
+            ["message"] = text.Length > 0 ? text : message.Notification.Headline,
             ["extras"] = extras,
             ["priority"] = message.Notification switch
             {

@@ -84,7 +84,7 @@ internal sealed partial class NtfyChannel(ChannelHttpClient http) : Notification
             return fullText;
         }
 
-        SetMessage(MessageText.Shorten(message.Text, Fits));
+        SetMessage(MessageText.Shorten(LockScreenText.Create(message), Fits));
         var (response, json) = await http.SendAsync(
             HttpMethod.Post,
             new(values["url"]),

@@ -52,4 +52,8 @@ internal abstract class EventNotifier(string family)
     }
 
     protected static string JoinLines(IEnumerable<string> lines) => string.Join('\n', lines.Where(l => l.Length > 0));
+
+    /// <summary>A push shows only the first paragraph, so its lines come in the order of their importance.</summary>
+    protected static string JoinParagraphs(IEnumerable<string> essentials, IEnumerable<string> details) =>
+        $"{JoinLines(essentials)}\n\n{JoinLines(details)}".Trim();
 }
