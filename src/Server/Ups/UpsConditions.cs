@@ -34,6 +34,9 @@ internal static class UpsConditions
     /// <summary>About 15 seconds, after which NUT's own monitor also gives up.</summary>
     public const int MinFailedPolls = 3;
 
+    private const string PlanAdvice =
+        "Check the mains supply and its circuit breaker. The power plan is armed, and the Power page shows its progress.";
+
     /// <summary>Some models raise flags for a few seconds, several times a day.</summary>
     private static readonly TimeSpan MinFlagDuration = TimeSpan.FromSeconds(15);
 
@@ -44,6 +47,15 @@ internal static class UpsConditions
         var active = activeAlerts.Where(alert => alert.Target == ups.Status.Target).ToList();
         return ups.Status.HasContact ? CreateWithContact(ups.Status, active) : CreateWithoutContact(ups, active);
     }
+
+    /// <summary>Replaces the advice to shut down manually, for a UPS that an armed power plan acts on.</summary>
+    public static AlertCondition AddPlanAdvice(AlertCondition condition) =>
+        condition.Kind is UpsAlertKinds.OnBattery or UpsAlertKinds.LowBattery
+            ? condition with
+            {
+                Evidence = [.. condition.Evidence, Evidence.ForAdvice(PlanAdvice)],
+            }
+            : condition;
 
     private static IEnumerable<AlertCondition> CreateWithContact(UpsStatus ups, List<Alert> active) =>
         CreateForPower(ups, active).Concat(CreateForFaults(ups, active));

@@ -10,6 +10,7 @@ internal sealed class UpsMonitor(
     UpsPoller poller,
     DemoSimulator demo,
     UpsHistoryService history,
+    IEnumerable<IPowerPlanSource> plans,
     AlertWorkerServices services
 ) : AlertWorker(services, "UPS monitoring")
 {
@@ -69,8 +70,15 @@ internal sealed class UpsMonitor(
         CancellationToken cancellationToken
     ) =>
         Task.FromResult<IReadOnlyList<AlertCondition>?>([
-            .. registry.Entries.SelectMany(entry => UpsConditions.Create(entry, active)),
+            .. registry.Entries.SelectMany(entry => CreateConditions(entry, active)),
         ]);
+
+    private IEnumerable<AlertCondition> CreateConditions(MonitoredUps ups, IReadOnlyList<Alert> active)
+    {
+        var conditions = UpsConditions.Create(ups, active);
+        var isHandled = ups.Status.State is UpsState.OnBattery && plans.Any(plan => plan.IsArmedFor(ups.Status));
+        return isHandled ? conditions.Select(UpsConditions.AddPlanAdvice) : conditions;
+    }
 
     private void OnChanged(UpsChange change)
     {

@@ -4338,6 +4338,42 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/approvals/{id}/withdraw": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        /** Withdraws the user's own pending request. Unlike a denial, this does not block the call. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly id: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/monitor/killswitch": {
         readonly parameters: {
             readonly query?: never;
@@ -7053,6 +7089,122 @@ export interface paths {
         };
         readonly put?: never;
         readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/web-search": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Gets the search engine and its status. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["WebSearchView"];
+                    };
+                };
+            };
+        };
+        /** Tests and saves the search engine. */
+        readonly put: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["WebSearchRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["WebSearchView"];
+                    };
+                };
+            };
+        };
+        readonly post?: never;
+        /** Turns off web search and deletes the stored API key. */
+        readonly delete: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["WebSearchView"];
+                    };
+                };
+            };
+        };
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/web-search/test": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        /** Sends a test query to the search engine. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["IntegrationTestResult"];
+                    };
+                };
+            };
+        };
         readonly delete?: never;
         readonly options?: never;
         readonly head?: never;
@@ -10614,6 +10766,42 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/home/connection/test": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        /** Tests the saved Home Assistant connection. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["IntegrationTestResult"];
+                    };
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/cameras": {
         readonly parameters: {
             readonly query?: never;
@@ -11201,6 +11389,42 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/cameras/settings/nvr/test": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        /** Tests the saved Frigate connection. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["IntegrationTestResult"];
+                    };
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/cameras/settings/rules": {
         readonly parameters: {
             readonly query?: never;
@@ -11346,6 +11570,98 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/demo/scenes": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists the demo's scenes with their progress. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["SceneList"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/demo/scenes/{id}": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        /** Starts a scene, by injecting its fault into the simulator. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly id: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        /** Resets a scene: clears its fault and restores its simulated guest or storage. */
+        readonly delete: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly id: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/voice": {
         readonly parameters: {
             readonly query?: never;
@@ -11419,6 +11735,234 @@ export interface paths {
         };
         readonly put?: never;
         readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/voice/servers": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Gets the speech-to-text and text-to-speech servers and their status. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["SpeechServersView"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/voice/servers/speech-to-text": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        /** Tests and saves the speech-to-text server. */
+        readonly put: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["SpeechServerRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["SpeechServersView"];
+                    };
+                };
+            };
+        };
+        readonly post?: never;
+        /** Removes the speech-to-text server and deletes its stored API key. */
+        readonly delete: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["SpeechServersView"];
+                    };
+                };
+            };
+        };
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/voice/servers/speech-to-text/test": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        /** Sends a test request to the speech-to-text server. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["IntegrationTestResult"];
+                    };
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/voice/servers/text-to-speech": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        /** Tests and saves the text-to-speech server. */
+        readonly put: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["SpeechServerRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["SpeechServersView"];
+                    };
+                };
+            };
+        };
+        readonly post?: never;
+        /** Removes the text-to-speech server and deletes its stored API key. */
+        readonly delete: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["SpeechServersView"];
+                    };
+                };
+            };
+        };
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/voice/servers/text-to-speech/test": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        /** Sends a test request to the text-to-speech server. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["IntegrationTestResult"];
+                    };
+                };
+            };
+        };
         readonly delete?: never;
         readonly options?: never;
         readonly head?: never;
@@ -12280,6 +12824,8 @@ export interface components {
             readonly isUntrusted?: boolean;
             /** @description Whether the row only shows the name of the plan's subject, so that a model does not need it. */
             readonly namesSubject?: boolean;
+            /** @description Whether the row only spells out what the summary or a warning says, so that a dialog can collapse it. */
+            readonly isDetail?: boolean;
         };
         /** @description Changes to a cluster. Null values are left unchanged. */
         readonly ChangeClusterRequest: {
@@ -13747,6 +14293,16 @@ export interface components {
         };
         /** @enum {string} */
         readonly IncidentState: "open" | "diagnosing" | "proposed" | "acting" | "verifying" | "resolved" | "escalated";
+        /** @description The result of a real request to an external service. A failed test is returned as an error with its cause. */
+        readonly IntegrationTestResult: {
+            /** @description What the service returned. */
+            readonly summary: string;
+            /**
+             * @description The service responded, but the summary names a problem.
+             * @default false
+             */
+            readonly hasWarnings: boolean;
+        };
         readonly InvestigationClaim: {
             /** @description The model's statement. */
             readonly text: string;
@@ -15231,6 +15787,11 @@ export interface components {
             readonly node: null | string;
             readonly state: components["schemas"]["PowerSequenceState"];
             readonly step: null | components["schemas"]["PowerSequenceStep"];
+            /**
+             * Format: int32
+             * @description The stage of the guests that the step began to stop or start last. Null before the first, and in other steps.
+             */
+            readonly guestStage: null | number;
             /** @description Whether a run is working on the sequence. If not, ShuttingDown and Starting mean interrupted. */
             readonly isRunning: boolean;
             /** @description Whether the power plan requested the latest shutdown. The plan starts only such sequences. */
@@ -15817,6 +16378,46 @@ export interface components {
             readonly sid: string;
             readonly state: string;
         };
+        readonly SceneCall: {
+            readonly label: string;
+            readonly call: components["schemas"]["ProposedCall"];
+        };
+        readonly SceneLink: {
+            readonly label: string;
+            readonly path: string;
+        };
+        /** @description The scenes. There are none unless a demo is running with `Demo:Showcase`. */
+        readonly SceneList: {
+            readonly items: readonly components["schemas"]["SceneView"][];
+        };
+        /** @description How far a scene has got, as the product's own records show it. */
+        readonly SceneProgress: {
+            /** @description Who acts next. */
+            readonly state: components["schemas"]["SceneState"];
+            /**
+             * Format: int32
+             * @description The index of the current stage. After the last one, the number of stages.
+             */
+            readonly stage: number;
+            /** @description What is happening, or the result. May contain untrusted text. */
+            readonly message: string;
+            readonly link: null | components["schemas"]["SceneLink"];
+            readonly call: null | components["schemas"]["SceneCall"];
+            /** @description The incident whose fix awaits the user's approval. */
+            readonly incidentToReview: null | string;
+            /** @description Whether the user should now end the power cut. */
+            readonly canRestorePower: boolean;
+        };
+        /** @enum {string} */
+        readonly SceneState: "playing" | "waiting" | "done" | "stopped";
+        /** @description A scene of the demo. `Progress` is null until it is started. */
+        readonly SceneView: {
+            readonly id: string;
+            readonly title: string;
+            readonly summary: string;
+            readonly stages: readonly string[];
+            readonly progress: null | components["schemas"]["SceneProgress"];
+        };
         readonly ScheduleList: {
             readonly items: readonly components["schemas"]["ScheduleView"][];
         };
@@ -15905,6 +16506,26 @@ export interface components {
             readonly warnings: readonly string[];
             /** @description All clusters, and the nodes, pools and tags in the clusters that the scope lists. */
             readonly names: components["schemas"]["AccessScope"];
+        };
+        /**
+         * @description The API of a search engine.
+         * @enum {string}
+         */
+        readonly SearchEngineKind: "searXng" | "brave";
+        /** @description A search engine. Its API key is never returned. */
+        readonly SearchEngineView: {
+            /** @description The engine's API. */
+            readonly engine: components["schemas"]["SearchEngineKind"];
+            /** @description Its URL. */
+            readonly address: string;
+            /** @description Whether an API key is sent. */
+            readonly hasKey: boolean;
+            /** @description It is set in the configuration, and cannot be changed through the API. */
+            readonly configured: boolean;
+            /** @description Its latest request succeeded. False if none was sent since Jarvis started. */
+            readonly isWorking: boolean;
+            /** @description Why its latest request failed. */
+            readonly lastError: null | string;
         };
         /** @description A tool, page, settings section or manual section that matches a search. */
         readonly SearchResultView: {
@@ -16439,6 +17060,61 @@ export interface components {
             readonly current: boolean;
         };
         readonly Source: Hubs.Source;
+        /**
+         * @description The API of a speech server. `Transcribe` is only for speech-to-text, and the last three only for text-to-speech.
+         * @enum {string}
+         */
+        readonly SpeechApi: "openAi" | "transcribe" | "piper" | "xtts" | "elevenLabs";
+        /** @description The speech server to test and save. */
+        readonly SpeechServerRequest: {
+            /** @description The base URL, such as `http://192.168.1.20:8000`. */
+            readonly address: string;
+            /** @description The server's API. */
+            readonly api: components["schemas"]["SpeechApi"];
+            /** @description Empty for the default, `whisper-1` or `tts-1`. */
+            readonly model?: null | string;
+            /** @description For text-to-speech. Empty for the default, `alloy`. */
+            readonly voice?: null | string;
+            /**
+             * Format: double
+             * @description US dollars per minute of audio for speech-to-text, or per million characters for text-to-speech.
+             * @default 0
+             */
+            readonly price?: number;
+            /** @description The API key, or empty for none. Null keeps the saved key if the scheme, host and port are unchanged. */
+            readonly key?: null | string;
+        };
+        /** @description A speech server. Its API key is never returned. */
+        readonly SpeechServerView: {
+            /** @description The base URL. */
+            readonly address: string;
+            /** @description The server's API. */
+            readonly api: components["schemas"]["SpeechApi"];
+            /** @description The model. */
+            readonly model: string;
+            /** @description The voice; empty for speech-to-text. */
+            readonly voice: string;
+            /**
+             * Format: double
+             * @description US dollars per minute of audio for speech-to-text, or per million characters for text-to-speech.
+             */
+            readonly price: number;
+            /** @description Whether an API key is sent. */
+            readonly hasKey: boolean;
+            /** @description It is set in the configuration, and cannot be changed through the API. */
+            readonly configured: boolean;
+            /** @description Its latest request succeeded. False if none was sent since Jarvis started. */
+            readonly isWorking: boolean;
+            /** @description Why its latest request failed. */
+            readonly lastError: null | string;
+        };
+        /** @description The speech servers. */
+        readonly SpeechServersView: {
+            readonly speechToText: null | components["schemas"]["SpeechServerView"];
+            readonly textToSpeech: null | components["schemas"]["SpeechServerView"];
+            /** @description Why a saved server cannot be read. */
+            readonly error: null | string;
+        };
         /** @description The spending of one conversation with one model on one day (UTC). */
         readonly SpendLine: {
             /** Format: date */
@@ -16878,6 +17554,8 @@ export interface components {
             readonly approval: null | components["schemas"]["ApprovalView"];
             readonly progress: null | components["schemas"]["RunProgress"];
             readonly plan: null | components["schemas"]["ShownPlan"];
+            /** @description Whether the call of a dry run would wait for the approval of a second user. */
+            readonly twoPersons?: boolean;
             /** @description Whether the plan of a dry run deletes or discards data. */
             readonly destructive: boolean;
             /**
@@ -17569,6 +18247,21 @@ export interface components {
             readonly clusters: readonly components["schemas"]["WatcherClusterView"][];
             readonly fault: null | string;
         };
+        /** @description The search engine to test and save. */
+        readonly WebSearchRequest: {
+            /** @description The engine's API. */
+            readonly engine: components["schemas"]["SearchEngineKind"];
+            /** @description The URL of the SearXNG instance. For Brave, null uses `Egress:Brave`. */
+            readonly address?: null | string;
+            /** @description Brave's API key. Null keeps the saved key if the scheme, host and port are unchanged. */
+            readonly key?: null | string;
+        };
+        /** @description The web search settings. */
+        readonly WebSearchView: {
+            readonly current: null | components["schemas"]["SearchEngineView"];
+            /** @description Why the saved engine cannot be read. */
+            readonly error: null | string;
+        };
         /** @description The availability of a node or service while it was measured. Time without data counts neither way. */
         readonly WeeklyAvailability: {
             /** @description The node, or the check and its guest. */
@@ -17600,6 +18293,16 @@ export interface components {
             readonly failed: null | number;
             /** @description The guests without a good, recent backup. */
             readonly unprotected: readonly string[];
+            /**
+             * Format: int32
+             * @description The guests with a good, recent backup.
+             */
+            readonly protectedGuests: number;
+            /**
+             * Format: int32
+             * @description The guests whose backups are unknown.
+             */
+            readonly unknownGuests: number;
         };
         /** @description One cluster in the weekly report. */
         readonly WeeklyClusterReport: {
@@ -17617,6 +18320,8 @@ export interface components {
              * @description The problems that began in the week, as the Problems page counts them.
              */
             readonly newProblems: number;
+            /** @description The problems and backup tasks by day, oldest first. */
+            readonly days: readonly components["schemas"]["WeeklyDay"][];
             /** Format: int32 */
             readonly incidentsOpened: number;
             /** Format: int32 */
@@ -17638,6 +18343,16 @@ export interface components {
             readonly fixCount: number;
             /** @description The three most important kinds of findings. */
             readonly recommendations: readonly components["schemas"]["WeeklyRecommendation"][];
+        };
+        /** @description The problems and backup tasks that began on one day. `Date` is in UTC, such as 2026-01-31. */
+        readonly WeeklyDay: {
+            readonly date: string;
+            /** Format: int32 */
+            readonly newProblems: number;
+            /** Format: int32 */
+            readonly backupsSucceeded: number;
+            /** Format: int32 */
+            readonly backupsFailed: number;
         };
         /** @description A finding. `IsNew` means that it was found in the report's period. */
         readonly WeeklyFinding: {
@@ -17957,6 +18672,7 @@ export type Incident = components['schemas']['Incident'];
 export type IncidentDetails = components['schemas']['IncidentDetails'];
 export type IncidentPage = components['schemas']['IncidentPage'];
 export type IncidentState = components['schemas']['IncidentState'];
+export type IntegrationTestResult = components['schemas']['IntegrationTestResult'];
 export type InvestigationClaim = components['schemas']['InvestigationClaim'];
 export type InvestigationConfidence = components['schemas']['InvestigationConfidence'];
 export type InvestigationReport = components['schemas']['InvestigationReport'];
@@ -18153,6 +18869,12 @@ export type RunbookTarget = components['schemas']['RunbookTarget'];
 export type RunbookView = components['schemas']['RunbookView'];
 export type SavedCephState = components['schemas']['SavedCephState'];
 export type SavedHaState = components['schemas']['SavedHaState'];
+export type SceneCall = components['schemas']['SceneCall'];
+export type SceneLink = components['schemas']['SceneLink'];
+export type SceneList = components['schemas']['SceneList'];
+export type SceneProgress = components['schemas']['SceneProgress'];
+export type SceneState = components['schemas']['SceneState'];
+export type SceneView = components['schemas']['SceneView'];
 export type ScheduleList = components['schemas']['ScheduleList'];
 export type SchedulePreview = components['schemas']['SchedulePreview'];
 export type ScheduleRunList = components['schemas']['ScheduleRunList'];
@@ -18161,6 +18883,8 @@ export type ScheduleRunView = components['schemas']['ScheduleRunView'];
 export type ScheduleUpdateRequest = components['schemas']['ScheduleUpdateRequest'];
 export type ScheduleView = components['schemas']['ScheduleView'];
 export type ScopePreview = components['schemas']['ScopePreview'];
+export type SearchEngineKind = components['schemas']['SearchEngineKind'];
+export type SearchEngineView = components['schemas']['SearchEngineView'];
 export type SearchResultView = components['schemas']['SearchResultView'];
 export type SecondFactorPolicyRequest = components['schemas']['SecondFactorPolicyRequest'];
 export type SecondFactorPolicyView = components['schemas']['SecondFactorPolicyView'];
@@ -18197,6 +18921,10 @@ export type SignInResponse = components['schemas']['SignInResponse'];
 export type SilenceRequest = components['schemas']['SilenceRequest'];
 export type SnapshotView = components['schemas']['SnapshotView'];
 export type Source = components['schemas']['Source'];
+export type SpeechApi = components['schemas']['SpeechApi'];
+export type SpeechServerRequest = components['schemas']['SpeechServerRequest'];
+export type SpeechServerView = components['schemas']['SpeechServerView'];
+export type SpeechServersView = components['schemas']['SpeechServersView'];
 export type SpendLine = components['schemas']['SpendLine'];
 export type SpendView = components['schemas']['SpendView'];
 export type SshClusterView = components['schemas']['SshClusterView'];
@@ -18307,9 +19035,12 @@ export type WatcherSettings = components['schemas']['WatcherSettings'];
 export type WatcherSetupView = components['schemas']['WatcherSetupView'];
 export type WatcherState = components['schemas']['WatcherState'];
 export type WatcherView = components['schemas']['WatcherView'];
+export type WebSearchRequest = components['schemas']['WebSearchRequest'];
+export type WebSearchView = components['schemas']['WebSearchView'];
 export type WeeklyAvailability = components['schemas']['WeeklyAvailability'];
 export type WeeklyBackups = components['schemas']['WeeklyBackups'];
 export type WeeklyClusterReport = components['schemas']['WeeklyClusterReport'];
+export type WeeklyDay = components['schemas']['WeeklyDay'];
 export type WeeklyFinding = components['schemas']['WeeklyFinding'];
 export type WeeklyFindingGroup = components['schemas']['WeeklyFindingGroup'];
 export type WeeklyFix = components['schemas']['WeeklyFix'];

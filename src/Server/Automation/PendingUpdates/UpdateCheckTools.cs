@@ -23,6 +23,7 @@ internal sealed class UpdateCheckTools(
 {
     private const int SixHours = 21_600;
     private const int MaxReasonLength = 300;
+    private const int MaxParallelGuests = 4;
 
     [
         Tool(
@@ -36,7 +37,7 @@ internal sealed class UpdateCheckTools(
         ClusterWide
     ]
     [Description(
-        "Refreshes the package lists of all running Linux guests, one at a time, and counts their pending updates. Installs nothing."
+        "Refreshes the package lists of all running Linux guests, four at a time, and counts their pending updates. Installs nothing."
     )]
     [Examples(
         "check all guests for updates",
@@ -56,17 +57,27 @@ internal sealed class UpdateCheckTools(
     {
         var live = resolver.GetCluster(cluster).Cluster;
         var guests = GetRunningGuests(live);
-        List<BulkStep> steps = [];
-        foreach (var guest in guests)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            run.Step = $"Guest {steps.Count + 1} of {guests.Count}.";
-            steps.Add(await CheckAsync(resolver.CreateHandle(live, guest), run, cancellationToken));
-        }
+        var steps = new BulkStep[guests.Count];
+        var finished = 0;
+        var progressLock = new Lock();
+        await Parallel.ForEachAsync(
+            guests.Index(),
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelGuests, CancellationToken = cancellationToken },
+            async (guest, token) =>
+            {
+                steps[guest.Index] = await CheckAsync(resolver.CreateHandle(live, guest.Item), run, token);
+                lock (progressLock)
+                {
+                    finished++;
+                    run.Step = $"Checked {finished} of {Plural.Format(guests.Count, "guest")}.";
+                    run.Progress("", (double)finished / guests.Count);
+                }
+            }
+        );
 
         // The Updates page shows each guest's error. A schedule would otherwise report one broken repository twice a day.
         var report = new BulkReport(steps);
-        return steps.Exists(step => step.Outcome is BulkStep.Done) || steps.Count == 0
+        return Array.Exists(steps, step => step.Outcome is BulkStep.Done) || steps.Length == 0
             ? report
             : throw new TaskFailedException(
                 $"No guest could be checked. {report.Describe()} The Updates page has the reasons."

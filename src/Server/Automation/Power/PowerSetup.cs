@@ -3,6 +3,7 @@ using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
+using Jarvis.Server.Ups;
 
 namespace Jarvis.Server.Automation.Power;
 
@@ -28,6 +29,7 @@ internal static class PowerSetup
             .AddSingleton<PowerSequenceRunner>()
             .AddSingleton<IRunReconciler, PowerSequenceReconciler>()
             .AddWorker<PowerDowntimePublisher>()
+            .AddSingleton<IPowerPlanSource, PowerPlanSource>()
             .AddSingleton<PowerPlanInvoker>()
             .AddSingleton<PowerPlanReadiness>()
             .AddSingleton<PowerService>()

@@ -31,17 +31,21 @@ public sealed record WakeAdvice(JarvisLocation Location, string Summary, IReadOn
 
     internal static WakeAdvice Create(ShutdownSurvey survey)
     {
+        var isSingleNode = survey.Nodes.Count == 1;
         if (survey.Nodes.FirstOrDefault(node => node.RunsJarvis)?.Name is not { } own)
         {
+            var (outside, woken, each) = isSingleNode
+                ? ("on another machine", survey.Nodes[0].Name, survey.Nodes[0].Name)
+                : ("outside this cluster", "all nodes", "every node");
             return new(
                 JarvisLocation.Outside,
                 survey.IsOwnLocationUnknown
-                    ? "Jarvis cannot tell where it runs. From outside this cluster, it wakes all nodes with Wake-on-LAN."
-                    : "Jarvis runs outside this cluster, and wakes all nodes with Wake-on-LAN.",
+                    ? $"Jarvis cannot tell where it runs. If it runs {outside}, it wakes {woken} with Wake-on-LAN."
+                    : $"Jarvis runs {outside}, and wakes {woken} with Wake-on-LAN.",
                 [
-                    $"On every node, {EnableWakeOnLan}. Jarvis must be in the same network, or reach its broadcast address.",
+                    $"On {each}, {EnableWakeOnLan}. Jarvis must be in the same network, or reach its broadcast address.",
                     "Connect the machine that runs Jarvis, the NUT server and the switch to the UPS. Make them start by themselves after a power loss.",
-                    "Run the NUT server outside the cluster too. Otherwise Jarvis cannot see that the power is back.",
+                    $"Run the NUT server {outside} too. Otherwise Jarvis cannot see that the power is back.",
                     $"If the UPS can run empty, also {PowerOnAfterLoss}: many network cards ignore Wake-on-LAN after a complete power loss.",
                     RaiseNutThreshold,
                 ]
@@ -52,7 +56,6 @@ public sealed record WakeAdvice(JarvisLocation Location, string Summary, IReadOn
         }
 
         var guest = survey.Guests.FirstOrDefault(candidate => candidate.RunsJarvis);
-        var isSingleNode = survey.Nodes.Count == 1;
 
         // Proxmox starts no guest without quorum, and so not Jarvis either.
         var firstNodes = guest is null || isSingleNode ? own : $"{own} and enough other nodes for quorum";

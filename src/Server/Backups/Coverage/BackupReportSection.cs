@@ -19,8 +19,19 @@ internal sealed class BackupReportSection(BackupCoverageService coverage, Backup
     {
         var guests = (await coverage.GetAsync([cluster], cancellationToken)).Items;
         var runs = history.GetRuns(cluster).Where(run => run.Task.StartedAt >= from && !run.WasCancelled).ToList();
+        var startsBySuccess = runs.ToLookup(run => run.Succeeded, run => run.Task.StartedAt);
         return report with
         {
+            Days =
+            [
+                .. report.Days.Select(day =>
+                    day with
+                    {
+                        BackupsSucceeded = WeeklyDays.Count(startsBySuccess[true], day.Date),
+                        BackupsFailed = WeeklyDays.Count(startsBySuccess[false], day.Date),
+                    }
+                ),
+            ],
             Backups = Summarize(
                 [.. guests.Select(guest => (ResourceRef.FormatGuest(guest.Name, guest.Vmid), guest.Protection))],
                 runs.Count(run => run.Succeeded),
@@ -58,6 +69,10 @@ internal sealed class BackupReportSection(BackupCoverageService coverage, Backup
                     .Where(guest => guest.Protection is not (BackupProtection.Ok or BackupProtection.Unknown))
                     .Select(guest => guest.Name),
             ]
-        );
+        )
+        {
+            ProtectedGuests = protectedCount,
+            UnknownGuests = unknownCount,
+        };
     }
 }

@@ -101,7 +101,7 @@ internal sealed class AlertReconciler(
                 || alert.Cause != cause
                 || condition.AddsCauseTo(alert)
                 || !condition.HasVolatileSummary && alert.Summary != condition.Summary
-                || HasNewRepairSteps(alert, condition)
+                || HasNewAdvice(alert, condition)
                 || HasOtherFileSystems(alert, condition)
                 || Evidence.FindTaskId(alert.Evidence) != Evidence.FindTaskId(condition.Evidence)
             )
@@ -151,8 +151,9 @@ internal sealed class AlertReconciler(
         }
     }
 
-    private static bool HasNewRepairSteps(Alert alert, AlertCondition condition) =>
-        alert.Kind is AlertKinds.PoolHealth or AlertKinds.DiskHealth
+    /// <summary>The steps to repair a pool follow its state, and the advice in a power cut follows the power plan.</summary>
+    private static bool HasNewAdvice(Alert alert, AlertCondition condition) =>
+        (alert.Kind is AlertKinds.PoolHealth or AlertKinds.DiskHealth || alert.Cluster == Alert.UpsCluster)
         && Evidence.Find(condition.Evidence, EvidenceKind.Advice) != Evidence.Find(alert.Evidence, EvidenceKind.Advice);
 
     /// <summary>A file system that has recovered or been ignored must leave the alert and its fixes.</summary>

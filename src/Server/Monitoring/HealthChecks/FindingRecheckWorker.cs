@@ -2,11 +2,12 @@ using System.Text.Json;
 using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
-/// <summary>Updates a cluster's findings after a run of a tool that one of them proposes, so that a fixed one disappears.</summary>
+/// <summary>Updates a cluster's findings after a run of a tool that may have fixed one, so that it disappears.</summary>
 internal sealed class FindingRecheckWorker(
     EventLog events,
     LiveClusters clusters,
@@ -29,9 +30,7 @@ internal sealed class FindingRecheckWorker(
 
         var keys = scans
             .Findings.Open.Where(finding => finding.State is not FindingState.Dismissed)
-            .Where(finding => finding.Proposals.Prepend(finding.Proposal).Any(call => call?.Tool == action.Tool))
-            .Where(finding => action.MayBeIn(finding.Cluster))
-            .Where(finding => finding.Target == ResourceRef.Cluster || action.Affects(finding.Target))
+            .Where(finding => action.MayBeIn(finding.Cluster) && MayFix(action, finding))
             .Select(finding => finding.Cluster)
             .Distinct();
         foreach (var cluster in keys.Select(clusters.Find).OfType<LiveCluster>().ToList())
@@ -46,5 +45,12 @@ internal sealed class FindingRecheckWorker(
                 );
             }
         }
+    }
+
+    internal static bool MayFix(ActionRecord action, Finding finding)
+    {
+        var isProposed = finding.Proposals.Prepend(finding.Proposal).Any(call => call?.Tool == action.Tool);
+        var isAffected = finding.Target == ResourceRef.Cluster || action.Affects(finding.Target);
+        return (isProposed && isAffected) || ToolFacts.Get(action.Tool).Has(ToolTraits.RechecksFindings);
     }
 }

@@ -62,6 +62,9 @@ internal enum ToolTraits
     /// that uses SSH to a demo node, which leads to the machine that runs Jarvis.
     /// </summary>
     StaysInSimulator = 1 << 15,
+
+    /// <summary>Can fix findings that do not propose it, so the findings of its cluster are checked again after a run.</summary>
+    RechecksFindings = 1 << 16,
 }
 
 /// <summary>The places that offer only some tools.</summary>

@@ -26,6 +26,7 @@ public sealed class BackupReportSectionTests
         );
         Assert.Null(backups.Succeeded);
         Assert.Equal(["b"], backups.Unprotected);
+        Assert.Equal((1, 1), (backups.ProtectedGuests, backups.UnknownGuests));
     }
 
     [Fact]
@@ -36,11 +37,14 @@ public sealed class BackupReportSectionTests
         await rig.Tools.PostToProxmoxAsync("/nodes/pve3/vzdump", ("vmid", "104"), ("storage", "nfs"));
         await rig.WaitUntilAsync(() => rig.Alerts.Active.Any(a => a.Kind is AlertKinds.BackupFailed), "the alert", 5);
 
-        var backups = (await rig.Tools.ReadAsync("get_weekly_report"))
-            .GetProperty("clusters")[0]
-            .GetProperty("backups");
+        var report = (await rig.Tools.ReadAsync("get_weekly_report")).GetProperty("clusters")[0];
+        var backups = report.GetProperty("backups");
 
         Assert.Equal(1, backups.GetProperty("failed").GetInt32());
+        Assert.Equal(
+            1,
+            report.GetProperty("days").EnumerateArray().Sum(day => day.GetProperty("backupsFailed").GetInt32())
+        );
         var unprotected = backups.GetProperty("unprotected").EnumerateArray().Select(name => name.GetString()).ToList();
         Assert.Contains("ci (104)", unprotected);
         Assert.DoesNotContain("web (100)", unprotected);

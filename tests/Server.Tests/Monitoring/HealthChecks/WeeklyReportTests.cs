@@ -35,6 +35,18 @@ public sealed class WeeklyReportTests
     }
 
     [Fact]
+    public void Problems_are_counted_by_their_date_in_UTC()
+    {
+        var from = new DateTimeOffset(2026, 11, 23, 8, 0, 0, TimeSpan.Zero);
+        var lateOnMonday = new DateTimeOffset(2026, 11, 24, 0, 30, 0, TimeSpan.FromHours(1));
+
+        var days = WeeklyDays.Create(from, from.AddDays(7), [from, lateOnMonday, from.AddDays(7)]);
+
+        Assert.Equal([2, 0, 0, 0, 0, 0, 0, 1], days.Select(day => day.NewProblems));
+        Assert.Equal(("2026-11-23", "2026-11-30"), (days[0].Date, days[^1].Date));
+    }
+
+    [Fact]
     public void The_text_explains_each_kind_once_and_admits_what_was_not_checked()
     {
         var finding = Assert.Single(

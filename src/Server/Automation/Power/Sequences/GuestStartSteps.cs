@@ -26,6 +26,7 @@ internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks)
         foreach (var stage in stages)
         {
             await session.RequireMayContinueAsync(cancellationToken);
+            await session.SaveAsync(s => s with { GuestStage = stage[0].Stage });
             session.Run.Progress($"Starting {NameList.Format([.. stage.Select(g => g.GetDisplayName())], 3)}.");
             await SequenceGuests.ForEachAsync(
                 session,

@@ -41,6 +41,7 @@ internal static class GuestStopSteps
         CancellationToken cancellationToken
     )
     {
+        await session.SaveAsync(s => s with { GuestStage = stage[0].Stage });
         await session.SaveGuestsAsync(stage, guest => guest with { IsStopRequested = true });
         session.Run.Progress($"Shutting down {NameList.Format([.. stage.Select(g => g.GetDisplayName())], 3)}.");
         await SequenceGuests.ForEachAsync(

@@ -24,6 +24,9 @@ public sealed record PowerSequence : IRunRecord
     /// <summary>The step that was started last.</summary>
     public PowerSequenceStep? Step { get; init; }
 
+    /// <summary>The stage of the guests that the step began to stop or start last. Null before the first, and in other steps.</summary>
+    public int? GuestStage { get; init; }
+
     /// <summary>Whether a run is working on the sequence. If not, ShuttingDown and Starting mean interrupted.</summary>
     public bool IsRunning { get; init; }
 

@@ -88,7 +88,7 @@ internal sealed class PowerSession(
     public async Task BeginStepAsync(PowerSequenceStep step, string label, CancellationToken cancellationToken)
     {
         await RequireMayContinueAsync(cancellationToken);
-        await SaveAsync(s => s with { Step = step });
+        await SaveAsync(s => s with { Step = step, GuestStage = null });
         longRun.BeginStage(label);
     }
 

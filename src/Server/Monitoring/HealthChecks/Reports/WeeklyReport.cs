@@ -23,6 +23,9 @@ public sealed record WeeklyClusterReport
     [Unit(UnitKind.Count)]
     public int NewProblems { get; init; }
 
+    /// <summary>The problems and backup tasks by day, oldest first.</summary>
+    public IReadOnlyList<WeeklyDay> Days { get; init; } = [];
+
     [Unit(UnitKind.Count)]
     public required int IncidentsOpened { get; init; }
 
@@ -75,6 +78,23 @@ public sealed record WeeklyBackups(
     [Unit(UnitKind.Count)] int? Succeeded,
     [Unit(UnitKind.Count)] int? Failed,
     IReadOnlyList<string> Unprotected
+)
+{
+    /// <summary>The guests with a good, recent backup.</summary>
+    [Unit(UnitKind.Count)]
+    public int ProtectedGuests { get; init; }
+
+    /// <summary>The guests whose backups are unknown.</summary>
+    [Unit(UnitKind.Count)]
+    public int UnknownGuests { get; init; }
+}
+
+/// <summary>The problems and backup tasks that began on one day. <c>Date</c> is in UTC, such as 2026-01-31.</summary>
+public sealed record WeeklyDay(
+    string Date,
+    [Unit(UnitKind.Count)] int NewProblems,
+    [Unit(UnitKind.Count)] int BackupsSucceeded,
+    [Unit(UnitKind.Count)] int BackupsFailed
 );
 
 /// <summary>An incident, and the action that resolved it.</summary>

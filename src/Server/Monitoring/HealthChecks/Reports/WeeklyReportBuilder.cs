@@ -3,7 +3,6 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Storage;
-using Jarvis.Server.Notifications;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
 
@@ -60,13 +59,10 @@ internal sealed class WeeklyReportBuilder(
     public async Task<(string Headline, string Text)> CreateTextAsync(CancellationToken cancellationToken)
     {
         var report = await CreateAsync(cancellationToken);
-        var marked = report.Clusters.Select(cluster =>
-            cluster with
-            {
-                Name = Notification.MarkSimulated(cluster.Name, clusters.Find(cluster.Cluster)?.Entry.IsDemo is true),
-            }
-        );
-        return (WeeklyReportText.GetHeadline(report), WeeklyReportText.Format(report with { Clusters = [.. marked] }));
+        // Beside a real cluster, the demo is not mailed. Alone, it marks the whole message.
+        var real = report.Clusters.Where(cluster => clusters.Find(cluster.Cluster)?.Entry.IsDemo is not true).ToList();
+        report = real.Count > 0 ? report with { Clusters = real } : report;
+        return (WeeklyReportText.GetHeadline(report), WeeklyReportText.Format(report));
     }
 
     /// <summary>Groups the findings that are not ignored. New findings come first within a kind.</summary>
@@ -101,15 +97,17 @@ internal sealed class WeeklyReportBuilder(
                 .Select(g => new WeeklyRecommendation(g.Title, g.Items[0].Summary, g.Count, g.Impact, g.Fix)),
         ];
 
-    private static ValueTask<int> CountProblemsAsync(
+    /// <summary>Returns when each problem began.</summary>
+    private static ValueTask<List<DateTimeOffset>> ListProblemStartsAsync(
         IAsyncEnumerable<EventRow> raised,
         CancellationToken cancellationToken
     ) =>
         raised
-            .Select(row => row.Event.Data?.Deserialize(MonitoringJson.Default.AlertEventData))
-            .Where(alert => alert is { Cause: null })
-            .DistinctBy(alert => alert!.ProblemId ?? alert.Id)
-            .CountAsync(cancellationToken);
+            .Select(row => (row.At, Alert: row.Event.Data?.Deserialize(MonitoringJson.Default.AlertEventData)))
+            .Where(item => item.Alert is { Cause: null })
+            .GroupBy(item => item.Alert!.ProblemId ?? item.Alert.Id)
+            .Select(problem => problem.Min(item => item.At))
+            .ToListAsync(cancellationToken);
 
     private async Task<WeeklyClusterReport> CreateAsync(
         LiveCluster cluster,
@@ -123,13 +121,15 @@ internal sealed class WeeklyReportBuilder(
         var groups = Group(findings, from);
         var resolved = await ReadEvents("incident.resolved").ToListAsync(cancellationToken);
         var fixes = await ReadFixesAsync(resolved, cancellationToken);
+        var problemStarts = await ListProblemStartsAsync(ReadEvents("alert.raised"), cancellationToken);
         var report = new WeeklyClusterReport
         {
             Cluster = cluster.Key,
             Name = cluster.Entry.Name,
             Health = health.GetHealth(cluster).State.Summary,
             CheckedAt = lastScan?.At,
-            NewProblems = await CountProblemsAsync(ReadEvents("alert.raised"), cancellationToken),
+            NewProblems = problemStarts.Count,
+            Days = WeeklyDays.Create(from, to, problemStarts),
             IncidentsOpened = await ReadEvents("incident.opened").CountAsync(cancellationToken),
             IncidentsResolved = resolved.Count,
             FindingsFixed = await ReadEvents("finding.changed").CountAsync(IsFixed, cancellationToken),

@@ -1,0 +1,36 @@
+using System.Net;
+using Jarvis.Server.Automation.Power.Sequences;
+
+namespace Jarvis.Server.Tests.Automation.Power;
+
+/// <summary>What the dashboard shows during a power cut.</summary>
+public sealed class PowerProgressTests
+{
+    [Fact]
+    public async Task The_advice_follows_the_plan_and_the_shutdown_reports_its_stage()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        await rig.SetUpPlanAsync(isArmed: false);
+        await rig.CutPowerAsync(charge: 90);
+        await rig.AdvanceUntilAsync(() => HasAdviceAsync("Shut down the nodes before the battery is empty."));
+
+        await rig.SendAsync(HttpMethod.Patch, "/api/power/plan", new { mode = "armed" }, HttpStatusCode.NoContent);
+        await rig.AdvanceUntilAsync(() => HasAdviceAsync("The power plan is armed"));
+
+        await rig.CutPowerAsync(charge: 30);
+        await rig.AdvanceUntilAsync(async () =>
+            await rig.FindSequenceAsync() is { Step: PowerSequenceStep.StopGuests, GuestStage: 1, IsEarlyStop: false }
+        );
+        Assert.Null((await rig.WaitForStateAsync(PowerSequenceState.Off)).GuestStage);
+
+        async Task<bool> HasAdviceAsync(string text)
+        {
+            var problems = await rig.SendAsync(HttpMethod.Get, "/api/problems", null, HttpStatusCode.OK);
+            return problems
+                .GetProperty("items")
+                .EnumerateArray()
+                .Select(problem => problem.GetProperty("fix").GetProperty("advice").GetString()!)
+                .Any(advice => advice.Contains(text, StringComparison.Ordinal));
+        }
+    }
+}

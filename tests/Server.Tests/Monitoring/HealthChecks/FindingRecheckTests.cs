@@ -1,0 +1,38 @@
+using Jarvis.Server.Clusters.Activities;
+using Jarvis.Server.Monitoring.HealthChecks;
+
+namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
+
+public sealed class FindingRecheckTests
+{
+    [Theory]
+    [InlineData("create_backup_job", true)]
+    [InlineData("update_backup_job", true)]
+    [InlineData("add_to_backup_job", true)]
+    [InlineData("start_vm", false)]
+    public void A_changed_backup_job_can_fix_a_finding_that_does_not_propose_it(string tool, bool expected)
+    {
+        var finding = new Finding
+        {
+            Id = "1",
+            Kind = "backup-guest-no-job",
+            Cluster = "lab",
+            Target = "cluster",
+            Summary = "Not in any backup job: 10 guests.",
+            Rank = 4,
+            State = FindingState.New,
+            FoundAt = AuditFixture.Now,
+        };
+        var action = new ActionRecord
+        {
+            AuditId = "1",
+            Tool = tool,
+            Phrase = tool,
+            Actor = "admin",
+            Status = default,
+            StartedAt = AuditFixture.Now,
+        };
+
+        Assert.Equal(expected, FindingRecheckWorker.MayFix(action, finding));
+    }
+}
