@@ -3,7 +3,6 @@ import { Select } from '../../components/forms/Select.tsx'
 import { Page } from '../../components/layout/Page.tsx'
 import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
-import type { PowerOverview } from '../../contract/rest.gen.ts'
 import type { PageProps } from '../../lib/routing/pageProps.ts'
 import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
@@ -11,7 +10,8 @@ import { useScopedClusters } from '../clusters/useScopedClusters.ts'
 import { UpsHistoryPanels, UpsPanel } from '../ups/UpsPanel.tsx'
 import { usePowerOverview, usePowerReadiness } from './api.ts'
 import { PowerPlanPanel } from './PowerPlanPanel.tsx'
-import { SequencesPanel } from './SequencesPanel.tsx'
+import { getShutdownPercent } from './planTimeline.ts'
+import { PastSequencesPanel, SequencesPanel } from './SequencesPanel.tsx'
 import { ShutdownOrderPanel } from './ShutdownOrderPanel.tsx'
 import { WakePanel } from './WakePanel.tsx'
 
@@ -45,50 +45,47 @@ export default function PowerPage({ cluster: scope }: PageProps) {
         )
       }
     >
-      <UpsPanel cluster={scope} />
-      {cluster && <ClusterPower key={cluster.key} cluster={cluster} />}
+      {cluster ? (
+        <ClusterPower key={cluster.key} scope={scope} cluster={cluster} />
+      ) : (
+        <UpsPanel cluster={scope} />
+      )}
       <UpsHistoryPanels cluster={scope} />
     </Page>
   )
 }
 
-function ClusterPower({ cluster }: { readonly cluster: Cluster }) {
-  const query = usePowerOverview(cluster.key)
-  return (
-    <QueryBoundary query={query} subject="the power plan">
-      {(overview) => <ClusterPanels cluster={cluster} overview={overview} />}
-    </QueryBoundary>
-  )
-}
-
-function ClusterPanels({
-  cluster,
-  overview,
-}: {
-  readonly cluster: Cluster
-  readonly overview: PowerOverview
-}) {
+function ClusterPower({ scope, cluster }: { readonly scope: string; readonly cluster: Cluster }) {
   const { key, header } = cluster
+  const overviewQuery = usePowerOverview(key)
+  const overview = overviewQuery.data
+  const sequences = overview?.sequences ?? []
   const isReachable = header.observedAt !== null && header.blindSince === null
-  const isChanging = overview.sequences.some(({ isRunning }) => isRunning)
-  const showsSetup = useHasRole('operator') && isReachable && !isChanging
-  const query = usePowerReadiness(key, overview.plan?.createdAt, showsSetup)
-  const readiness = showsSetup ? query.data : undefined
+  const isIdle = overview !== undefined && !sequences.some(({ isRunning }) => isRunning)
+  const showsSetup = useHasRole('operator') && isReachable && isIdle
+  const readinessQuery = usePowerReadiness(key, overview?.plan?.createdAt, showsSetup)
+  const readiness = showsSetup ? readinessQuery.data : undefined
 
   return (
     <>
-      <SequencesPanel cluster={cluster} sequences={overview.sequences} readiness={readiness} />
-      <PowerPlanPanel cluster={cluster} plan={overview.plan} readiness={readiness} />
+      {overview && <SequencesPanel cluster={cluster} sequences={sequences} />}
+      <div className="panel-grid">
+        <UpsPanel cluster={scope} getShutdownPercent={(ups) => getShutdownPercent(overview?.plan, ups)} />
+        <QueryBoundary query={overviewQuery} subject="the power plan">
+          {({ plan }) => <PowerPlanPanel cluster={cluster} plan={plan} readiness={readiness} />}
+        </QueryBoundary>
+      </div>
       {showsSetup && (
-        <QueryBoundary query={query} subject="the shutdown order">
+        <QueryBoundary query={readinessQuery} subject="the shutdown order">
           {(data) => (
             <>
-              <ShutdownOrderPanel cluster={key} readiness={data} />
+              <ShutdownOrderPanel cluster={key} name={header.name} readiness={data} />
               <WakePanel advice={data.wake} />
             </>
           )}
         </QueryBoundary>
       )}
+      <PastSequencesPanel cluster={cluster} sequences={sequences} />
     </>
   )
 }

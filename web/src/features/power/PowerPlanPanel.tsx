@@ -1,20 +1,24 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { DescriptionList } from '../../components/layout/DescriptionList.tsx'
+import { Details } from '../../components/layout/Details.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { RemoveDialog } from '../../components/overlays/RemoveDialog.tsx'
 import { Badge } from '../../components/status/Badge.tsx'
+import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import { Notice } from '../../components/status/Notice.tsx'
-import type { PowerPlanSettings, PowerPlanView, PowerReadiness, UpsStatus } from '../../contract/rest.gen.ts'
-import { capitalize, formatCount, formatTimestamp } from '../../lib/format.ts'
-import { formatGuest } from '../actions/resourceActions.ts'
+import { Stages } from '../../components/status/Stages.tsx'
+import type { PowerPlanView, PowerReadiness, UpsStatus } from '../../contract/rest.gen.ts'
+import { formatTimestamp } from '../../lib/format.ts'
 import { useHasRole } from '../auth/store.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
 import { useUpsList } from '../ups/api.ts'
 import { ArmPlanDialog } from './ArmPlanDialog.tsx'
 import { deletePlan, setPlanMode } from './api.ts'
 import { PowerPlanDialog } from './PowerPlanDialog.tsx'
+import { getPlanStages, listEarlyGuests, usesUps } from './planTimeline.ts'
+import { getSubject } from './powerText.ts'
 
 interface Props {
   readonly cluster: Cluster
@@ -22,42 +26,9 @@ interface Props {
   readonly readiness: PowerReadiness | undefined
 }
 
-const formatMinutes = (minutes: number | null | undefined) => formatCount(minutes ?? 0, 'minute')
-
-function describeEarlyStop(
-  { earlyGuests, earlyAfterMinutes }: PowerPlanSettings,
-  { guests }: Cluster,
-): string {
-  const names = (earlyGuests ?? []).map((vmid) =>
-    formatGuest(guests.get(vmid) ?? { name: 'deleted guest', vmid }),
-  )
-  return names.length === 0
-    ? 'None'
-    : `${names.join(', ')}, after ${formatMinutes(earlyAfterMinutes)} on battery`
-}
-
-function describeShutdown({
-  shutdownChargePercent,
-  shutdownRuntimeMinutes,
-  shutdownAfterMinutes,
-}: PowerPlanSettings): string {
-  const conditions = [
-    shutdownChargePercent && `at ${shutdownChargePercent}% charge`,
-    shutdownRuntimeMinutes && `with ${formatMinutes(shutdownRuntimeMinutes)} of runtime left`,
-    shutdownAfterMinutes && `after ${formatMinutes(shutdownAfterMinutes)} on battery`,
-  ].filter(Boolean)
-  return capitalize(
-    conditions.length === 0 ? 'on low battery' : `${conditions.join(', ')}, or on low battery`,
-  )
-}
-
-function describeUpses(
-  { settings, requiredUpses }: PowerPlanView,
-  upses: readonly UpsStatus[],
-): string | null {
-  const keys = [settings.ups, ...(settings.otherUpses ?? [])]
-  const names = upses.filter(({ key }) => keys.includes(key)).map(({ name }) => name)
-  return names.length > 1 ? `${names.join(', ')} (the cluster needs ${requiredUpses})` : (names[0] ?? null)
+function describeUpses(plan: PowerPlanView, upses: readonly UpsStatus[]): string | null {
+  const names = upses.filter((ups) => usesUps(plan, ups)).map(({ name }) => name)
+  return names.length > 1 ? `${names.join(', ')} (${plan.requiredUpses} required)` : (names[0] ?? null)
 }
 
 export function PowerPlanPanel({ cluster, plan, readiness }: Props) {
@@ -66,13 +37,19 @@ export function PowerPlanPanel({ cluster, plan, readiness }: Props) {
   const [isEditing, setEditing] = useState(false)
   const canEdit = isAdmin && readiness !== undefined && upses.length > 0
 
+  const edit = () => setEditing(true)
+  if (!plan && upses.length === 0) {
+    return null
+  }
+
   return (
     <Panel
       title="Power plan"
       actions={
+        plan &&
         canEdit && (
-          <button type="button" className="btn" onClick={() => setEditing(true)}>
-            {plan ? 'Edit plan…' : 'Set up plan…'}
+          <button type="button" className="btn" onClick={edit}>
+            Edit plan…
           </button>
         )
       }
@@ -80,10 +57,18 @@ export function PowerPlanPanel({ cluster, plan, readiness }: Props) {
       {plan ? (
         <CurrentPlan cluster={cluster} plan={plan} upses={upses} readiness={readiness} />
       ) : (
-        <p className="dim">
-          No power plan. A plan shuts down the cluster in a power cut, and starts it again afterwards.
-          {upses.length === 0 && ' It needs a UPS that powers this cluster.'}
-        </p>
+        <EmptyState
+          title="No power plan"
+          action={
+            canEdit && (
+              <button type="button" className="btn btn-strong" onClick={edit}>
+                Set up plan…
+              </button>
+            )
+          }
+        >
+          A plan shuts down {getSubject(cluster)} in a power cut, and starts it again.
+        </EmptyState>
       )}
       {isEditing && readiness && (
         <PowerPlanDialog
@@ -107,7 +92,6 @@ interface CurrentPlanProps {
 }
 
 function CurrentPlan({ cluster, plan, upses, readiness }: CurrentPlanProps) {
-  const { settings } = plan
   const isAdmin = useHasRole('admin')
   const queryClient = useQueryClient()
   const [isDeleting, setDeleting] = useState(false)
@@ -131,46 +115,53 @@ function CurrentPlan({ cluster, plan, upses, readiness }: CurrentPlanProps) {
         {plan.status}
         {!isArmed && ' The plan shuts nothing down until it is armed.'}
       </p>
-      <DescriptionList
-        rows={[
-          ['UPS', describeUpses(plan, upses)],
-          ['Early stop', describeEarlyStop(settings, cluster)],
-          ['Shutdown', describeShutdown(settings)],
-          [
-            'Start',
-            `After ${formatMinutes(settings.startAfterMinutes)} of stable power, at ${settings.startChargePercent}% charge`,
-          ],
-          ['Approved', `By ${plan.approvedBy}, ${formatTimestamp(plan.createdAt)}`],
-        ]}
-      />
+      <Stages label="In a power cut" stages={getPlanStages(plan, cluster)} />
       <ErrorMessage error={disarm.error} />
-      {isAdmin && (
+      {isAdmin && !isArmed && (
         <div className="inline">
-          <button
-            type="button"
-            className={isArmed ? 'btn' : 'btn btn-strong'}
-            disabled={disarm.isPending}
-            onClick={() => (isArmed ? disarm.mutate() : setArming(true))}
-          >
-            {isArmed ? 'Switch to report only' : 'Arm plan…'}
-          </button>
-          <button type="button" className="btn" onClick={() => setDeleting(true)}>
-            Delete plan…
+          <button type="button" className="btn btn-strong" onClick={() => setArming(true)}>
+            Arm plan…
           </button>
         </div>
       )}
+      <Details>
+        <DescriptionList
+          rows={[
+            ['UPS', describeUpses(plan, upses)],
+            ['Early stop', listEarlyGuests(plan, cluster).join(', ') || 'None'],
+            ['Approved', `By ${plan.approvedBy}, ${formatTimestamp(plan.createdAt)}`],
+          ]}
+        />
+        {isAdmin && (
+          <div className="inline">
+            {isArmed && (
+              <button
+                type="button"
+                className="btn"
+                disabled={disarm.isPending}
+                onClick={() => disarm.mutate()}
+              >
+                Switch to report only
+              </button>
+            )}
+            <button type="button" className="btn" onClick={() => setDeleting(true)}>
+              Delete plan…
+            </button>
+          </div>
+        )}
+      </Details>
       {isArming && (
         <ArmPlanDialog cluster={cluster} plan={plan} readiness={readiness} onClose={() => setArming(false)} />
       )}
       {isDeleting && (
         <RemoveDialog
-          title={`Delete the power plan of ${cluster.header.name}?`}
+          title={`Delete the power plan of ${getSubject(cluster)}?`}
           confirmLabel="Delete plan"
           remove={() => deletePlan(cluster.key)}
           onDone={() => void refresh()}
           onClose={() => setDeleting(false)}
         >
-          <p>Jarvis will no longer shut down or start the cluster by itself.</p>
+          <p>Jarvis will no longer shut down or start {getSubject(cluster)} by itself.</p>
         </RemoveDialog>
       )}
     </div>

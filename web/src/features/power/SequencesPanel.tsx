@@ -1,109 +1,96 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
+import { Details } from '../../components/layout/Details.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { RemoveDialog } from '../../components/overlays/RemoveDialog.tsx'
-import { Badge, type BadgeTone } from '../../components/status/Badge.tsx'
-import type {
-  PowerReadiness,
-  PowerSequence,
-  PowerSequenceState,
-  PowerSequenceStep,
-} from '../../contract/rest.gen.ts'
-import { formatTimestamp } from '../../lib/format.ts'
+import { Badge } from '../../components/status/Badge.tsx'
+import { Stages } from '../../components/status/Stages.tsx'
+import type { PowerSequence } from '../../contract/rest.gen.ts'
+import { formatCount, formatTimestamp } from '../../lib/format.ts'
 import { ActionButton } from '../actions/buttons/ActionButton.tsx'
 import { useHasRole } from '../auth/store.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
 import { discardSequence } from './api.ts'
-import { ShutdownDialog } from './ShutdownDialog.tsx'
+import { describeSequence, getSubject } from './powerText.ts'
+import { getSequenceStages } from './sequenceTimeline.ts'
 import './power.css'
-
-/** The states of a sequence on which no run is working. */
-const states: Readonly<Record<PowerSequenceState, readonly [label: string, tone: BadgeTone]>> = {
-  shuttingDown: ['Shutdown interrupted', 'warn'],
-  paused: ['Paused', 'warn'],
-  off: ['Off', 'neutral'],
-  starting: ['Start interrupted', 'warn'],
-  incomplete: ['Incomplete', 'bad'],
-  completed: ['Finished', 'ok'],
-}
-
-const steps: Readonly<Record<PowerSequenceStep, string>> = {
-  prepare: 'Recording what is running…',
-  suspendHa: 'Suspending HA…',
-  stopGuests: 'Shutting down guests…',
-  setCephFlag: 'Setting Ceph’s noout flag…',
-  powerOff: 'Powering off nodes…',
-  wake: 'Waking nodes…',
-  waitForCeph: 'Waiting for Ceph…',
-  startGuests: 'Starting guests…',
-  restoreSettings: 'Restoring HA and Ceph…',
-  runChecks: 'Running service checks…',
-}
 
 interface Props {
   readonly cluster: Cluster
 
   /** Newest first. */
   readonly sequences: readonly PowerSequence[]
-
-  /** Undefined while the user cannot shut down the cluster. */
-  readonly readiness: PowerReadiness | undefined
 }
 
-export function SequencesPanel({ cluster: { key, header, nodes }, sequences, readiness }: Props) {
-  const [isDialogOpen, setDialogOpen] = useState(false)
-  const open = sequences.filter(({ state }) => state !== 'completed')
-  const finished = sequences.filter(({ state }) => state === 'completed')
-  const hasOfflineNode =
-    header.blindSince !== null || [...nodes.values()].some(({ status }) => status === 'offline')
-  const actions = (
-    <>
-      {open.length === 0 && hasOfflineNode && <StartButton cluster={key} name={header.name} node={null} />}
-      {readiness && (
-        <button type="button" className="btn" onClick={() => setDialogOpen(true)}>
-          Shut down…
-        </button>
-      )}
-    </>
-  )
+interface SequenceProps {
+  readonly cluster: Cluster
+  readonly sequence: PowerSequence
+}
 
+/** The shutdowns that are not undone yet, or the start of nodes that are off for another reason. */
+export function SequencesPanel({ cluster, sequences }: Props) {
+  const open = sequences.filter(({ state }) => state !== 'completed')
+  const hasOfflineNode =
+    cluster.header.blindSince !== null ||
+    [...cluster.nodes.values()].some(({ status }) => status === 'offline')
+  if (open.length === 0 && !hasOfflineNode) {
+    return null
+  }
   return (
-    <Panel title="Shutdown and start" actions={actions}>
+    <Panel
+      title="Shutdown and start"
+      actions={open.length === 0 && <StartButton cluster={cluster} node={null} />}
+    >
       <div className="stack">
-        {sequences.length === 0 && <p className="dim">No shutdowns</p>}
+        {open.length === 0 && <p className="dim">A node is not responding. Jarvis did not shut it down.</p>}
         {open.map((sequence) => (
-          <OpenSequence key={sequence.id} sequence={sequence} name={header.name} />
-        ))}
-        {finished.map((sequence, index) => (
-          <details key={sequence.id} open={index === 0 && open.length === 0}>
-            <summary>
-              <Heading sequence={sequence} name={header.name} />
-            </summary>
-            <Details sequence={sequence} />
-          </details>
+          <OpenSequence key={sequence.id} sequence={sequence} cluster={cluster} />
         ))}
       </div>
-      {isDialogOpen && readiness && (
-        <ShutdownDialog
-          cluster={key}
-          name={header.name}
-          readiness={readiness}
-          onClose={() => setDialogOpen(false)}
-        />
-      )}
     </Panel>
   )
 }
 
-interface SequenceProps {
-  readonly sequence: PowerSequence
-
-  /** The cluster's name. */
-  readonly name: string
+export function PastSequencesPanel({ cluster, sequences }: Props) {
+  const [latest, ...earlier] = sequences.filter(({ state }) => state === 'completed')
+  if (!latest) {
+    return null
+  }
+  return (
+    <Panel title="Last shutdown">
+      <div className="stack">
+        <PastSequence sequence={latest} cluster={cluster} />
+        {earlier.length > 0 && (
+          <Details title={formatCount(earlier.length, 'earlier shutdown')}>
+            {earlier.map((sequence) => (
+              <PastSequence key={sequence.id} sequence={sequence} cluster={cluster} />
+            ))}
+          </Details>
+        )}
+      </div>
+    </Panel>
+  )
 }
 
-function OpenSequence({ sequence, name }: SequenceProps) {
-  const { cluster, id, node, isRunning } = sequence
+function describeOrigin({ startedAt, isAutomatic, requestedBy }: PowerSequence): string {
+  const requester = isAutomatic ? 'the power plan' : requestedBy
+  return `${formatTimestamp(startedAt)}${requester ? `, requested by ${requester}` : ''}`
+}
+
+function PastSequence({ sequence, cluster }: SequenceProps) {
+  return (
+    <div>
+      <p>
+        <Badge tone={sequence.startProblems.length > 0 ? 'warn' : 'ok'}>Finished</Badge>{' '}
+        {describeSequence(sequence, cluster)} <span className="dim">{describeOrigin(sequence)}</span>
+      </p>
+      <Outcome sequence={sequence} />
+    </div>
+  )
+}
+
+function OpenSequence({ sequence, cluster }: SequenceProps) {
+  const { id, node, isRunning } = sequence
   const isAdmin = useHasRole('admin')
   const queryClient = useQueryClient()
   const [isDiscarding, setDiscarding] = useState(false)
@@ -111,12 +98,14 @@ function OpenSequence({ sequence, name }: SequenceProps) {
   return (
     <div className="stack">
       <p role="status">
-        <Heading sequence={sequence} name={name} />
+        <strong className="power-state">{describeSequence(sequence, cluster)}</strong>{' '}
+        <span className="dim">{describeOrigin(sequence)}</span>
       </p>
-      <Details sequence={sequence} />
+      <Stages label="Progress" stages={getSequenceStages(sequence, cluster)} />
+      <Outcome sequence={sequence} />
       {!isRunning && (
         <div className="inline">
-          <StartButton cluster={cluster} name={name} node={node} />
+          <StartButton cluster={cluster} node={node} />
           {isAdmin && (
             <button type="button" className="btn" onClick={() => setDiscarding(true)}>
               Discard record…
@@ -126,10 +115,10 @@ function OpenSequence({ sequence, name }: SequenceProps) {
       )}
       {isDiscarding && (
         <RemoveDialog
-          title={`Discard the record of the shutdown of ${node ?? name}?`}
+          title={`Discard the record of the shutdown of ${node ?? getSubject(cluster)}?`}
           confirmLabel="Discard record"
-          remove={() => discardSequence(cluster, id)}
-          onDone={() => void queryClient.invalidateQueries({ queryKey: ['power', cluster] })}
+          remove={() => discardSequence(cluster.key, id)}
+          onDone={() => void queryClient.invalidateQueries({ queryKey: ['power', cluster.key] })}
           onClose={() => setDiscarding(false)}
         >
           <p>
@@ -141,50 +130,27 @@ function OpenSequence({ sequence, name }: SequenceProps) {
   )
 }
 
-function StartButton({
-  cluster,
-  name,
-  node,
-}: {
-  readonly cluster: string
-  readonly name: string
-  readonly node: string | null
-}) {
+function StartButton({ cluster, node }: { readonly cluster: Cluster; readonly node: string | null }) {
+  const subject = node ?? getSubject(cluster)
+  const isOneNode = node !== null || cluster.nodes.size === 1
   const request = {
-    title: `Start ${node ?? name}`,
-    confirmLabel: node ? 'Start node' : 'Start cluster',
+    title: `Start ${subject}`,
+    confirmLabel: isOneNode ? 'Start node' : 'Start cluster',
     tool: 'start_cluster',
-    args: { node: node ?? undefined, cluster },
+    args: { node: node ?? undefined, cluster: cluster.key },
   }
   return (
-    <ActionButton cluster={cluster} request={request}>
-      Start {node ?? 'cluster'}
+    <ActionButton cluster={cluster.key} request={request}>
+      Start {isOneNode ? subject : 'cluster'}
     </ActionButton>
   )
 }
 
-function Heading({ sequence, name }: SequenceProps) {
-  const { state, step, isRunning, isAutomatic, requestedBy, startProblems } = sequence
-  const [label, tone] = states[state]
-  const requester = isAutomatic ? 'the power plan' : requestedBy
-  return (
-    <>
-      {isRunning ? (
-        <Badge tone="info">{steps[step ?? 'prepare']}</Badge>
-      ) : (
-        <Badge tone={tone === 'ok' && startProblems.length > 0 ? 'warn' : tone}>{label}</Badge>
-      )}{' '}
-      {sequence.node ?? name}, {formatTimestamp(sequence.startedAt)}
-      {requester && `, requested by ${requester}`}
-    </>
-  )
-}
-
-function Details({ sequence }: { readonly sequence: PowerSequence }) {
+function Outcome({ sequence }: { readonly sequence: PowerSequence }) {
   const problems = [...new Set([...sequence.startProblems, ...sequence.shutdownProblems])]
   return (
     <>
-      {sequence.message && <p>{sequence.message}</p>}
+      {sequence.message && !sequence.isRunning && <p>{sequence.message}</p>}
       {problems.length > 0 && (
         <ul className="power-list" aria-label="Problems">
           {problems.map((problem) => (

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, screen } from '@testing-library/react'
+import { cleanup, fireEvent, screen, within } from '@testing-library/react'
 import { afterEach, expect, it } from 'vitest'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import type { PowerReadiness } from '../../contract/rest.gen.ts'
@@ -22,9 +22,15 @@ it('numbers the stages as the dialog does, also after a stage of stopped guests'
     maxSeconds: 60,
   }
   useSessionStore.setState({ role: 'admin' })
-  renderWithProviders(<ShutdownOrderPanel cluster="lab" readiness={readiness as unknown as PowerReadiness} />)
+  renderWithProviders(
+    <ShutdownOrderPanel cluster="lab" name="Lab" readiness={readiness as unknown as PowerReadiness} />,
+  )
 
-  expect((await screen.findByText('db (101)')).previousElementSibling?.textContent).toBe('Stage 2')
+  const stages = within(screen.getByRole('list', { name: 'Stages' })).getAllByRole('listitem')
+  expect(stages.slice(0, 2).map((stage) => stage.textContent)).toEqual([
+    '1Nothing running ',
+    '21 guest db (101)',
+  ])
   fireEvent.click(screen.getByRole('button', { name: 'Edit order…' }))
   expect((await screen.findByLabelText<HTMLSelectElement>('db (101)')).value).toBe('2')
 })

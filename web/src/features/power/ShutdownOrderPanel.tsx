@@ -1,74 +1,92 @@
 import { useState } from 'react'
 import { DescriptionList } from '../../components/layout/DescriptionList.tsx'
+import { Details } from '../../components/layout/Details.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { Notice } from '../../components/status/Notice.tsx'
-import type { PowerReadiness, SequenceGuest } from '../../contract/rest.gen.ts'
+import { type Stage, Stages } from '../../components/status/Stages.tsx'
+import type { PowerReadiness } from '../../contract/rest.gen.ts'
 import { formatCount } from '../../lib/format.ts'
-import { formatGuest } from '../actions/resourceActions.ts'
 import { useHasRole } from '../auth/store.ts'
+import { GuestChips } from './GuestChips.tsx'
+import { ShutdownDialog } from './ShutdownDialog.tsx'
 import { ShutdownOrderDialog } from './ShutdownOrderDialog.tsx'
-import { groupByStage } from './stages.ts'
+import { describeStage, groupByStage } from './stages.ts'
+
+const MAX_CHIPS = 4
 
 const formatMinutes = (seconds: number) => formatCount(Math.ceil(seconds / 60), 'minute')
 
-function describeGuest(guest: SequenceGuest): string {
-  const roles = [
-    ...guest.servedStorages.map((storage) => `storage ${storage}`),
-    ...(guest.servesDns ? ['DNS'] : []),
-    ...(guest.runsJarvis ? ['Jarvis'] : []),
-  ]
-  return roles.length === 0 ? formatGuest(guest) : `${formatGuest(guest)} for ${roles.join(' and ')}`
-}
-
-const describeGuests = (guests: readonly SequenceGuest[]) => guests.map(describeGuest).join(', ')
-
-function describeStage(guests: readonly SequenceGuest[]): string {
-  const stopping = guests.filter(({ wasRunning, stopsWithNode }) => wasRunning && !stopsWithNode)
-  return stopping.length === 0 ? 'Nothing to shut down' : describeGuests(stopping)
-}
-
 interface Props {
   readonly cluster: string
+  readonly name: string
   readonly readiness: PowerReadiness
 }
 
-export function ShutdownOrderPanel({ cluster, readiness }: Props) {
+export function ShutdownOrderPanel({ cluster, name, readiness }: Props) {
   const isAdmin = useHasRole('admin')
-  const [isEditing, setEditing] = useState(false)
+  const [dialog, setDialog] = useState<'order' | 'shutdown' | null>(null)
+  const close = () => setDialog(null)
   // Stages without running guests are listed too, so that the numbers match those of the dialog.
-  const stages = groupByStage(readiness.guests)
+  const stages = groupByStage(readiness.guests).map((guests) =>
+    guests.filter(({ wasRunning, stopsWithNode }) => wasRunning && !stopsWithNode),
+  )
   const last = readiness.guests.filter(({ wasRunning, stopsWithNode }) => wasRunning && stopsWithNode)
+  const nodes = readiness.nodes.map((node) => node.name)
+  const timeline: readonly Stage[] = [
+    ...stages.map((guests) => ({
+      title: describeStage(guests),
+      state: 'planned' as const,
+      note: <GuestChips guests={guests} max={MAX_CHIPS} />,
+    })),
+    {
+      title: `Power off ${nodes.length === 1 ? nodes[0] : formatCount(nodes.length, 'node')}`,
+      state: 'planned',
+      note: last.length > 0 && <GuestChips guests={last} max={MAX_CHIPS} />,
+    },
+  ]
+  const actions = (
+    <>
+      {isAdmin && (
+        <button type="button" className="btn" onClick={() => setDialog('order')}>
+          Edit order…
+        </button>
+      )}
+      <button type="button" className="btn" onClick={() => setDialog('shutdown')}>
+        Shut down…
+      </button>
+    </>
+  )
 
   return (
-    <Panel
-      title="Shutdown order"
-      actions={
-        isAdmin && (
-          <button type="button" className="btn" onClick={() => setEditing(true)}>
-            Edit order…
-          </button>
-        )
-      }
-    >
+    <Panel title="Shutdown order" actions={actions}>
       <div className="stack">
         {readiness.warnings.map((warning) => (
           <Notice key={warning} banner tone="warn" title={warning} />
         ))}
-        <p>
-          {readiness.settings.stages ? 'Your own order.' : 'The suggested order.'} A shutdown takes about{' '}
-          {formatMinutes(readiness.expectedSeconds)}, or up to {formatMinutes(readiness.maxSeconds)} if guests
-          do not shut down. The start uses the reverse order.
+        <p className="dim">
+          Takes about {formatMinutes(readiness.expectedSeconds)}. The start uses the reverse order.
         </p>
-        <DescriptionList
-          rows={[
-            ...stages.map((stage, index) => [`Stage ${index + 1}`, describeStage(stage)] as const),
-            ['Nodes', readiness.nodes.map(({ name }) => name).join(', ')],
-            ...(last.length > 0 ? [['Stopped by their node', describeGuests(last)] as const] : []),
-          ]}
-        />
+        <Stages label="Stages" stages={timeline} />
+        <Details>
+          <DescriptionList
+            rows={[
+              ['Order', readiness.settings.stages ? 'Your own' : 'Suggested'],
+              ['Longest duration', `${formatMinutes(readiness.maxSeconds)}, if guests do not shut down`],
+              ...stages.map(
+                (guests, index) =>
+                  [`Stage ${index + 1}`, <GuestChips key="guests" guests={guests} />] as const,
+              ),
+              ['Power off', nodes.join(', ')],
+              ...(last.length > 0
+                ? [['Stopped by their node', <GuestChips key="guests" guests={last} />] as const]
+                : []),
+            ]}
+          />
+        </Details>
       </div>
-      {isEditing && (
-        <ShutdownOrderDialog cluster={cluster} readiness={readiness} onClose={() => setEditing(false)} />
+      {dialog === 'order' && <ShutdownOrderDialog cluster={cluster} readiness={readiness} onClose={close} />}
+      {dialog === 'shutdown' && (
+        <ShutdownDialog cluster={cluster} name={name} readiness={readiness} onClose={close} />
       )}
     </Panel>
   )

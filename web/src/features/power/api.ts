@@ -1,20 +1,21 @@
-import { useQuery } from '@tanstack/react-query'
+import { queryOptions, useQuery } from '@tanstack/react-query'
 import type { PowerPlanMode, PowerSequence, ShutdownSettings } from '../../contract/rest.gen.ts'
 import { api } from '../../lib/api/request.ts'
 import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 
-const REFRESH_INTERVAL_MS = 3000
+export const REFRESH_INTERVAL_MS = 3000
 
 /** The server reads every guest's configuration for this request. */
 const READINESS_TIMEOUT_MS = 30_000
 
-export const usePowerOverview = (cluster: string, enabled = true) =>
-  useQuery({
+export const powerOverviewQuery = (cluster: string) =>
+  queryOptions({
     queryKey: ['power', cluster],
     queryFn: () => api.get('/api/power', { query: { cluster } }),
-    refetchInterval: REFRESH_INTERVAL_MS,
-    enabled,
   })
+
+export const usePowerOverview = (cluster: string, enabled = true) =>
+  useQuery({ ...powerOverviewQuery(cluster), refetchInterval: REFRESH_INTERVAL_MS, enabled })
 
 /** The shutdown that has powered off the whole cluster, unless a node has run again since. */
 export function useClusterShutdown(cluster: string): PowerSequence | undefined {

@@ -1,3 +1,6 @@
+import type { SequenceGuest } from '../../contract/rest.gen.ts'
+import { formatCount } from '../../lib/format.ts'
+
 interface Staged {
   readonly vmid: number
   readonly stage: number
@@ -17,3 +20,14 @@ export const applyMoves = (
   groupByStage(guests.map(({ vmid, stage }) => ({ vmid, stage: moves[vmid] ?? stage }))).map((stage) =>
     stage.map(({ vmid }) => vmid),
   )
+
+/** Names a stage by what all of its guests provide, or else by their number. */
+export function describeStage(guests: readonly SequenceGuest[]): string {
+  if (guests.length === 0) {
+    return 'Nothing running'
+  }
+  if (guests.every(({ servedStorages }) => servedStorages.length > 0)) {
+    return formatCount(guests.length, 'storage guest')
+  }
+  return formatCount(guests.length, guests.every(({ servesDns }) => servesDns) ? 'DNS guest' : 'guest')
+}

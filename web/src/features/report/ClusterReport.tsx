@@ -1,83 +1,86 @@
-import type { ReactNode } from 'react'
+import { Details } from '../../components/layout/Details.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
-import type { WeeklyClusterReport, WeeklyFindingGroup } from '../../contract/rest.gen.ts'
-import { formatDate, formatShortTime } from '../../lib/format.ts'
-import { WeekSummary } from './WeekSummary.tsx'
+import { UsageBar } from '../../components/status/UsageBar.tsx'
+import type { WeeklyClusterReport } from '../../contract/rest.gen.ts'
+import { formatTimestamp } from '../../lib/format.ts'
+import { DayChart } from './DayChart.tsx'
+import { NodeTrends } from './NodeTrends.tsx'
+import { ReportDetails } from './ReportDetails.tsx'
+import { ReportFigures } from './ReportFigures.tsx'
+import { formatUsageWithChange } from './reportText.ts'
 
-export function ClusterReport({ report }: { readonly report: WeeklyClusterReport }) {
-  const { checkedAt, findings, notChecked, ignored } = report
+const MAX_STORAGES = 5
+
+const BACKUP_SERIES = [
+  { field: 'backupsSucceeded', name: 'succeeded', tone: 'ok' },
+  { field: 'backupsFailed', name: 'failed', tone: 'bad' },
+] as const
+
+const PROBLEM_SERIES = [{ field: 'newProblems', name: 'new', tone: 'warn' }] as const
+
+interface Props {
+  readonly report: WeeklyClusterReport
+}
+
+export function ClusterReport({ report }: Props) {
+  const { days, storages } = report
   return (
     <Panel title={report.name} className="report-cluster">
-      <p>{report.health}</p>
-      <p>
-        New problems: {report.newProblems}. Recommendations completed: {report.findingsFixed}.
-      </p>
-      <p>
-        {checkedAt === null
-          ? 'No health check has run yet.'
-          : `Last health check: ${formatDate(checkedAt)} ${formatShortTime(checkedAt)}.`}
-        {checkedAt !== null && findings.length === 0 && ' No recommendations.'}
-      </p>
-      <WeekSummary report={report} />
-      {findings.length > 0 && <h3 className="report-part">All recommendations</h3>}
-      {findings.map((group) => (
-        <FindingGroup key={group.kind} group={group} />
-      ))}
-      <ListSection title="Not checked">
-        {notChecked.map(({ what: label, reason }) => (
-          <li key={label}>
-            {label}: {reason}
-          </li>
-        ))}
-      </ListSection>
-      <ListSection title="Ignored">
-        {ignored.map(({ id, summary, by, reason }) => (
-          <li key={id}>
-            {summary} Reason ({by}): {reason}
-          </li>
-        ))}
-      </ListSection>
+      <div className="report-body">
+        <p className="report-health">{report.health}</p>
+        <ReportFigures report={report} />
+        <div className="report-columns">
+          <DayChart title="Backup tasks" days={days} series={BACKUP_SERIES} />
+          <DayChart title="New problems" days={days} series={PROBLEM_SERIES} />
+        </div>
+        <NodeTrends cluster={report.cluster} nodes={report.nodes} />
+        <div className="report-columns">
+          <Recommendations report={report} />
+          {storages.length > 0 && (
+            <section className="report-section">
+              <h3>Fullest storages</h3>
+              {storages.slice(0, MAX_STORAGES).map((item) => (
+                <UsageBar
+                  key={item.storage}
+                  showLabel
+                  label={item.storage}
+                  fraction={item.usage}
+                  text={formatUsageWithChange(item)}
+                />
+              ))}
+            </section>
+          )}
+        </div>
+        <Details>
+          <ReportDetails report={report} />
+        </Details>
+      </div>
     </Panel>
   )
 }
 
-function ListSection({
-  title,
-  children,
-}: {
-  readonly title: string
-  readonly children: readonly ReactNode[]
-}) {
-  if (children.length === 0) {
-    return null
-  }
+function Recommendations({ report: { recommendations, checkedAt, notChecked } }: Props) {
   return (
-    <div className="report-section">
-      <h3>{title}</h3>
-      <ul>{children}</ul>
-    </div>
-  )
-}
-
-function FindingGroup({ group }: { readonly group: WeeklyFindingGroup }) {
-  const unlistedCount = group.count - group.items.length
-  return (
-    <div className="report-section">
-      <h3>{group.title}</h3>
-      <ul>
-        {group.items.map(({ id, summary, isNew, evidence }) => (
-          <li key={id}>
-            {isNew && <strong>New: </strong>}
-            {summary}{' '}
-            <span className="dim">
-              {evidence.map(({ what: label, seen: value }) => `${label}: ${value}`).join('; ')}
-            </span>
-          </li>
-        ))}
-        {unlistedCount > 0 && <li>and {unlistedCount} more</li>}
-      </ul>
-      <p>Why it matters: {group.impact}</p>
-      <p>How to fix it: {group.fix}</p>
-    </div>
+    <section className="report-section">
+      <h3>Top recommendations</h3>
+      {recommendations.length > 0 && (
+        <ol>
+          {recommendations.map(({ title, summary, count, fix }) => (
+            <li key={title}>
+              <strong>{summary}</strong>
+              {count > 1 && ` And ${count - 1} more.`}
+              <p className="dim">{fix}</p>
+            </li>
+          ))}
+        </ol>
+      )}
+      {checkedAt !== null && recommendations.length === 0 && <p>No recommendations</p>}
+      <p className="dim">
+        {checkedAt === null
+          ? 'No health check has run yet.'
+          : `Last health check: ${formatTimestamp(checkedAt)}.`}
+        {notChecked.length > 0 && ' Some checks could not run.'}
+      </p>
+    </section>
   )
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { formatAvailability, formatMeasured, formatTrend } from './reportText.ts'
+import { formatAvailability, formatMeasured, formatTrend, summarizeAvailability } from './reportText.ts'
 
 it.each([
   [0.99999, 1, '99.99%', 'The whole week'],
@@ -22,4 +22,13 @@ it('shows a storage trend only if there is history', () => {
       daysUntilFull: 12.2,
     }),
   ).toMatch(/^\+1(\.0)? GiB since .*, full in 12 days$/)
+})
+
+it('weights the availability of each node by its data, and admits missing data', () => {
+  const nodes = [
+    { name: 'a', availability: 1, measured: 0.75 },
+    { name: 'b', availability: 0.5, measured: 0.25 },
+  ]
+  expect(summarizeAvailability(nodes)).toEqual({ value: '87.5%', note: 'in 50% of the week' })
+  expect(summarizeAvailability([{ name: 'a', availability: null, measured: 0 }]).value).toBe('Unknown')
 })

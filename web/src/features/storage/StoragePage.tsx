@@ -25,7 +25,7 @@ import { StorageContent } from './StorageContent.tsx'
 import { hasPool, StoragePoolPanel } from './StoragePoolPanel.tsx'
 import { StorageUsagePanel } from './StorageUsagePanel.tsx'
 import type { StorageRow } from './storageRows.ts'
-import { getContentName, USAGE_THRESHOLDS } from './storageText.ts'
+import { getContentName, getTypeName, USAGE_THRESHOLDS } from './storageText.ts'
 import { useStorageRows } from './useStorageRows.ts'
 import '../../components/layout/resource-page.css'
 import './storage.css'
@@ -157,7 +157,7 @@ function SummaryPanel({ row: { cluster, storage, status, outlook } }: { readonly
       <div className="stack">
         <DescriptionList
           rows={[
-            ['Type', storage.type],
+            ['Type', getTypeName(storage.type)],
             ['Content types', storage.content.map(getContentName).join(', ') || 'None'],
             ['Forecast', <ForecastLabel key="forecast" outlook={outlook} />],
             ...(growth === null ? [] : [['Growth', `${formatBytes(growth)} per day`] as const]),

@@ -4,6 +4,7 @@ import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import type { StorageView } from '../../contract/hubs.gen.ts'
 import type { StoragePool, StorageUsage } from './api.ts'
+import { describeLayout } from './PoolDisks.tsx'
 import { StoragePoolPanel } from './StoragePoolPanel.tsx'
 import { StorageUsagePanel } from './StorageUsagePanel.tsx'
 
@@ -92,4 +93,18 @@ it('divides the space, and leaves out the parts that are unknown', async () => {
   expect(await screen.findByText(/^17(\.0)? MiB of 1(\.0+)? GiB$/)).toBeTruthy()
   const labels = screen.getAllByRole('term').map((term) => term.textContent)
   expect(labels).toEqual(['Written', 'Reserved', 'Promised to guests'])
+})
+
+it.each([
+  [['mirror-0', 'mirror-1'], '2 × mirror'],
+  [['raidz2-0'], 'RAIDZ2'],
+  [['mirror-0', null], '2 disks'],
+  [[], 'disks unknown'],
+])('names the layout of the groups %j', (names, text) => {
+  const groups = names.map((name) => ({
+    name,
+    role: 'data' as const,
+    devices: [{ ...noErrors, name: 'sda' }],
+  }))
+  expect(describeLayout({ ...emptyPool, groups })).toBe(text)
 })

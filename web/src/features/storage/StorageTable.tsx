@@ -3,7 +3,6 @@ import { useMemo } from 'react'
 import { UsageBar } from '../../components/status/UsageBar.tsx'
 import { type Column, DataTable } from '../../components/table/DataTable.tsx'
 import type { Problem } from '../../contract/rest.gen.ts'
-import { describeError } from '../../lib/api/errors.ts'
 import { capitalize, formatBytes, formatCount, UNKNOWN } from '../../lib/format.ts'
 import { nodePath, storagePath } from '../../lib/routing/paths.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
@@ -13,14 +12,12 @@ import { ProblemMarker } from '../problems/ProblemMarker.tsx'
 import { getProblemTone } from '../problems/problemDisplay.ts'
 import { useProblemLookup } from '../problems/useProblems.ts'
 import { ForecastLabel } from './ForecastLabel.tsx'
-import type { StorageRow } from './storageRows.ts'
+import { OutlookError } from './OutlookError.tsx'
+import { getProblemNodes, type StorageRow } from './storageRows.ts'
 import { getContentName, USAGE_THRESHOLDS } from './storageText.ts'
 import { useStorageRows } from './useStorageRows.ts'
 
 type Row = StorageRow & { readonly problems: readonly Problem[] | undefined }
-
-const getProblemNodes = ({ outlook }: StorageRow) =>
-  outlook?.nodes.filter(({ status }) => status !== 'available') ?? []
 
 const getFreeBytes = ({ storage: { used, total }, usedFraction }: StorageRow) =>
   usedFraction === null || used === null || total === null ? null : total - used
@@ -155,11 +152,7 @@ export function StorageTable({ clusters, node }: Props) {
   }
   return (
     <>
-      {outlookError && (
-        <p className="text-warn" role="status">
-          Cannot load forecasts and availability per node. {describeError(outlookError).message}
-        </p>
-      )}
+      <OutlookError error={outlookError} />
       <DataTable
         label="Storage"
         rows={rows}

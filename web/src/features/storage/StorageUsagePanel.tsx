@@ -1,17 +1,23 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
+import { Details } from '../../components/layout/Details.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import { type Column, DataTable } from '../../components/table/DataTable.tsx'
 import type { StorageView } from '../../contract/hubs.gen.ts'
-import { formatBytes, formatCount, formatDate } from '../../lib/format.ts'
+import { formatBytes, formatCount, formatDate, safeRatio } from '../../lib/format.ts'
 import { guestPath } from '../../lib/routing/paths.ts'
 import { ActionButton } from '../actions/buttons/ActionButton.tsx'
 import { useClusterStore } from '../clusters/store.ts'
 import { type StorageUsage, type StorageUse, storageUsageQuery } from './api.ts'
 import { ReclaimButtons } from './ReclaimButtons.tsx'
+import { getUsageTone } from './storageText.ts'
+import { UsageBreakdown } from './UsageBreakdown.tsx'
 import './storage.css'
+
+/** One for each chart color. */
+const MAX_PARTS = 6
 
 const KIND_NAMES: Readonly<Record<StorageUse['kind'], string>> = {
   disk: 'Disk',
@@ -137,6 +143,7 @@ export function StorageUsagePanel({
       <QueryBoundary subject="what uses the space" query={query} lines={5}>
         {({ items, notShown, advice, notes, ...usage }) => (
           <div className="stack">
+            <UsageBreakdown cluster={cluster} storage={storage} items={items} maxParts={MAX_PARTS} />
             <SpaceFacts usage={usage} />
             <DataTable
               label="Largest uses"
@@ -151,14 +158,16 @@ export function StorageUsagePanel({
                 {notes.join(' ')}
               </p>
             )}
-            <div>
-              <strong>To free space</strong>
+            <Details
+              title="How to free space"
+              open={getUsageTone(safeRatio(storage.used, storage.total)) !== undefined}
+            >
               <ul className="storage-advice">
                 {advice.map((text) => (
                   <li key={text}>{text}</li>
                 ))}
               </ul>
-            </div>
+            </Details>
             <ReclaimButtons cluster={cluster} storage={storage} />
           </div>
         )}

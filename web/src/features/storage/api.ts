@@ -1,11 +1,15 @@
 import { queryOptions } from '@tanstack/react-query'
 import type { VolumePage } from '../../contract/rest.gen.ts'
 import { api } from '../../lib/api/request.ts'
+import { limitConcurrency } from '../../lib/async/limitConcurrency.ts'
 import { callReadOnlyTool } from '../actions/readApi.ts'
 
 const CONTENT_TIMEOUT_MS = 60_000
 const OUTLOOK_REFETCH_INTERVAL_MS = 60_000
 const SCAN_REFETCH_INTERVAL_MS = 10_000
+
+/** The layout reads many storages, and must leave the browser connections for other requests. */
+const inTurn = limitConcurrency(3)
 
 export const getStorageContent = (
   cluster: string,
@@ -55,8 +59,12 @@ export interface StorageUsage {
 export const storageUsageQuery = (cluster: string, storage: string, node: string | null) =>
   queryOptions({
     queryKey: ['storageContent', cluster, storage, node, 'usage'],
-    queryFn: () =>
-      callReadOnlyTool<StorageUsage>('get_storage_usage', { cluster, storage, node: node ?? undefined }),
+    queryFn: ({ signal }) =>
+      inTurn(
+        () =>
+          callReadOnlyTool<StorageUsage>('get_storage_usage', { cluster, storage, node: node ?? undefined }),
+        signal,
+      ),
   })
 
 export interface RepairStep {
@@ -105,7 +113,11 @@ export interface StoragePool {
 export const storagePoolQuery = (cluster: string, storage: string, node: string | null) =>
   queryOptions({
     queryKey: ['storagePool', cluster, storage, node],
-    queryFn: () =>
-      callReadOnlyTool<StoragePool>('get_storage_pool', { cluster, storage, node: node ?? undefined }),
+    queryFn: ({ signal }) =>
+      inTurn(
+        () =>
+          callReadOnlyTool<StoragePool>('get_storage_pool', { cluster, storage, node: node ?? undefined }),
+        signal,
+      ),
     refetchInterval: ({ state }) => (state.data?.scan?.isRunning ? SCAN_REFETCH_INTERVAL_MS : false),
   })

@@ -48,3 +48,7 @@ export function buildStorageRows(
   }
   return rows.sort(sharedFirst)
 }
+
+/** The nodes on which the storage is not available. */
+export const getProblemNodes = ({ outlook }: StorageRow) =>
+  outlook?.nodes.filter(({ status }) => status !== 'available') ?? []

@@ -5,7 +5,7 @@ export const USAGE_THRESHOLDS = { warningThreshold: 0.8, criticalThreshold: 0.9 
 
 const CRITICAL_DAYS = 7
 const WARNING_DAYS = 30
-const MAX_FORECAST_DAYS = 365
+export const MAX_FORECAST_DAYS = 365
 
 const contentNames: Readonly<Record<string, string>> = {
   images: 'VM disks',
@@ -18,6 +18,30 @@ const contentNames: Readonly<Record<string, string>> = {
 }
 
 export const getContentName = (kind: string): string => contentNames[kind] ?? kind
+
+const typeNames: Readonly<Record<string, string>> = {
+  btrfs: 'BTRFS',
+  cephfs: 'CephFS',
+  cifs: 'SMB share',
+  dir: 'Directory',
+  iscsi: 'iSCSI',
+  lvm: 'LVM',
+  lvmthin: 'LVM-Thin',
+  nfs: 'NFS share',
+  pbs: 'Backup server',
+  rbd: 'Ceph RBD',
+  zfs: 'ZFS over iSCSI',
+  zfspool: 'ZFS',
+}
+
+export const getTypeName = (type: string): string => typeNames[type] ?? type
+
+export function getUsageTone(fraction: number | null): 'warn' | 'bad' | undefined {
+  if (fraction === null || fraction < USAGE_THRESHOLDS.warningThreshold) {
+    return undefined
+  }
+  return fraction < USAGE_THRESHOLDS.criticalThreshold ? 'warn' : 'bad'
+}
 
 interface Forecast {
   readonly text: string

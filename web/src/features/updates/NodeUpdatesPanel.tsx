@@ -1,5 +1,4 @@
 import { useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { Badge } from '../../components/status/Badge.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
@@ -11,18 +10,17 @@ import { getNodeUpdateActions } from '../actions/maintenanceActions.ts'
 import { useHasWholeClusters } from '../auth/store.ts'
 import { getResourceStatus } from '../clusters/resources/resourceStatus.ts'
 import { StatusBadge } from '../clusters/resources/StatusBadge.tsx'
-import { getNodeUpdates, type NodeUpdates } from './api.ts'
-import { GuestUpdateList } from './guests/GuestUpdateList.tsx'
+import { useScopedClusters } from '../clusters/useScopedClusters.ts'
+import { type NodeUpdates, nodeUpdatesQuery } from './api.ts'
 import { UpdateCount } from './UpdateCount.tsx'
+import { UpdatesTable } from './UpdatesTable.tsx'
 import { UpkeepMenu } from './UpkeepMenu.tsx'
+import { useUpdateRows } from './useUpdateRows.ts'
 import './updates.css'
 
 interface Props {
   readonly cluster: string
   readonly node: NodeView
-  readonly title: string
-  /** For the node's own page: shows the package list from the start, and the upkeep actions. */
-  readonly expanded?: boolean
 }
 
 const columns: readonly Column<NodeUpdates['packages'][number]>[] = [
@@ -47,54 +45,34 @@ const columns: readonly Column<NodeUpdates['packages'][number]>[] = [
 ]
 
 /** The available updates of a node and its guests. */
-export function NodeUpdatesPanel(props: Props) {
-  const status = getResourceStatus(props.node)
+export function NodeUpdatesPanel({ cluster, node }: Props) {
+  const status = getResourceStatus(node)
   const hasWholeClusters = useHasWholeClusters()
-  if (status === 'online' && !hasWholeClusters) {
+  if (status !== 'online') {
     return (
-      <Panel title={props.title}>
-        <GuestUpdateList cluster={props.cluster} node={props.node.name} />
+      <Panel title="Updates" actions={<StatusBadge status={status} />}>
+        <p className="dim">Cannot check for updates: {node.name} is not online.</p>
       </Panel>
     )
   }
-  if (status === 'online') {
-    return <OnlineNodePanel {...props} />
-  }
   return (
-    <Panel title={props.title} actions={<StatusBadge status={status} />}>
-      <p className="dim">Cannot check for updates: {props.node.name} is not online.</p>
-    </Panel>
+    <>
+      {hasWholeClusters && <PackagesPanel cluster={cluster} node={node} />}
+      <GuestsPanel cluster={cluster} node={node} />
+    </>
   )
 }
 
-function OnlineNodePanel({ cluster, node: { name }, title, expanded = false }: Props) {
-  const [showPackages, setShowPackages] = useState(expanded)
-  const query = useQuery({
-    queryKey: ['nodeUpdates', cluster, name],
-    queryFn: () => getNodeUpdates(cluster, name),
-  })
+function PackagesPanel({ cluster, node: { name } }: Props) {
+  const query = useQuery(nodeUpdatesQuery(cluster, name))
   const hasUpdates = (query.data?.total ?? 0) > 0
   return (
-    <Panel title={title} actions={expanded && <UpkeepMenu cluster={cluster} node={name} />}>
+    <Panel title="Updates" actions={<UpkeepMenu cluster={cluster} node={name} />}>
       <div className="stack">
         <div className="updates-row">
           <div className="grow">
             <QueryBoundary subject={`updates for ${name}`} query={query} lines={1}>
-              {({ total, likelySecurity }) => (
-                <div className="inline">
-                  <UpdateCount total={total} security={likelySecurity} />
-                  {hasUpdates && (
-                    <button
-                      type="button"
-                      className="btn btn-small"
-                      aria-expanded={showPackages}
-                      onClick={() => setShowPackages(!showPackages)}
-                    >
-                      {showPackages ? 'Hide packages' : 'Show packages'}
-                    </button>
-                  )}
-                </div>
-              )}
+              {({ total, likelySecurity }) => <UpdateCount total={total} security={likelySecurity} />}
             </QueryBoundary>
           </div>
           <ActionButtons
@@ -102,7 +80,7 @@ function OnlineNodePanel({ cluster, node: { name }, title, expanded = false }: P
             actions={getNodeUpdateActions(cluster, name, hasUpdates)}
           />
         </div>
-        {showPackages && hasUpdates && query.data && (
+        {hasUpdates && query.data && (
           <>
             <DataTable
               label={`Packages on ${name}`}
@@ -115,7 +93,20 @@ function OnlineNodePanel({ cluster, node: { name }, title, expanded = false }: P
             )}
           </>
         )}
-        <GuestUpdateList cluster={cluster} node={name} />
+      </div>
+    </Panel>
+  )
+}
+
+function GuestsPanel({ cluster, node: { name } }: Props) {
+  const { rows, containerError } = useUpdateRows(useScopedClusters(cluster), name)
+  if (rows.length === 0) {
+    return null
+  }
+  return (
+    <Panel title="Guests">
+      <div className="stack">
+        <UpdatesTable label={`Guests on ${name}`} rows={rows} containerError={containerError} />
       </div>
     </Panel>
   )

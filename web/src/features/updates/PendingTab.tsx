@@ -2,81 +2,77 @@ import { useState } from 'react'
 import { useHasRole, useHasWholeClusters, useIsScopedUser } from '../auth/store.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
 import { AvailabilityNotices } from '../clusters/resources/AvailabilityNotices.tsx'
-import { compareByName, getResourceStatus } from '../clusters/resources/resourceStatus.ts'
 import { useScopedClusters } from '../clusters/useScopedClusters.ts'
-import { DeferredUpdatesPanel } from './DeferredUpdatesPanel.tsx'
-import { GuestCheckControls } from './guests/GuestCheckControls.tsx'
+import { CheckAllButton, CheckProgress } from './CheckAll.tsx'
 import { GuestUpdateDialog } from './guests/GuestUpdateDialog.tsx'
-import { NodeUpdatesPanel } from './NodeUpdatesPanel.tsx'
+import { RegularCheckSwitch } from './guests/RegularCheckSwitch.tsx'
 import { CurrentRollingUpdate, StartRollingUpdateButton } from './rolling/RollingUpdatePanels.tsx'
 import { SshNotice } from './SshNotice.tsx'
-
-/** About one window of panels. */
-const EAGER_PANELS = 6
+import { UpdateFigures } from './UpdateFigures.tsx'
+import { UpdatesTable } from './UpdatesTable.tsx'
+import { useUpdateRows } from './useUpdateRows.ts'
 
 export function PendingTab({ cluster }: { readonly cluster: string }) {
   const clusters = useScopedClusters(cluster)
+  const { rows, containerError } = useUpdateRows(clusters)
+  const isOperator = useHasRole('operator')
+  const isAdmin = useHasRole('admin')
+  const canCheckAll = useHasWholeClusters() && isAdmin
+  const hasRollingUpdates = !useIsScopedUser()
+  const [first] = clusters
+  const toolbarEnd = (
+    <>
+      {isOperator && first && clusters.length === 1 && <UpdateButtons cluster={first} />}
+      {canCheckAll && <CheckAllButton clusters={clusters} />}
+    </>
+  )
   return (
     <>
       <AvailabilityNotices clusters={clusters} subject="nodes" />
       <SshNotice cluster={cluster} />
-      {clusters.map((state, index) => (
-        <ClusterUpdates
-          key={state.key}
-          cluster={state}
-          showName={clusters.length > 1}
-          eagerPanels={
-            EAGER_PANELS - clusters.slice(0, index).reduce((sum, { nodes }) => sum + nodes.size, 0)
-          }
-        />
-      ))}
+      {hasRollingUpdates &&
+        clusters.map(({ key, header }) => (
+          <CurrentRollingUpdate key={key} cluster={key} name={header.name} />
+        ))}
+      {rows.length > 0 && <UpdateFigures rows={rows} />}
+      <CheckProgress />
+      {isOperator &&
+        clusters.length > 1 &&
+        clusters.map((state) => (
+          <fieldset
+            key={state.key}
+            className="action-group"
+            aria-label={`Update actions for ${state.header.name}`}
+          >
+            <b aria-hidden="true">{state.header.name}</b>
+            <UpdateButtons cluster={state} />
+            {canCheckAll && <RegularCheckSwitch cluster={state.key} />}
+          </fieldset>
+        ))}
+      <UpdatesTable
+        label="Pending updates"
+        rows={rows}
+        containerError={containerError}
+        toolbarEnd={toolbarEnd}
+      />
+      {canCheckAll && first && clusters.length === 1 && (
+        <div className="inline">
+          <RegularCheckSwitch cluster={first.key} />
+        </div>
+      )}
     </>
   )
 }
 
-interface ClusterUpdatesProps {
-  readonly cluster: Cluster
-  readonly showName: boolean
-  readonly eagerPanels: number
-}
-
-function ClusterUpdates({
-  cluster: { key, header, nodes, guests },
-  showName,
-  eagerPanels,
-}: ClusterUpdatesProps) {
-  const isOperator = useHasRole('operator')
-  const isAdmin = useHasRole('admin')
+function UpdateButtons({ cluster: { key, header, nodes } }: { readonly cluster: Cluster }) {
   const hasRollingUpdates = !useIsScopedUser()
-  const hasWholeClusters = useHasWholeClusters()
-  // A user who cannot update nodes sees only those that have their guests.
-  const guestNodes = new Set([...guests.values()].map(({ node }) => node))
-  const shownNodes = [...nodes.values()].filter(({ name }) => hasWholeClusters || guestNodes.has(name))
   const [isDialogOpen, setDialogOpen] = useState(false)
   return (
     <>
-      {isOperator && (
-        <fieldset className="action-group" aria-label={`Update actions for ${header.name}`}>
-          {showName && <b aria-hidden="true">{header.name}</b>}
-          <button type="button" className="btn" onClick={() => setDialogOpen(true)}>
-            Update guests…
-          </button>
-          {hasRollingUpdates && nodes.size > 1 && (
-            <StartRollingUpdateButton cluster={key} name={header.name} />
-          )}
-          {isAdmin && hasWholeClusters && <GuestCheckControls cluster={key} />}
-        </fieldset>
-      )}
-      {hasRollingUpdates && <CurrentRollingUpdate cluster={key} name={header.name} />}
-      {shownNodes.sort(compareByName).map((node, index) => {
-        const title = showName ? `${node.name} (${header.name})` : node.name
-        const eager = index < eagerPanels || getResourceStatus(node) !== 'online'
-        return (
-          <DeferredUpdatesPanel key={node.name} title={title} eager={eager}>
-            <NodeUpdatesPanel cluster={key} node={node} title={title} />
-          </DeferredUpdatesPanel>
-        )
-      })}
+      <button type="button" className="btn" onClick={() => setDialogOpen(true)}>
+        Update guests…
+      </button>
+      {hasRollingUpdates && nodes.size > 1 && <StartRollingUpdateButton cluster={key} name={header.name} />}
       {isDialogOpen && (
         <GuestUpdateDialog cluster={key} name={header.name} onClose={() => setDialogOpen(false)} />
       )}

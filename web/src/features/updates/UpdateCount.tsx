@@ -8,7 +8,7 @@ export function UpdateCount({ total, security }: { readonly total: number; reado
   return (
     <span className="inline">
       <span>{formatCount(total, 'package')}</span>
-      {security > 0 && <Badge tone="warn">{formatCount(security, 'security update')}</Badge>}
+      {security > 0 && <Badge tone="warn">{security} security</Badge>}
     </span>
   )
 }

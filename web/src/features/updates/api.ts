@@ -1,5 +1,7 @@
+import { queryOptions } from '@tanstack/react-query'
 import type { EventPageView } from '../../contract/rest.gen.ts'
 import { api } from '../../lib/api/request.ts'
+import { limitConcurrency } from '../../lib/async/limitConcurrency.ts'
 import { callReadOnlyTool } from '../actions/readApi.ts'
 
 const MAX_UPGRADE_EVENTS = 100
@@ -17,8 +19,15 @@ export interface NodeUpdates {
   readonly notShown: number
 }
 
-export const getNodeUpdates = (cluster: string, node: string): Promise<NodeUpdates> =>
-  callReadOnlyTool('get_updates', { cluster, node })
+/** A large cluster must not take all of the browser's connections. */
+const inTurn = limitConcurrency(3)
+
+export const nodeUpdatesQuery = (cluster: string, node: string) =>
+  queryOptions({
+    queryKey: ['nodeUpdates', cluster, node],
+    queryFn: ({ signal }) =>
+      inTurn(() => callReadOnlyTool<NodeUpdates>('get_updates', { cluster, node }), signal),
+  })
 
 /** The upgrades of nodes and containers, newest first. */
 export const getUpgradeEvents = (cluster: string): Promise<EventPageView> =>

@@ -56,7 +56,19 @@ it('shows lost contact as its own state, without readings', async () => {
   expect(await screen.findByText('No contact')).toBeTruthy()
   expect(screen.getByText('No current data.')).toBeTruthy()
   expect(screen.queryByText('On battery')).toBeNull()
-  expect(screen.queryByText('Charge')).toBeNull()
+  expect(screen.queryByRole('img', { name: /^Battery/ })).toBeNull()
+})
+
+it('draws the charge and the threshold, and an unknown charge without a color', async () => {
+  const reply = listOf({ state: 'onBattery', chargePercent: 38, runtimeSeconds: 540 })
+  reply.body.items.push(...listOf({ key: 'other', chargePercent: null }).body.items)
+  mockFetch({ 'GET /api/ups': reply })
+  renderWithProviders(<UpsPanel cluster="lab" getShutdownPercent={({ key }) => (key === 'demo' ? 40 : 0)} />)
+  const gauges = await screen.findAllByRole('img', { name: /^Battery/ })
+  expect(gauges.map((gauge) => [gauge.getAttribute('aria-label'), gauge.dataset.tone])).toEqual([
+    ['Battery: 38%, 9m runtime, shutdown at 40%', 'bad'],
+    ['Battery: Unknown, Runtime unknown', 'unknown'],
+  ])
 })
 
 it('starts a power cut in the demo', async () => {

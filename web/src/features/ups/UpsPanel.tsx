@@ -1,7 +1,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
+import { BatteryCharging } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { DescriptionList } from '../../components/layout/DescriptionList.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { Badge } from '../../components/status/Badge.tsx'
 import { EmptyState } from '../../components/status/EmptyState.tsx'
@@ -9,17 +9,25 @@ import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import { Notice } from '../../components/status/Notice.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import type { UpsStatus } from '../../contract/rest.gen.ts'
-import { formatDuration, formatTimestamp, formatWatts } from '../../lib/format.ts'
+import { formatTimestamp, formatWatts } from '../../lib/format.ts'
 import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 import { setDemoPowerCut, UPS_QUERY_KEY, useUpsList } from './api.ts'
+import { BatteryGauge } from './BatteryGauge.tsx'
 import { UpsHistoryCharts } from './UpsHistoryCharts.tsx'
 import { formatWholePercent, listWarnings, UPS_SETTINGS_PATH, UPS_STATES } from './upsDisplay.ts'
 
 /** The UPSes of a cluster and those without one, or all of them if `cluster` is empty. */
-const filterByCluster = (upses: readonly UpsStatus[], cluster: string) =>
+export const filterByCluster = (upses: readonly UpsStatus[], cluster: string) =>
   upses.filter((ups) => cluster === '' || ups.cluster === null || ups.cluster === cluster)
 
-export function UpsPanel({ cluster }: { readonly cluster: string }) {
+interface Props {
+  readonly cluster: string
+
+  /** The charge at which the power plan shuts down, for a UPS that it acts on. */
+  readonly getShutdownPercent?: (ups: UpsStatus) => number | undefined
+}
+
+export function UpsPanel({ cluster, getShutdownPercent }: Props) {
   const query = useUpsList()
   const isScoped = useIsScopedUser()
   if (isScoped) {
@@ -32,7 +40,14 @@ export function UpsPanel({ cluster }: { readonly cluster: string }) {
         return shown.length === 0 ? (
           <NoUps />
         ) : (
-          shown.map((ups) => <UpsCard key={ups.key} ups={ups} isCurrent={!query.isError} />)
+          shown.map((ups) => (
+            <UpsCard
+              key={ups.key}
+              ups={ups}
+              isCurrent={!query.isError}
+              shutdownPercent={getShutdownPercent?.(ups)}
+            />
+          ))
         )
       }}
     </QueryBoundary>
@@ -55,15 +70,16 @@ function NoUps() {
     <Panel title="UPS">
       <EmptyState
         title="No UPS connected"
+        icon={<BatteryCharging size={28} />}
         action={
           isAdmin && (
-            <Link className="btn" to={UPS_SETTINGS_PATH} href={UPS_SETTINGS_PATH}>
+            <Link className="btn btn-strong" to={UPS_SETTINGS_PATH} href={UPS_SETTINGS_PATH}>
               Connect a UPS
             </Link>
           )
         }
       >
-        Jarvis reads a UPS through Network UPS Tools (NUT).
+        With a UPS, Jarvis can shut down in order during a power cut.
       </EmptyState>
     </Panel>
   )
@@ -74,10 +90,11 @@ interface UpsCardProps {
 
   /** False while Jarvis itself is unreachable, as it can be during a power cut. */
   readonly isCurrent: boolean
+  readonly shutdownPercent?: number | undefined
   readonly children?: ReactNode
 }
 
-export function UpsCard({ ups, isCurrent, children }: UpsCardProps) {
+export function UpsCard({ ups, isCurrent, shutdownPercent, children }: UpsCardProps) {
   const { label, tone } = UPS_STATES[ups.state]
   const badges = (
     <div className="inline" role="status">
@@ -90,10 +107,16 @@ export function UpsCard({ ups, isCurrent, children }: UpsCardProps) {
     </div>
   )
   return (
-    <Panel title={ups.name}>
+    <Panel title={ups.name} actions={badges}>
       <div className="stack">
-        {badges}
-        {ups.state === 'noContact' ? <LostContact ups={ups} /> : <Readings ups={ups} />}
+        {ups.state === 'noContact' ? (
+          <LostContact ups={ups} />
+        ) : (
+          <>
+            <BatteryGauge ups={ups} isCurrent={isCurrent} shutdownPercent={shutdownPercent} />
+            <Readings ups={ups} />
+          </>
+        )}
         {ups.simulated && <DemoControls ups={ups} />}
         {children}
       </div>
@@ -116,21 +139,27 @@ function LostContact({ ups }: { readonly ups: UpsStatus }) {
 }
 
 function Readings({ ups }: { readonly ups: UpsStatus }) {
-  const charge = formatWholePercent(ups.chargePercent)
-  const watts = formatWatts(ups.watts)
+  const watts = `${ups.wattsEstimated ? 'about ' : ''}${formatWatts(ups.watts)}`
+  const readings = [
+    ['On battery since', ups.onBatterySince && formatTimestamp(ups.onBatterySince)],
+    ['Alarm', ups.alarmText],
+    ['Load', ups.loadPercent === null ? 'Unknown' : formatWholePercent(ups.loadPercent)],
+    ['Power', ups.watts !== null && watts],
+    ['Input', ups.inputVolts !== null && `${Math.round(ups.inputVolts)} V`],
+    ['Model', ups.model],
+  ] as const
   return (
-    <DescriptionList
-      rows={[
-        ...(ups.onBatterySince ? [['On battery since', formatTimestamp(ups.onBatterySince)] as const] : []),
-        ...(ups.alarmText ? [['Alarm', ups.alarmText] as const] : []),
-        ['Charge', ups.charging && ups.chargePercent !== null ? `${charge}, charging` : charge],
-        ['Runtime', formatDuration(ups.runtimeSeconds)],
-        ['Load', formatWholePercent(ups.loadPercent)],
-        ['Power', ups.wattsEstimated ? `about ${watts}` : watts],
-        ['Input voltage', ups.inputVolts === null ? null : `${Math.round(ups.inputVolts)} V`],
-        ['Model', ups.model],
-      ]}
-    />
+    <dl className="ups-readings">
+      {readings.map(
+        ([label, value]) =>
+          value && (
+            <div key={label}>
+              <dt>{label}</dt>
+              <dd>{value}</dd>
+            </div>
+          ),
+      )}
+    </dl>
   )
 }
 

@@ -38,7 +38,7 @@ function UpdatesTab({ cluster, node }: NodeTabProps) {
   return (
     <>
       <SshNotice cluster={cluster} node={node.name} />
-      <NodeUpdatesPanel cluster={cluster} node={node} title="Updates" expanded />
+      <NodeUpdatesPanel cluster={cluster} node={node} />
     </>
   )
 }

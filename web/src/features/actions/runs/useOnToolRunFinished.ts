@@ -3,12 +3,12 @@ import { isRunFinished, type ToolRun, useToolRunStore } from '../store.ts'
 
 /** Calls `callback` when a run that was started in this browser finishes and matches `filter`. */
 export function useOnToolRunFinished(
-  callback: () => void,
+  callback: (runs: readonly ToolRun[]) => void,
   filter: (run: ToolRun) => boolean = () => true,
 ): void {
   const onFinished = useEffectEvent((runs: readonly ToolRun[]) => {
     if (runs.some(filter)) {
-      callback()
+      callback(runs.filter(filter))
     }
   })
   useEffect(

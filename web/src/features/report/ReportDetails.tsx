@@ -1,7 +1,6 @@
-import { Link } from '@tanstack/react-router'
-import type { WeeklyAvailability, WeeklyClusterReport } from '../../contract/rest.gen.ts'
+import type { ReactNode } from 'react'
+import type { WeeklyAvailability, WeeklyClusterReport, WeeklyFindingGroup } from '../../contract/rest.gen.ts'
 import { formatDate, formatPercent } from '../../lib/format.ts'
-import { scopedPath } from '../../lib/routing/paths.ts'
 import { formatAvailability, formatMeasured, formatTrend } from './reportText.ts'
 
 const toAvailabilityRow = (item: WeeklyAvailability) => [
@@ -10,27 +9,11 @@ const toAvailabilityRow = (item: WeeklyAvailability) => [
   formatMeasured(item),
 ]
 
-/** The first part of a cluster's report: what to do next, and how the week went. */
-export function WeekSummary({ report }: { readonly report: WeeklyClusterReport }) {
-  const { recommendations, nodes, services, backups, storages, fixes, fixCount } = report
+/** Everything behind the figures and charts of a cluster's report. */
+export function ReportDetails({ report }: { readonly report: WeeklyClusterReport }) {
+  const { nodes, services, backups, storages, fixes, fixCount, findings, notChecked, ignored } = report
   return (
-    <>
-      {recommendations.length > 0 && (
-        <div className="report-section">
-          <h3>Top recommendations</h3>
-          <ol>
-            {recommendations.map(({ title, summary, count, impact, fix }) => (
-              <li key={title}>
-                <strong>{summary}</strong>
-                {count > 1 && ` And ${count - 1} more like it.`}
-                <p>
-                  {impact} {fix}
-                </p>
-              </li>
-            ))}
-          </ol>
-        </div>
-      )}
+    <div className="report-body">
       <TableSection
         title="Node availability"
         headers={['Node', 'Available', 'Measured']}
@@ -47,12 +30,9 @@ export function WeekSummary({ report }: { readonly report: WeeklyClusterReport }
         {backups && backups.unprotected.length > 0 && (
           <p>Without a good, recent backup: {backups.unprotected.join(', ')}.</p>
         )}
-        <Link className="link report-controls" to={scopedPath(report.cluster, 'backups')}>
-          Open Backups
-        </Link>
       </div>
       <TableSection
-        title="Fullest storages"
+        title="Storage"
         headers={['Storage', 'Used', 'Trend']}
         rows={storages.map((item) => [
           item.storage,
@@ -73,7 +53,26 @@ export function WeekSummary({ report }: { readonly report: WeeklyClusterReport }
           </ul>
         </div>
       )}
-    </>
+      <p>Recommendations completed: {report.findingsFixed}.</p>
+      {findings.length > 0 && <h3 className="report-part">All recommendations</h3>}
+      {findings.map((group) => (
+        <FindingGroup key={group.kind} group={group} />
+      ))}
+      <ListSection title="Not checked">
+        {notChecked.map(({ what: label, reason }) => (
+          <li key={label}>
+            {label}: {reason}
+          </li>
+        ))}
+      </ListSection>
+      <ListSection title="Ignored">
+        {ignored.map(({ id, summary, by, reason }) => (
+          <li key={id}>
+            {summary} Reason ({by}): {reason}
+          </li>
+        ))}
+      </ListSection>
+    </div>
   )
 }
 
@@ -111,6 +110,47 @@ function TableSection({ title, headers, rows }: TableProps) {
           ))}
         </tbody>
       </table>
+    </div>
+  )
+}
+
+function ListSection({
+  title,
+  children,
+}: {
+  readonly title: string
+  readonly children: readonly ReactNode[]
+}) {
+  if (children.length === 0) {
+    return null
+  }
+  return (
+    <div className="report-section">
+      <h3>{title}</h3>
+      <ul>{children}</ul>
+    </div>
+  )
+}
+
+function FindingGroup({ group }: { readonly group: WeeklyFindingGroup }) {
+  const unlistedCount = group.count - group.items.length
+  return (
+    <div className="report-section">
+      <h3>{group.title}</h3>
+      <ul>
+        {group.items.map(({ id, summary, isNew, evidence }) => (
+          <li key={id}>
+            {isNew && <strong>New: </strong>}
+            {summary}{' '}
+            <span className="dim">
+              {evidence.map(({ what: label, seen: value }) => `${label}: ${value}`).join('; ')}
+            </span>
+          </li>
+        ))}
+        {unlistedCount > 0 && <li>and {unlistedCount} more</li>}
+      </ul>
+      <p>Why it matters: {group.impact}</p>
+      <p>How to fix it: {group.fix}</p>
     </div>
   )
 }

@@ -2,18 +2,16 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { Switch } from '../../../components/forms/Switch.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import { getTimeZone } from '../../../lib/timeZone.ts'
-import { ActionButton } from '../../actions/buttons/ActionButton.tsx'
 import { runTool } from '../../actions/runs/runTool.ts'
 import { useOnToolRunFinished } from '../../actions/runs/useOnToolRunFinished.ts'
 import { deleteSchedule, setSchedulePaused, useSchedules } from '../../automation/schedules/api.ts'
-
-const CHECK_TOOL = 'check_all_guests'
+import { CHECK_TOOL } from './useGuestCheckRuns.ts'
 
 /** A check counts for a day, so one missed run leaves no gap. */
 const TWICE_A_DAY = '0 6,18 * * *'
 
-/** Checks all guests for updates, now or regularly. The switch is a schedule, so each run passes the safety gate. */
-export function GuestCheckControls({ cluster }: { readonly cluster: string }) {
+/** Checks all guests for updates regularly. The switch is a schedule, so each run passes the safety gate. */
+export function RegularCheckSwitch({ cluster }: { readonly cluster: string }) {
   const client = useQueryClient()
   const { data } = useSchedules(cluster)
   const schedules = data?.items.filter(({ tool }) => tool === CHECK_TOOL) ?? []
@@ -35,12 +33,6 @@ export function GuestCheckControls({ cluster }: { readonly cluster: string }) {
     })
   return (
     <>
-      <ActionButton
-        cluster={cluster}
-        request={{ title: 'Check all guests for updates', tool: CHECK_TOOL, args: { cluster } }}
-      >
-        Check all guests
-      </ActionButton>
       <Switch
         label="Check guests twice a day"
         checked={schedules.some(({ nextRunAt }) => nextRunAt !== null)}
