@@ -49,6 +49,7 @@ using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Realtime;
 using Jarvis.Server.Search;
 using Jarvis.Server.Setup;
+using Jarvis.Server.Showcase;
 using Jarvis.Server.Ups;
 using Jarvis.Server.Voice;
 using Jarvis.Server.Voice.Hubs;
@@ -131,6 +132,7 @@ internal static class Product
         app.MapAssistant();
         app.MapMemory();
         app.MapSearch();
+        app.MapWebSearchApi();
         app.MapMonitoring();
         app.MapAppsApi();
         app.MapSuggestedChecksApi();
@@ -148,6 +150,7 @@ internal static class Product
         app.MapHome();
         app.MapCameras();
         app.MapSetup();
+        app.MapScenesApi();
         app.MapVoice();
         app.MapClusterHub();
         app.MapEventsHub();
@@ -203,6 +206,7 @@ internal static class Product
         builder.AddHome();
         builder.AddCameras();
         builder.AddSetup();
+        builder.AddShowcase();
         builder.AddVoice();
         builder.AddHubs(HubJson.Configure);
         builder.AddHubSessions();

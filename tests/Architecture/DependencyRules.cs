@@ -7,8 +7,8 @@ internal static class DependencyRules
     public static readonly string[][] Layers =
     [
         ["Platform"],
-        ["Demo", "Events", "Search", "WebAccess"],
-        ["Auth"],
+        ["Demo", "Events", "Search"],
+        ["Auth", "WebAccess"],
         ["Clusters"],
         ["Notifications"],
         ["Cameras", "Hosts"],
@@ -21,7 +21,7 @@ internal static class DependencyRules
         ["Automation", "Setup"],
         ["Investigation"],
         ["Assistant"],
-        ["Evaluation", "Mcp", "Messaging", "Voice"],
+        ["Evaluation", "Mcp", "Messaging", "Showcase", "Voice"],
         ["Cli"],
     ];
 
@@ -76,6 +76,7 @@ internal static class DependencyRules
         ["Hosts.Terminals.GuestConsoleConnector"] = "Requests console tickets. Terminals bypass the gate by design.",
         ["Monitoring.Detection.GuestStopAnalyzer"] = "Runs fixed commands that read the journal.",
         ["Monitoring.ServiceChecks.Probes.ServiceProber"] = "Runs the fixed, read-only commands of service checks.",
+        ["Showcase.DemoUpdateChecker"] = "Lists the pending packages of guests in the embedded simulator only.",
         ["Gate.Targets.TargetStateProvider.SnapshotAsync"] = "The gate itself calls it before an approved change.",
     };
 

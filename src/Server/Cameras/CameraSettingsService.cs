@@ -80,6 +80,37 @@ internal sealed class CameraSettingsService(
         return null;
     }
 
+    /// <summary>Connects to Frigate and its broker with the saved settings.</summary>
+    public async Task<ApiResult<IntegrationTestResult>> TestAsync(CancellationToken cancellationToken)
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        if (await store.GetConnectionAsync(cancellationToken) is not { } settings)
+        {
+            return ApiError.Conflict("CAMERA_SETTINGS", "Frigate is not connected.");
+        }
+
+        string? password;
+        string? brokerPassword;
+        try
+        {
+            password = secrets.ReadPassword(CameraSecrets.Nvr);
+            brokerPassword = secrets.ReadPassword(CameraSecrets.Broker);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return ApiError.Unprocessable("CAMERA_SECRET", "Cannot read the saved passwords. Enter them again.");
+        }
+
+        if (await TestConnectionAsync(settings, password, brokerPassword, cancellationToken) is { } reason)
+        {
+            return ApiError.Unprocessable("CAMERAS_SILENT", reason);
+        }
+
+        return new IntegrationTestResult(
+            settings.Broker is null ? "Frigate responded." : "Frigate and its MQTT broker responded."
+        );
+    }
+
     public async Task<ApiError?> DisconnectAsync(string actor, CancellationToken cancellationToken)
     {
         using var editing = await _lock.AcquireAsync(cancellationToken);

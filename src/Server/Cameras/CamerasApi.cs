@@ -40,6 +40,13 @@ internal static class CamerasApi
             .ProducesProblem(422)
             .WithSummary("Tests and saves the Frigate connection.");
         settings
+            .MapPost("/nvr/test", async (CameraSettingsService service, CancellationToken cancellationToken) =>
+                (await service.TestAsync(cancellationToken)).ToHttpResult()
+            )
+            .ProducesProblem(409)
+            .ProducesProblem(422)
+            .WithSummary("Tests the saved Frigate connection.");
+        settings
             .MapDelete("/nvr", DisconnectAsync)
             .WithSummary("Disconnects from Frigate and deletes its stored passwords.");
         settings

@@ -10,6 +10,7 @@ using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
 
@@ -128,6 +129,20 @@ internal sealed class LostSecretStore(
         if (new ChannelSecrets(protector).IsQuarantined(Heartbeat.SecretName))
         {
             yield return Create("the heartbeat address", "Settings → Notifications", Dismiss);
+        }
+
+        var connections = new ConnectionFiles(protector);
+        foreach (var name in (string[])[ConnectionFiles.SpeechToText, ConnectionFiles.TextToSpeech])
+        {
+            if (connections.IsQuarantined(name))
+            {
+                yield return Create($"the {name} server", "Settings → Speech servers", Dismiss);
+            }
+        }
+
+        if (connections.IsQuarantined(ConnectionFiles.WebSearch))
+        {
+            yield return Create("the search engine", "Settings → Web search", Dismiss);
         }
 
         foreach (var cluster in clusters.All.Where(cluster => sshAccess.IsLost(cluster.Key)))

@@ -5,7 +5,6 @@ using System.Text.Json.Serialization;
 using Jarvis.Server.Home.HomeAssistant;
 using Jarvis.Server.Home.Presence;
 using Jarvis.Server.Platform.Editing;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -60,6 +59,13 @@ internal static class HomeApi
             .ProducesProblem(422)
             .WithSummary("Tests and saves the Home Assistant connection.");
         write
+            .MapPost("/connection/test", async (HomeSettingsService service, CancellationToken cancellationToken) =>
+                (await service.TestAsync(cancellationToken)).ToHttpResult()
+            )
+            .ProducesProblem(409)
+            .ProducesProblem(422)
+            .WithSummary("Tests the saved Home Assistant connection.");
+        write
             .MapDelete("/connection", DisconnectAsync)
             .WithSummary("Disconnects from Home Assistant and deletes the stored token.");
         write
@@ -91,23 +97,20 @@ internal static class HomeApi
         HomeSettingsService service,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => ToResult(await service.ConnectAsync(request, GetUserName(user), cancellationToken));
+    ) => (await service.ConnectAsync(request, GetUserName(user), cancellationToken)).ToHttpResult();
 
     private static async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> DisconnectAsync(
         HomeSettingsService service,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => ToResult(await service.DisconnectAsync(GetUserName(user), cancellationToken));
+    ) => (await service.DisconnectAsync(GetUserName(user), cancellationToken)).ToHttpResult();
 
     private static async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> UpdateSettingsAsync(
         HomeSettings settings,
         HomeSettingsService service,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => ToResult(await service.UpdateAsync(settings, GetUserName(user), cancellationToken));
-
-    private static Results<Ok<HomeSetupView>, ProblemHttpResult> ToResult(ApiResult<HomeSetupView> apiResult) =>
-        apiResult.Value is { } value ? TypedResults.Ok(value) : apiResult.Error!.ToProblem();
+    ) => (await service.UpdateAsync(settings, GetUserName(user), cancellationToken)).ToHttpResult();
 
     private static string GetUserName(ClaimsPrincipal user) => user.FindFirst("sub")?.Value ?? "unknown";
 }

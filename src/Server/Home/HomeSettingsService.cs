@@ -93,6 +93,31 @@ internal sealed class HomeSettingsService(
         return CreateView();
     }
 
+    /// <summary>Sends a request with the saved address and token.</summary>
+    public async Task<ApiResult<IntegrationTestResult>> TestAsync(CancellationToken cancellationToken)
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        await store.LoadAsync(cancellationToken);
+        try
+        {
+            if (await store.GetAccessAsync(cancellationToken) is not { } access)
+            {
+                return ApiError.Conflict("HOME_NONE", HomeException.NotSetUpMessage);
+            }
+
+            var config = await client.GetConfigAsync(access, cancellationToken);
+            return new IntegrationTestResult($"{config.Name} (Home Assistant {config.Version}) accepted the token.");
+        }
+        catch (HomeException e)
+        {
+            return ApiError.Unprocessable("HOME_REFUSED", e.Message);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return ApiError.Unprocessable("HOME_TOKEN", "Cannot read the saved token. Enter it again.");
+        }
+    }
+
     public async Task<ApiResult<HomeSetupView>> DisconnectAsync(string actor, CancellationToken cancellationToken)
     {
         using var editing = await _lock.AcquireAsync(cancellationToken);

@@ -85,7 +85,7 @@ internal sealed class MessengerSettingsService(
         {
             return ApiError.BadRequest(
                 "MESSENGER_CHANNEL",
-                "Select a Telegram channel. You can add one under Settings → Notifications."
+                "Select a Telegram channel. You can add one under Settings → Telegram."
             );
         }
 

@@ -13,6 +13,7 @@ internal enum Integration
     /// <summary>App discovery is on for a cluster.</summary>
     Apps,
     Ups,
+    WebSearch,
 }
 
 /// <summary>Declares that all tools of a class need an integration. Without it, the search does not suggest them.</summary>

@@ -25,14 +25,13 @@ internal sealed record SpeechResponse(byte[] Body, string? MediaType);
 internal sealed partial class SpeechServerClient(
     IHttpClientFactory httpClients,
     Uri address,
-    string keyFile,
+    ApiKeySource keySource,
     string model,
     SpendLedger? spendLedger,
     ILogger? log
-) : IDisposable
+)
 {
     private const int MaxResponseBytes = 16 * 1024 * 1024;
-    private readonly HttpClient _http = CreateHttpClient(httpClients, address);
 
     /// <summary>The index of the request form that last worked, or -1.</summary>
     private volatile int _knownForm = -1;
@@ -40,6 +39,9 @@ internal sealed partial class SpeechServerClient(
 
     /// <summary>Why the latest request failed. Null before the first request and after a success.</summary>
     public string? LastError => _lastError;
+
+    /// <summary>Whether the latest request succeeded. False before the first request.</summary>
+    public bool IsWorking => _knownForm >= 0 && _lastError is null;
 
     /// <summary>Registers the named HTTP client that this class uses.</summary>
     public static void AddHttpClient(IServiceCollection services) =>
@@ -90,14 +92,15 @@ internal sealed partial class SpeechServerClient(
         }
     }
 
-    public void Dispose() => _http.Dispose();
-
-    private static HttpClient CreateHttpClient(IHttpClientFactory httpClients, Uri address)
-    {
-        var http = httpClients.CreateClient(nameof(SpeechServerClient));
-        http.BaseAddress = new(address.AbsoluteUri.TrimEnd('/') + "/");
-        return http;
-    }
+    private static string? GetAdvice(HttpStatusCode status) =>
+        status switch
+        {
+            HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden => "Check the API key.",
+            HttpStatusCode.BadRequest or HttpStatusCode.UnprocessableEntity => "Check the API, model and voice.",
+            HttpStatusCode.TooManyRequests => "The API key is over its rate limit or quota.",
+            >= HttpStatusCode.InternalServerError => "See that server's log.",
+            _ => null,
+        };
 
     private async Task<T> SendWithinBudgetAsync<T>(
         decimal micros,
@@ -150,14 +153,15 @@ internal sealed partial class SpeechServerClient(
                 || status == form.RejectedWith && index != known;
             if (!isUnsupported)
             {
-                throw new HttpRequestException($"{address.Authority} returned HTTP {(int)status}.");
+                throw new HttpRequestException(
+                    $"{address.Authority} returned HTTP {(int)status}. {GetAdvice(status)}".TrimEnd()
+                );
             }
         }
 
         var paths = string.Join(" or ", forms.Select(f => $"/{f.Path.Split('?')[0]}").Distinct());
         throw new HttpRequestException(
-            $"{address.Authority} does not accept POST {paths}. "
-                + $"Check the URL, contract, model and voice in the Voice settings."
+            $"{address.Authority} does not accept POST {paths}. " + "Check the address, API, model and voice."
         );
     }
 
@@ -167,14 +171,11 @@ internal sealed partial class SpeechServerClient(
         CancellationToken cancellationToken
     )
     {
-        using var request = new HttpRequestMessage(HttpMethod.Post, new Uri(form.Path, UriKind.Relative))
+        var url = new Uri(new Uri(address.AbsoluteUri.TrimEnd('/') + "/"), form.Path);
+        using var request = new HttpRequestMessage(HttpMethod.Post, url) { Content = form.CreateContent() };
+        if (keySource.IsConfigured)
         {
-            Content = form.CreateContent(),
-        };
-        var source = new ApiKeySource(keyFile, "", _ => null);
-        if (source.IsConfigured)
-        {
-            if (!source.TryRead(out var key, out var error))
+            if (!keySource.TryRead(out var key, out var error))
             {
                 throw new HttpRequestException($"Cannot send the request to {address.Authority}: {error}.");
             }
@@ -182,7 +183,20 @@ internal sealed partial class SpeechServerClient(
             request.Headers.TryAddWithoutValidation(keyHeader, keyHeader == "Authorization" ? $"Bearer {key}" : key);
         }
 
-        return await _http.SendAsync(request, cancellationToken);
+        using var http = httpClients.CreateClient(nameof(SpeechServerClient));
+        try
+        {
+            return await http.SendAsync(request, cancellationToken);
+        }
+        catch (HttpRequestException e)
+        {
+            var cause = (e.InnerException ?? e).Message.TrimEnd('.');
+            throw new HttpRequestException($"The request to {address.Authority} failed: {cause}.", e);
+        }
+        catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw new HttpRequestException($"{address.Authority} did not respond in time.", e);
+        }
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The speech server {Server} failed: {Reason}")]

@@ -25,6 +25,10 @@ public sealed class VoiceOptions : IValidatableObject
 {
     internal const string Section = "Voice";
     internal const string DefaultSpeechModel = "tts-1";
+    internal const string DefaultSpeechVoice = "alloy";
+    internal const string DefaultTranscriptionModel = "whisper-1";
+    internal const int MaxUsdPerMinute = 100;
+    internal const int MaxUsdPerMillion = 10_000;
 
     /// <summary>
     /// The folder that contains the voice activity model <c>silero_vad_v5.onnx</c>. If empty, <c>models</c> next to the
@@ -37,8 +41,8 @@ public sealed class VoiceOptions : IValidatableObject
     public string FliteVoice { get; set; } = "slt";
 
     /// <summary>
-    /// A speech-to-text server to prefer over the embedded recognizer, such as <c>http://127.0.0.1:8000</c>. Empty for
-    /// none.
+    /// A speech-to-text server to prefer over the embedded recognizer, such as <c>http://127.0.0.1:8000</c>. If empty,
+    /// an administrator can add one under Settings → Speech servers.
     /// </summary>
     public Uri? TranscriptionUrl { get; set; }
 
@@ -49,13 +53,13 @@ public sealed class VoiceOptions : IValidatableObject
     public TranscriptionContract TranscriptionContract { get; set; }
 
     /// <summary>The speech-to-text model.</summary>
-    public string TranscriptionModel { get; set; } = "whisper-1";
+    public string TranscriptionModel { get; set; } = DefaultTranscriptionModel;
 
     /// <summary>A file with the speech-to-text API key on one line, if the server needs a key.</summary>
     public string TranscriptionKeyFile { get; set; } = "";
 
     /// <summary>The price in US dollars per minute of audio. It counts towards the spending caps.</summary>
-    [Range(0.0, 100.0)]
+    [Range(0.0, MaxUsdPerMinute)]
     public decimal TranscriptionUsdPerMinute { get; set; }
 
     /// <summary>
@@ -65,7 +69,8 @@ public sealed class VoiceOptions : IValidatableObject
     public Uri? WakeUrl { get; set; }
 
     /// <summary>
-    /// A text-to-speech server to prefer over flite, such as <c>http://127.0.0.1:5000</c>. Empty for none.
+    /// A text-to-speech server to prefer over flite, such as <c>http://127.0.0.1:5000</c>. If empty, an administrator
+    /// can add one under Settings → Speech servers.
     /// </summary>
     public Uri? SpeechUrl { get; set; }
 
@@ -79,13 +84,13 @@ public sealed class VoiceOptions : IValidatableObject
     public string SpeechModel { get; set; } = DefaultSpeechModel;
 
     /// <summary>The voice name on the text-to-speech server.</summary>
-    public string SpeechVoice { get; set; } = "alloy";
+    public string SpeechVoice { get; set; } = DefaultSpeechVoice;
 
     /// <summary>A file with the text-to-speech API key on one line, if the server needs a key.</summary>
     public string SpeechKeyFile { get; set; } = "";
 
     /// <summary>The price in US dollars per million characters. It counts towards the spending caps.</summary>
-    [Range(0.0, 10_000.0)]
+    [Range(0.0, MaxUsdPerMillion)]
     public decimal SpeechUsdPerMillion { get; set; }
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)

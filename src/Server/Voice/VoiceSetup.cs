@@ -1,9 +1,12 @@
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Voice.Recognition;
+using Jarvis.Server.Voice.Servers;
 using Jarvis.Server.Voice.Sessions;
 using Jarvis.Server.Voice.Synthesis;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Jarvis.Server.Voice;
 
@@ -28,9 +31,18 @@ internal static class VoiceSetup
             .AddSingleton<SpokenPlans>()
             .AddSingleton<IPlanDelivery>(services => services.GetRequiredService<SpokenPlans>())
             .AddSingleton<VoiceService>();
+        builder.Services.TryAddSingleton<ConnectionFiles>();
+        builder
+            .Services.AddSingleton<SpeechToTextStore>()
+            .AddSingleton<TextToSpeechStore>()
+            .AddSingleton<SpeechServerService>();
         SpeechServerClient.AddHttpClient(builder.Services);
         return builder;
     }
 
-    public static void MapVoice(this WebApplication app) => app.MapVoiceApi();
+    public static void MapVoice(this WebApplication app)
+    {
+        app.MapVoiceApi();
+        app.MapSpeechServersApi();
+    }
 }

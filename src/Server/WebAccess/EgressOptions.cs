@@ -21,7 +21,8 @@ public sealed partial class EgressOptions : IValidatableObject
 
     /// <summary>
     /// The URL of a SearXNG instance for web search, such as <c>https://searx.example</c>. An instance in your own
-    /// networks must also be listed in <see cref="Internal"/>. Empty for none.
+    /// networks must also be listed in <see cref="Internal"/>. If empty, an administrator can choose a search engine under
+    /// Settings → Web search.
     /// </summary>
     public string SearXng { get; set; } = "";
 

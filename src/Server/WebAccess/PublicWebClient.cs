@@ -248,7 +248,10 @@ internal sealed class PublicWebClient : IDisposable
                             CultureInfo.InvariantCulture,
                             $"{url.Host} returned HTTP {(int)response.StatusCode} for {url.AbsolutePath}."
                         )
-                    );
+                    )
+                    {
+                        HttpStatus = response.StatusCode,
+                    };
                 }
 
                 var next = UrlPolicy.Read(new Uri(url, location).AbsoluteUri);

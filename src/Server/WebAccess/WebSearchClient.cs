@@ -1,59 +1,88 @@
+using System.Net;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Platform.Tools;
-using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.WebAccess;
 
-/// <summary>Searches the web with the configured search engine. The query is sent to no other host.</summary>
-internal sealed class WebSearchClient(PublicWebClient web, IOptions<EgressOptions> options)
+/// <summary>Searches the web with a search engine. The query is sent to no other host.</summary>
+internal sealed class WebSearchClient(PublicWebClient web)
 {
     private const int MaxTitleLength = 200;
     private const int MaxSnippetLength = 400;
+    private const string EnableJson = "Enable the json format in the settings.yml of SearXNG (search: formats).";
 
-    /// <exception cref="ReadFailedException">No search engine is configured, or its response is invalid.</exception>
+    /// <summary>Searches, and records the outcome as the engine's status.</summary>
+    /// <exception cref="ReadFailedException">The request failed, or the response is invalid.</exception>
+    /// <exception cref="UrlRefusedException">The egress rules block the engine.</exception>
     public async Task<IReadOnlyList<WebSearchResult>> SearchAsync(
+        SearchEngine engine,
         string searchText,
         CancellationToken cancellationToken
     )
     {
-        var searXng = options.Value.SearXng;
-        var brave = options.Value.Brave;
-        var query = Uri.EscapeDataString(searchText);
-        if (searXng.Length > 0)
+        try
+        {
+            var results = await QueryAsync(engine, Uri.EscapeDataString(searchText), cancellationToken);
+            engine.RecordSuccess();
+            return results;
+        }
+        catch (ReadFailedException e)
+        {
+            var reason = $"{e.Message} {GetAdvice(engine.Kind, e.HttpStatus)}".TrimEnd();
+            engine.RecordFailure(reason);
+            throw new ReadFailedException(reason);
+        }
+    }
+
+    private static string? GetAdvice(SearchEngineKind kind, HttpStatusCode? status) =>
+        (kind, status) switch
+        {
+            (_, HttpStatusCode.NotFound) => "Check the address.",
+            (SearchEngineKind.SearXng, HttpStatusCode.Forbidden) => EnableJson,
+            (SearchEngineKind.SearXng, HttpStatusCode.TooManyRequests) =>
+                "The limiter of SearXNG blocks Jarvis. Add this server's IP address to pass_ip in its limiter.toml.",
+            (SearchEngineKind.Brave, HttpStatusCode.TooManyRequests) => "The API key is over its rate limit or quota.",
+            (
+                SearchEngineKind.Brave,
+                HttpStatusCode.Unauthorized
+                    or HttpStatusCode.Forbidden
+                    or HttpStatusCode.UnprocessableEntity
+            ) => "Check the API key.",
+            _ => null,
+        };
+
+    private async Task<IReadOnlyList<WebSearchResult>> QueryAsync(
+        SearchEngine engine,
+        string query,
+        CancellationToken cancellationToken
+    )
+    {
+        var address = engine.Address;
+        if (engine.Kind is SearchEngineKind.SearXng)
         {
             return await ReadAsync(
-                $"{searXng.TrimEnd('/')}/search?format=json&q={query}",
+                $"{address.OriginalString.TrimEnd('/')}/search?format=json&q={query}",
                 null,
                 static root => root.GetProperty("results").EnumerateArray(),
                 "content",
-                "The server at Egress:SearXng did not return JSON results. "
-                    + "Enable the json format in its settings.yml (search: formats).",
+                $"{address.Authority} did not return JSON results. {EnableJson}",
                 cancellationToken
             );
         }
 
-        if (options.Value.BraveKeyFile is not { Length: > 0 } file)
-        {
-            throw new ReadFailedException(
-                "No search engine is set up. An administrator can configure SearXNG (Egress:SearXng) or a "
-                    + "Brave Search API key (Egress:BraveKeyFile)."
-            );
-        }
-
-        if (!new ApiKeySource(file, "", _ => null).TryRead(out var key, out _))
+        if (!engine.Key.TryRead(out var key, out _))
         {
             throw new ReadFailedException("Cannot read the search engine's API key (Egress:BraveKeyFile).");
         }
 
         return await ReadAsync(
-            $"{brave}?text_decorations=false&q={query}",
+            $"{address.OriginalString}?text_decorations=false&q={query}",
             key,
             GetBraveResults,
             "description",
-            "The server at Egress:Brave did not return results in the Brave Search API format.",
+            $"{address.Authority} did not return results in the Brave Search API format.",
             cancellationToken
         );
     }

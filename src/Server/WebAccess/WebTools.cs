@@ -1,5 +1,4 @@
 using System.ComponentModel;
-using System.ComponentModel.DataAnnotations;
 using System.Net.Http.Headers;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Formatting;
@@ -7,34 +6,10 @@ using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.WebAccess;
 
-/// <summary>Tools that search and read the web. All of their output is untrusted text.</summary>
-internal sealed class WebTools(PublicWebClient web, WebSearchClient search, WebExfiltrationGuard guard)
+/// <summary>Tools that read the web. All of their output is untrusted text.</summary>
+internal sealed class WebTools(PublicWebClient web, WebExfiltrationGuard guard)
 {
     private const int MaxTextLength = 5_000;
-
-    [
-        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
-        Description("Searches the web. Returns titles, URLs and snippets; fetch_webpage reads a result.")
-    ]
-    [Examples(
-        "search the web for {name}",
-        "google this error message",
-        "look up the Proxmox release notes online",
-        "find a forum post about this on the internet",
-        "search online for a fix"
-    )]
-    public async Task<Rows<WebSearchResult>> WebSearchAsync(
-        [Length(1, 300)] string query,
-        ToolRun run,
-        [Range(1, 20)] int limit = 8,
-        CancellationToken cancellationToken = default
-    )
-    {
-        // A search engine would forward a query that starts with !! to another site.
-        var results = await search.SearchAsync(WebExfiltrationGuard.Authorize(query, run), cancellationToken);
-        guard.AddKnownUrls(run.Turn, results.Take(limit).Select(f => f.Url));
-        return new([.. results.Take(limit)], Math.Max(0, results.Count - limit), []);
-    }
 
     [
         Tool(Tier.Green, Outside = true),
@@ -104,8 +79,6 @@ internal sealed class WebTools(PublicWebClient web, WebSearchClient search, WebE
         return new(url.Value.AbsoluteUri, url.Value.Host);
     }
 }
-
-public sealed record WebSearchResult(string Title, string Url, string Text);
 
 public sealed record WebPage(string Url, string Title, string Text, IReadOnlyList<PageLink> Links);
 

@@ -1,3 +1,7 @@
+using Jarvis.Server.Platform.Editing;
+using Jarvis.Server.Search;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+
 namespace Jarvis.Server.WebAccess;
 
 /// <summary>Registers the services that the web search and page tools share.</summary>
@@ -13,6 +17,11 @@ internal static class WebToolsSetup
         PublicWebClient.AddHttpClient(builder.Services);
         builder.Services.AddSingleton(HostResolver.Default).AddSingleton<PublicWebClient>();
         builder.Services.AddSingleton<WebSearchClient>().AddSingleton<WebExfiltrationGuard>();
+        builder.Services.TryAddSingleton<ConnectionFiles>();
+        builder
+            .Services.AddSingleton<WebSearchSettingsStore>()
+            .AddSingleton<IIntegrationStatus>(services => services.GetRequiredService<WebSearchSettingsStore>())
+            .AddSingleton<WebSearchSettingsService>();
         return builder;
     }
 }

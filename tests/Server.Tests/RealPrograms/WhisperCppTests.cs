@@ -17,7 +17,7 @@ public sealed class WhisperCppTests
         var port = Loopback.FreePort();
         string[] arguments = ["--host", "127.0.0.1", "--port", $"{port}", "-t", "1", "-m", folder.File("model.bin")];
         await using var server = await ExternalProgram.StartServerAsync(program, port, arguments);
-        using var transcriber = new RemoteTranscriber(
+        var transcriber = new RemoteTranscriber(
             TestHttpClients.Factory,
             new() { TranscriptionUrl = new($"http://127.0.0.1:{port}") }
         );

@@ -41,7 +41,7 @@ public sealed class SpeechContractTests
                     _ => Results.NotFound(),
                 }
         );
-        using var speech = CreateSpeech(server, SpeechContract.Piper);
+        var speech = CreateSpeech(server, SpeechContract.Piper);
         Assert.Equal(FakeSpeechServer.Audio.Samples, (await SayAsync(speech)).Samples);
         _requests.Clear();
 
@@ -63,7 +63,7 @@ public sealed class SpeechContractTests
                     _ => Results.NotFound(),
                 }
         );
-        using var speech = CreateSpeech(server, SpeechContract.Piper);
+        var speech = CreateSpeech(server, SpeechContract.Piper);
         await SayAsync(speech);
 
         fails = true;
@@ -81,7 +81,7 @@ public sealed class SpeechContractTests
         await using var server = await StartAsync(
             (path, _) => path is "/tts_to_audio/" ? Results.Bytes(Wav, "audio/wav") : Results.NotFound()
         );
-        using var speech = CreateSpeech(server, SpeechContract.Xtts);
+        var speech = CreateSpeech(server, SpeechContract.Xtts);
 
         Assert.Equal(FakeSpeechServer.Audio.Samples, (await SayAsync(speech)).Samples);
         Assert.Equal("""/tts_to_audio/ {"text":"Hello.","language":"en","speaker_wav":"anna"}""", _requests.Last());
@@ -96,7 +96,7 @@ public sealed class SpeechContractTests
     )
     {
         await using var server = await StartAsync((_, _) => Results.Bytes([(byte)'{', 0, 1, 0], "audio/pcm"));
-        using var speech = CreateSpeech(server, SpeechContract.ElevenLabs, model);
+        var speech = CreateSpeech(server, SpeechContract.ElevenLabs, model);
 
         Assert.Equal([123, 1], (await SayAsync(speech)).Samples);
         Assert.Equal([$"/v1/text-to-speech/anna {expectedBody}"], _requests);
@@ -113,7 +113,7 @@ public sealed class SpeechContractTests
                     ? Results.Text($$"""{"text":"{{returned}}"}""", "application/json")
                     : Results.NotFound()
         );
-        using var transcriber = new RemoteTranscriber(
+        var transcriber = new RemoteTranscriber(
             TestHttpClients.Factory,
             new() { TranscriptionUrl = new(server.Urls.Single()) }
         );

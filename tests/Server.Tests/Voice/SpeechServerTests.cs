@@ -40,7 +40,7 @@ public sealed class SpeechServerTests
     {
         await using var server = await FakeSpeechServer.StartAsync(behavior);
         using var key = await WriteKeyFileAsync();
-        using var transcriber = new RemoteTranscriber(
+        var transcriber = new RemoteTranscriber(
             TestHttpClients.Factory,
             new()
             {
@@ -78,7 +78,7 @@ public sealed class SpeechServerTests
     {
         await using var server = await FakeSpeechServer.StartAsync(behavior, contract);
         using var key = await WriteKeyFileAsync();
-        using var remote = new RemoteTextToSpeech(
+        var remote = new RemoteTextToSpeech(
             TestHttpClients.Factory,
             new()
             {
@@ -114,7 +114,7 @@ public sealed class SpeechServerTests
     public async Task The_error_gives_the_reason_when_no_engine_works()
     {
         await using var server = await FakeSpeechServer.StartAsync(SpeechServerBehavior.Failing);
-        using var remote = new RemoteTextToSpeech(TestHttpClients.Factory, new() { SpeechUrl = server.Address });
+        var remote = new RemoteTextToSpeech(TestHttpClients.Factory, new() { SpeechUrl = server.Address });
 
         var failure = await Assert.ThrowsAsync<VoiceUnavailableException>(() =>
             new FailoverSpeechSynthesizer([remote, remote], TimeProvider.System)
@@ -132,7 +132,7 @@ public sealed class SpeechServerTests
         await using var jarvis = await TestServer.StartAsync([("Agent:DailyUsd", "0.1")]);
         using var key = await WriteKeyFileAsync();
         var spendLedger = jarvis.Services.GetRequiredService<SpendLedger>();
-        using var remote = new RemoteTextToSpeech(
+        var remote = new RemoteTextToSpeech(
             TestHttpClients.Factory,
             new()
             {
@@ -142,7 +142,7 @@ public sealed class SpeechServerTests
             },
             spendLedger
         );
-        using var transcriber = new RemoteTranscriber(
+        var transcriber = new RemoteTranscriber(
             TestHttpClients.Factory,
             new()
             {

@@ -47,4 +47,7 @@ internal readonly record struct ApiResult<T>(T? Value, ApiError? Error)
     public static implicit operator ApiResult<T>(T value) => new(value, null);
 
     public static implicit operator ApiResult<T>(ApiError error) => new(null, error);
+
+    public Results<Ok<T>, ProblemHttpResult> ToHttpResult() =>
+        Value is { } value ? TypedResults.Ok(value) : Error!.ToProblem();
 }

@@ -35,6 +35,11 @@ internal sealed partial class ApiKeySource(
     /// <summary>Whether a key file or variable is configured.</summary>
     public bool IsConfigured => file.Length > 0 || variable.Length > 0;
 
+    public static ApiKeySource FromFile(string file) => new(file, "", _ => null);
+
+    /// <summary>A key that was entered in the dashboard. Null for none.</summary>
+    public static ApiKeySource FromValue(string? key) => new("", key is null ? "" : "key", _ => key, "the field");
+
     public bool TryRead(out string key, out string error)
     {
         key = "";

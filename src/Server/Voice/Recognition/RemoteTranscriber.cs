@@ -1,6 +1,11 @@
 using System.Text.Json;
+using Jarvis.Safety;
 using Jarvis.Server.LanguageModels.Spending;
+using Jarvis.Server.Platform.Editing;
+using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Voice.Audio;
+using Jarvis.Server.Voice.Servers;
+using Jarvis.Server.Voice.Synthesis;
 
 namespace Jarvis.Server.Voice.Recognition;
 
@@ -9,17 +14,19 @@ internal sealed class RemoteTranscriber(
     IHttpClientFactory httpClients,
     VoiceOptions options,
     SpendLedger? spendLedger = null,
-    ILogger? log = null
-) : IDisposable
+    ILogger? log = null,
+    ApiKeySource? key = null
+) : ISpeechServer
 {
     private const int MaxTextLength = 2_000;
+    private const string TestSentence = "How is the cluster?";
 
     /// <summary>whisper.cpp's transcript of silence.</summary>
     private const string BlankAudio = "[BLANK_AUDIO]";
     private readonly SpeechServerClient _server = new(
         httpClients,
         options.TranscriptionUrl!,
-        options.TranscriptionKeyFile,
+        key ?? ApiKeySource.FromFile(options.TranscriptionKeyFile),
         options.TranscriptionModel,
         spendLedger,
         log
@@ -27,7 +34,8 @@ internal sealed class RemoteTranscriber(
 
     public string Name => $"{options.TranscriptionUrl!.Authority} {options.TranscriptionModel}";
 
-    /// <inheritdoc cref="SpeechServerClient.LastError"/>
+    public bool IsWorking => _server.IsWorking;
+
     public string? LastError => _server.LastError;
 
     private bool IsOpenAi => options.TranscriptionContract is TranscriptionContract.OpenAi;
@@ -48,7 +56,38 @@ internal sealed class RemoteTranscriber(
         );
     }
 
-    public void Dispose() => _server.Dispose();
+    public async Task<IntegrationTestResult> TestAsync(TimeProvider time, CancellationToken cancellationToken)
+    {
+        var spoken = await SpeakTestSentenceAsync(cancellationToken);
+        var audio = spoken ?? new(new short[PcmAudio.MicrophoneRate], PcmAudio.MicrophoneRate);
+        var startedAt = time.GetTimestamp();
+        var text = (await TranscribeAsync(audio, cancellationToken)).Text;
+        var milliseconds = (long)time.GetElapsedTime(startedAt).TotalMilliseconds;
+        if (spoken is null)
+        {
+            return new($"Accepted one second of silence in {milliseconds} ms.");
+        }
+
+        return text.Length == 0
+            ? new("The server responded, but recognized no words in the test sentence. Check the model.", true)
+            : new($"Transcribed the test sentence as “{PlainText.Shown(text, 100)}” in {milliseconds} ms.");
+    }
+
+    /// <summary>Returns null if espeak-ng is not installed.</summary>
+    private static async Task<PcmAudio?> SpeakTestSentenceAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            var audio = await new EspeakTextToSpeech("en-us")
+                .SynthesizeAsync(TestSentence, 1, cancellationToken)
+                .SingleAsync(cancellationToken);
+            return audio.Resample(PcmAudio.MicrophoneRate);
+        }
+        catch (VoiceUnavailableException)
+        {
+            return null;
+        }
+    }
 
     private MultipartFormDataContent CreateForm(byte[] wav)
     {

@@ -2,12 +2,12 @@ using System.Collections.Concurrent;
 using System.Security.Claims;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Voice.Audio;
 using Jarvis.Server.Voice.Recognition;
+using Jarvis.Server.Voice.Servers;
 using Jarvis.Server.Voice.Synthesis;
 using Microsoft.Extensions.Options;
 
@@ -34,10 +34,10 @@ internal sealed partial class VoiceService : IDisposable
     private readonly ChatRequestHandler _chat;
     private readonly ICallerResolver _callers;
     private readonly ILogger<VoiceService> _log;
-    private readonly RemoteTranscriber? _transcriber;
-    private readonly RemoteTextToSpeech? _speech;
+    private readonly SpeechToTextStore _speechToText;
+    private readonly TextToSpeechStore _textToSpeech;
     private readonly WakeWordClient? _wake;
-    private readonly IReadOnlyList<ITextToSpeech> _engines;
+    private readonly IReadOnlyList<ITextToSpeech> _localEngines;
     private readonly Lazy<SileroModel?> _vadModel;
     private readonly ConcurrentDictionary<string, string> _conversations = new(StringComparer.Ordinal);
     private readonly UserSlots _sessionSlots = new(MaxSessionsPerUser, MaxSessions);
@@ -51,9 +51,9 @@ internal sealed partial class VoiceService : IDisposable
         ChatAnnouncer announcer,
         SpokenPlans spokenPlans,
         SafetyKernel kernel,
-        SpendLedger spendLedger,
         PhraseCache cache,
-        IHttpClientFactory httpClients,
+        SpeechToTextStore speechToText,
+        TextToSpeechStore textToSpeech,
         IOptions<VoiceOptions> options,
         TimeProvider time,
         ILogger<VoiceService> log
@@ -70,14 +70,11 @@ internal sealed partial class VoiceService : IDisposable
         _cache = cache;
         Time = time;
         _log = log;
-        _transcriber = options.Value.TranscriptionUrl is null
-            ? null
-            : new(httpClients, options.Value, spendLedger, log);
-        _speech = options.Value.SpeechUrl is null ? null : new(httpClients, options.Value, spendLedger, log);
+        _speechToText = speechToText;
+        _textToSpeech = textToSpeech;
         _wake = options.Value.WakeUrl is { } wake ? new(wake) : null;
-        _engines =
+        _localEngines =
         [
-            .. _speech is null ? (ITextToSpeech[])[] : [_speech],
             .. RhVoiceTextToSpeech.IsInstalled ? (ITextToSpeech[])[new RhVoiceTextToSpeech("slt")] : [],
             new FliteTextToSpeech(options.Value.FliteVoice),
             new EspeakTextToSpeech("en-us"),
@@ -108,21 +105,21 @@ internal sealed partial class VoiceService : IDisposable
     /// <summary>Lists the voice components and which of them are missing.</summary>
     public IReadOnlyList<VoicePart> GetComponents() =>
         [
-            .. _transcriber is null
-                ? (VoicePart[])[]
-                : [new(_transcriber.Name, "recognizes speech (preferred)", false, null, _transcriber.LastError)],
+            .. _speechToText.Client is { } transcriber
+                ? [new(transcriber.Name, "recognizes speech (preferred)", false, null, transcriber.LastError)]
+                : (VoicePart[])[],
             new(
                 "PocketSphinx",
                 "recognizes speech",
-                _transcriber is null,
+                _speechToText.Client is null,
                 PocketSphinx.InstallationError is null ? null : "apt-get install libpocketsphinx3 pocketsphinx-en-us"
             ),
             .. _wake is null
                 ? (VoicePart[])[]
                 : [new("openWakeWord", "detects “hey Jarvis” when PocketSphinx misses it", false, null)],
-            .. _speech is null
-                ? (VoicePart[])[]
-                : [new(_speech.Name, "synthesizes speech (preferred)", false, null, _speech.LastError)],
+            .. _textToSpeech.Client is { } speech
+                ? [new(speech.Name, "synthesizes speech (preferred)", false, null, speech.LastError)]
+                : (VoicePart[])[],
             new(
                 "RHVoice",
                 "synthesizes clearer speech than flite; from Debian's non-free section",
@@ -176,19 +173,20 @@ internal sealed partial class VoiceService : IDisposable
     /// </exception>
     public async Task<SpeechCapture> StartCaptureAsync(VoiceUser user, CancellationToken cancellationToken)
     {
+        var transcriber = _speechToText.Client;
         try
         {
             return new(
                 await _recognizers.RentAsync(cancellationToken),
                 _recognizers,
-                _transcriber,
+                transcriber,
                 Time,
                 (Challenges.WasRecentlyShown(user.Caller.User), Challenges.GetOpen(user.Caller.User) is not null)
             );
         }
-        catch (VoiceUnavailableException) when (_transcriber is not null)
+        catch (VoiceUnavailableException) when (transcriber is not null)
         {
-            return new(null, _recognizers, _transcriber, Time);
+            return new(null, _recognizers, transcriber, Time);
         }
     }
 
@@ -269,21 +267,23 @@ internal sealed partial class VoiceService : IDisposable
 
     public void Dispose()
     {
-        _transcriber?.Dispose();
         Voices.Dispose();
         if (_vadModel.IsValueCreated)
         {
             _vadModel.Value?.Dispose();
         }
 
-        foreach (var engine in _engines)
+        foreach (var engine in _localEngines)
         {
             (engine as IDisposable)?.Dispose();
         }
     }
 
-    private IReadOnlyList<ITextToSpeech> GetEngines(VoicePreferences preferences) =>
-        Voices.Find(preferences.Voice) is { } chosen ? [chosen, .. _engines] : _engines;
+    private IReadOnlyList<ITextToSpeech> GetEngines(VoicePreferences preferences)
+    {
+        ITextToSpeech?[] preferred = [Voices.Find(preferences.Voice), _textToSpeech.Client];
+        return [.. preferred.OfType<ITextToSpeech>(), .. _localEngines];
+    }
 
     private SileroModel? LoadVadModel(string folder)
     {

@@ -4,7 +4,10 @@ using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json.Nodes;
 using Jarvis.Server.LanguageModels.Spending;
+using Jarvis.Server.Platform.Editing;
+using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Voice.Audio;
+using Jarvis.Server.Voice.Servers;
 
 namespace Jarvis.Server.Voice.Synthesis;
 
@@ -13,13 +16,14 @@ internal sealed class RemoteTextToSpeech(
     IHttpClientFactory httpClients,
     VoiceOptions options,
     SpendLedger? spendLedger = null,
-    ILogger? log = null
-) : ITextToSpeech, IDisposable
+    ILogger? log = null,
+    ApiKeySource? key = null
+) : ITextToSpeech, ISpeechServer
 {
     private readonly SpeechServerClient _server = new(
         httpClients,
         options.SpeechUrl!,
-        options.SpeechKeyFile,
+        key ?? ApiKeySource.FromFile(options.SpeechKeyFile),
         options.SpeechModel,
         spendLedger,
         log
@@ -27,7 +31,8 @@ internal sealed class RemoteTextToSpeech(
 
     public string Name => $"{options.SpeechUrl!.Authority} {options.SpeechVoice} {options.SpeechModel}";
 
-    /// <inheritdoc cref="SpeechServerClient.LastError"/>
+    public bool IsWorking => _server.IsWorking;
+
     public string? LastError => _server.LastError;
 
     public async IAsyncEnumerable<PcmAudio> SynthesizeAsync(
@@ -53,7 +58,19 @@ internal sealed class RemoteTextToSpeech(
         );
     }
 
-    public void Dispose() => _server.Dispose();
+    public async Task<IntegrationTestResult> TestAsync(TimeProvider time, CancellationToken cancellationToken)
+    {
+        var startedAt = time.GetTimestamp();
+        var audio = await SynthesizeAsync("Hello.", 1, cancellationToken).SingleAsync(cancellationToken);
+        var elapsed = time.GetElapsedTime(startedAt);
+        var summary = FormattableString.Invariant(
+            $"Returned {audio.Length.TotalSeconds:0.0} seconds of audio in {elapsed.TotalMilliseconds:0} ms."
+        );
+        var limit = FailoverSpeechSynthesizer.HedgeDelay;
+        return elapsed > limit
+            ? new($"{summary} After {(int)limit.TotalMilliseconds} ms, a local voice can take over.", true)
+            : new(summary);
+    }
 
     // The content type is ignored: Piper labels its WAV files text/html.
     private PcmAudio ParseWav(SpeechResponse response) =>

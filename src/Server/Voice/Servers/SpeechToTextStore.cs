@@ -1,0 +1,58 @@
+using Jarvis.Server.LanguageModels.Spending;
+using Jarvis.Server.Platform.Editing;
+using Jarvis.Server.Platform.Secrets;
+using Jarvis.Server.Voice.Recognition;
+using Microsoft.Extensions.Options;
+
+namespace Jarvis.Server.Voice.Servers;
+
+/// <summary>Holds the speech-to-text server.</summary>
+internal sealed class SpeechToTextStore(
+    ConnectionFiles files,
+    IOptions<VoiceOptions> options,
+    IHttpClientFactory httpClients,
+    SpendLedger spendLedger,
+    ILogger<SpeechToTextStore> log
+) : SpeechServerStore(files)
+{
+    private readonly VoiceOptions _options = options.Value;
+
+    /// <summary>Null if no server is set up.</summary>
+    public RemoteTranscriber? Client => Current.Value?.Client as RemoteTranscriber;
+
+    public override string Name => ConnectionFiles.SpeechToText;
+
+    public override IReadOnlyList<SpeechApi> Apis { get; } = [SpeechApi.OpenAi, SpeechApi.Transcribe];
+
+    public override string DefaultModel => VoiceOptions.DefaultTranscriptionModel;
+
+    public override decimal MaxPrice => VoiceOptions.MaxUsdPerMinute;
+
+    public override string AddressSetting => "Voice:TranscriptionUrl";
+
+    protected override string ConfiguredKeyFile => _options.TranscriptionKeyFile;
+
+    protected override SpeechServerSettings? ConfiguredSettings =>
+        _options.TranscriptionUrl is { } address
+            ? new(
+                address,
+                Enum.Parse<SpeechApi>(_options.TranscriptionContract.ToString()),
+                _options.TranscriptionModel,
+                "",
+                _options.TranscriptionUsdPerMinute,
+                null
+            )
+            : null;
+
+    protected override ISpeechServer CreateClient(SpeechServerSettings settings, ApiKeySource key)
+    {
+        var serverOptions = new VoiceOptions
+        {
+            TranscriptionUrl = settings.Address,
+            TranscriptionContract = Enum.Parse<TranscriptionContract>(settings.Api.ToString()),
+            TranscriptionModel = settings.Model,
+            TranscriptionUsdPerMinute = settings.Price,
+        };
+        return new RemoteTranscriber(httpClients, serverOptions, spendLedger, log, key);
+    }
+}

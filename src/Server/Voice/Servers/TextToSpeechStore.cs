@@ -1,0 +1,60 @@
+using Jarvis.Server.LanguageModels.Spending;
+using Jarvis.Server.Platform.Editing;
+using Jarvis.Server.Platform.Secrets;
+using Jarvis.Server.Voice.Synthesis;
+using Microsoft.Extensions.Options;
+
+namespace Jarvis.Server.Voice.Servers;
+
+/// <summary>Holds the text-to-speech server.</summary>
+internal sealed class TextToSpeechStore(
+    ConnectionFiles files,
+    IOptions<VoiceOptions> options,
+    IHttpClientFactory httpClients,
+    SpendLedger spendLedger,
+    ILogger<TextToSpeechStore> log
+) : SpeechServerStore(files)
+{
+    private readonly VoiceOptions _options = options.Value;
+
+    /// <summary>Null if no server is set up.</summary>
+    public RemoteTextToSpeech? Client => Current.Value?.Client as RemoteTextToSpeech;
+
+    public override string Name => ConnectionFiles.TextToSpeech;
+
+    public override IReadOnlyList<SpeechApi> Apis { get; } =
+    [SpeechApi.OpenAi, SpeechApi.Piper, SpeechApi.Xtts, SpeechApi.ElevenLabs];
+
+    public override string DefaultModel => VoiceOptions.DefaultSpeechModel;
+
+    public override decimal MaxPrice => VoiceOptions.MaxUsdPerMillion;
+
+    public override string AddressSetting => "Voice:SpeechUrl";
+
+    protected override string ConfiguredKeyFile => _options.SpeechKeyFile;
+
+    protected override SpeechServerSettings? ConfiguredSettings =>
+        _options.SpeechUrl is { } address
+            ? new(
+                address,
+                Enum.Parse<SpeechApi>(_options.SpeechContract.ToString()),
+                _options.SpeechModel,
+                _options.SpeechVoice,
+                _options.SpeechUsdPerMillion,
+                null
+            )
+            : null;
+
+    protected override ISpeechServer CreateClient(SpeechServerSettings settings, ApiKeySource key)
+    {
+        var serverOptions = new VoiceOptions
+        {
+            SpeechUrl = settings.Address,
+            SpeechContract = Enum.Parse<SpeechContract>(settings.Api.ToString()),
+            SpeechModel = settings.Model,
+            SpeechVoice = settings.Voice,
+            SpeechUsdPerMillion = settings.Price,
+        };
+        return new RemoteTextToSpeech(httpClients, serverOptions, spendLedger, log, key);
+    }
+}
