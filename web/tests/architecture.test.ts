@@ -29,15 +29,16 @@ const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
 const FEATURE_LAYERS = {
   core: ['appearance', 'auth', 'events', 'clusters', 'safety', 'actions'],
   settings: [
+    'notifications',
     'messenger',
     'accounts',
     'api-keys',
     'oauth',
     'memory',
     'models',
-    'notifications',
     'ssh',
     'watchers',
+    'web-search',
   ],
   panels: [
     'activity',
@@ -63,6 +64,7 @@ const FEATURE_LAYERS = {
     'updates',
     'apps',
     'power',
+    'demo',
     'overview',
     'wall',
   ],

@@ -82,7 +82,7 @@ test('exposes an entity and reports a failed connection', async ({ page }) => {
 
   await page.getByLabel('Address', { exact: true }).fill('http://127.0.0.1:9')
   await page.getByLabel('Long-lived access token').fill('an-invalid-token')
-  await page.getByRole('button', { name: 'Connect' }).click()
+  await page.getByRole('button', { name: 'Connect', exact: true }).click()
   await expect(page.getByRole('alert')).toContainText('cannot be reached')
   expect((await getHome()).things.map(({ name }) => name)).toContain('Coffee machine')
 })

@@ -59,6 +59,7 @@ test('adds and tests a channel, and an e-mail link opens the approval after sign
     .poll(() => mail.messages.map(({ subject }) => subject).filter((subject) => subject.includes('Test')))
     .toEqual(['[Jarvis] Test notification for Home mail'])
 
+  await page.getByText('Grouping and reminders').click()
   await field(page, 'Grouping delay (seconds)').fill('0')
   await press(page, 'Save schedule')
   await expect(page.getByRole('button', { name: 'Save schedule' })).toBeDisabled()

@@ -41,6 +41,7 @@ async function signInInPopup(page: Page, buttonName: string): Promise<void> {
 
 test('single sign-on is set up, tested and used', async ({ page, browser }) => {
   await signIn(page, jarvisUrl(), '/settings/sso')
+  await page.getByRole('button', { name: 'Set up single sign-on' }).click()
   await page.getByLabel('Provider name').fill('Lab ID')
   await page.getByLabel('Issuer URL').fill(issuer)
   await page.getByLabel('Client ID').fill('jarvis')

@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { CommandSnippet } from '../../components/CommandSnippet.tsx'
 import { describeScope } from '../../components/forms/ScopeFields.tsx'
+import { Details } from '../../components/layout/Details.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { RemoveDialog } from '../../components/overlays/RemoveDialog.tsx'
 import { RowButton } from '../../components/RowButton.tsx'
@@ -24,15 +25,12 @@ export default function ApiKeySettings() {
   return (
     <>
       <Panel title="Existing keys">
-        <p className="dim">
-          API keys give scripts and home automation access to <code>/api/tools</code>, and MCP clients to{' '}
-          <code>/mcp?profile=facade</code>. A key acts for its creator, never has more permissions than that
-          user, and cannot approve requests.
-        </p>
         <QueryBoundary subject="API keys" query={keys}>
           {(list) =>
             list.length === 0 ? (
-              <EmptyState title="No API keys" />
+              <EmptyState title="No API keys">
+                A key lets a script or an MCP client use Jarvis. Create one below.
+              </EmptyState>
             ) : (
               <ul className="rows" aria-label="API keys">
                 {list.map((key) => (
@@ -42,6 +40,12 @@ export default function ApiKeySettings() {
             )
           }
         </QueryBoundary>
+        <Details>
+          <p>
+            Scripts use <code>/api/tools</code>, and MCP clients <code>/mcp?profile=facade</code>. A key acts
+            for its creator, never has more permissions than that user, and cannot approve requests.
+          </p>
+        </Details>
       </Panel>
       <Panel title="New key">
         {createdKey ? (

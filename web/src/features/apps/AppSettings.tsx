@@ -1,26 +1,24 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
-import { CommandSnippet } from '../../components/CommandSnippet.tsx'
 import { Checkbox } from '../../components/forms/Checkbox.tsx'
 import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
 import { Select } from '../../components/forms/Select.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { Badge } from '../../components/status/Badge.tsx'
-import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import type { ClusterAppDiscovery } from '../../contract/rest.gen.ts'
 import { formatCount } from '../../lib/format.ts'
 import { scopedPath } from '../../lib/routing/paths.ts'
 import { useClusterListStore } from '../clusters/clusterListStore.ts'
+import { NoClusters } from '../clusters/NoClusters.tsx'
 import { SchemaFields } from '../tools/SchemaFields.tsx'
 import { type JsonSchema, toFormValues, toToolArguments } from '../tools/schema.ts'
-import { getAppSettings, saveAppSettings } from './api.ts'
+import { APP_SETTINGS_KEY, getAppSettings, saveAppSettings } from './api.ts'
+import { DiscoveryDetails } from './DiscoveryDetails.tsx'
 import { describeVmInterval } from './DiscoveryNotices.tsx'
 import { DISCOVERED_CLUSTERS_KEY } from './useDiscoveredClusters.ts'
-
-const SETTINGS_KEY = ['app-settings', '']
 
 const SELECTOR_SCHEMA: JsonSchema = {
   properties: {
@@ -32,21 +30,17 @@ const SELECTOR_SCHEMA: JsonSchema = {
 }
 
 export default function AppSettings() {
-  const settings = useQuery({ queryKey: SETTINGS_KEY, queryFn: getAppSettings })
+  const settings = useQuery({ queryKey: APP_SETTINGS_KEY, queryFn: getAppSettings })
   return (
     <QueryBoundary subject="app settings" query={settings}>
-      {({ statement, command, clusters }) => (
+      {(status) => (
         <>
-          <Panel title="App discovery">
-            <p>Lists the Docker and Podman containers and the services inside your guests.</p>
-            <p>{statement}</p>
-            <details>
-              <summary>Show the script</summary>
-              <CommandSnippet commands={[command]} />
-            </details>
-            {clusters.length === 0 && <EmptyState title="No clusters" />}
-          </Panel>
-          {clusters.map((saved) => (
+          <div>
+            <p className="dim">App discovery lists the containers and services inside your guests.</p>
+            <DiscoveryDetails status={status} />
+          </div>
+          {status.clusters.length === 0 && <NoClusters />}
+          {status.clusters.map((saved) => (
             <ClusterForm key={saved.cluster} saved={saved} />
           ))}
         </>
@@ -68,7 +62,7 @@ function ClusterForm({ saved }: { readonly saved: ClusterAppDiscovery }) {
   const save = useMutation({
     mutationFn: saveAppSettings,
     onSuccess: (status) => {
-      client.setQueryData(SETTINGS_KEY, status)
+      client.setQueryData(APP_SETTINGS_KEY, status)
       void client.invalidateQueries({ queryKey: [DISCOVERED_CLUSTERS_KEY] })
     },
   })
@@ -87,7 +81,7 @@ function ClusterForm({ saved }: { readonly saved: ClusterAppDiscovery }) {
         : { cluster, enabled, selector: saved.selector, intervalMinutes: saved.intervalMinutes, checkImages },
     )
   return (
-    <Panel title={name}>
+    <Panel title={`Apps in ${name}`}>
       <SavedState saved={saved} isJustSaved={save.isSuccess} />
       <Form
         submitLabel="Save settings"
@@ -98,7 +92,7 @@ function ClusterForm({ saved }: { readonly saved: ClusterAppDiscovery }) {
       >
         <Checkbox
           label="Discover apps"
-          hint="Runs the read-only script as root in the guests."
+          hint="Runs a read-only script as root in the guests."
           checked={enabled}
           onChange={setEnabled}
         />
@@ -128,7 +122,7 @@ function ClusterForm({ saved }: { readonly saved: ClusterAppDiscovery }) {
             />
             <Checkbox
               label="Check for image updates"
-              hint="Sends the name and tag of each container image to its registry, such as Docker Hub, every 6 hours. No image is downloaded."
+              hint="Sends the name and tag of each image to its registry, such as Docker Hub."
               checked={checkImages}
               onChange={setCheckImages}
             />

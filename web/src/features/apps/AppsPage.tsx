@@ -29,7 +29,7 @@ export default function AppsPage({ cluster }: PageProps) {
               )}
             </>
           ) : (
-            <DiscoveryOff title="App discovery is off" />
+            <DiscoveryOff cluster={cluster} />
           )
         }
       </QueryBoundary>

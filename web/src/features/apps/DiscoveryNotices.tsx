@@ -1,24 +1,47 @@
 import { Link } from '@tanstack/react-router'
 import { AppWindow } from 'lucide-react'
+import { useState } from 'react'
 import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { Notice } from '../../components/status/Notice.tsx'
 import type { UnreadGuest } from '../../contract/rest.gen.ts'
 import { formatCount } from '../../lib/format.ts'
 import { useHasRole } from '../auth/store.ts'
 import { APP_SETTINGS_PATH, formatAppGuest, guestAppsPath } from './appDisplay.ts'
+import { TurnOnDiscoveryDialog } from './TurnOnDiscoveryDialog.tsx'
 import { useDiscoveredClusters } from './useDiscoveredClusters.ts'
 
-export function DiscoveryOff({ title }: { readonly title: string }) {
+const PURPOSE =
+  'See the Docker containers and services inside your guests, with their state, logs and updates.'
+
+/** An empty `cluster` means all clusters. */
+export function DiscoveryOff({ cluster }: { readonly cluster: string }) {
   const isAdmin = useHasRole('admin')
-  const link = (
+  const [isOpen, setOpen] = useState(false)
+  const button = (
+    <button type="button" className="btn btn-strong" onClick={() => setOpen(true)}>
+      Turn on
+    </button>
+  )
+  return (
+    <>
+      <EmptyState title="App discovery is off" icon={<AppWindow size={28} />} action={isAdmin && button}>
+        {PURPOSE}
+        {!isAdmin && ' An administrator can turn it on.'}
+      </EmptyState>
+      {isOpen && <TurnOnDiscoveryDialog cluster={cluster} onClose={() => setOpen(false)} />}
+    </>
+  )
+}
+
+export function GuestDiscoveryOff() {
+  const link = useHasRole('admin') && (
     <Link className="btn btn-strong" to={APP_SETTINGS_PATH}>
       Set up app discovery
     </Link>
   )
   return (
-    <EmptyState title={title} icon={<AppWindow size={28} />} action={isAdmin && link}>
-      Jarvis can list the Docker containers and services inside guests.
-      {!isAdmin && ' An administrator can turn it on.'}
+    <EmptyState title="App discovery is off for this guest" icon={<AppWindow size={28} />} action={link}>
+      {PURPOSE}
     </EmptyState>
   )
 }

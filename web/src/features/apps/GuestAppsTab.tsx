@@ -5,7 +5,7 @@ import type { GuestView } from '../../contract/hubs.gen.ts'
 import { useHasRole } from '../auth/store.ts'
 import { SuggestedChecks } from '../service-checks/SuggestedChecks.tsx'
 import { AppTable } from './AppTable.tsx'
-import { DiscoveryOff, IntervalNotes } from './DiscoveryNotices.tsx'
+import { GuestDiscoveryOff, IntervalNotes } from './DiscoveryNotices.tsx'
 import { useApps, useRefreshApps } from './useApps.ts'
 
 export function GuestAppsTab({ cluster, guest }: { readonly cluster: string; readonly guest: GuestView }) {
@@ -27,7 +27,7 @@ export function GuestAppsTab({ cluster, guest }: { readonly cluster: string; rea
     <QueryBoundary subject="apps" query={apps}>
       {(list) => {
         if (!list.enabled) {
-          return <DiscoveryOff title="App discovery is off for this guest" />
+          return <GuestDiscoveryOff />
         }
         if (list.items.length === 0 && status !== 'running') {
           return <Notice title="Apps are read while the guest is running" />

@@ -6,6 +6,7 @@ import { callReadOnlyTool } from '../actions/readApi.ts'
 const REFRESH_TIMEOUT_MS = 90_000
 
 export const APPS_KEY = 'apps'
+export const APP_SETTINGS_KEY = ['app-settings', '']
 
 /** An empty `cluster` means all clusters, and a null `vmid` all guests. */
 export const getApps = (cluster: string, vmid: number | null): Promise<AppList> =>

@@ -4,6 +4,7 @@ import { mockFetch } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import type { ClusterEntry } from '../../contract/hubs.gen.ts'
 import type { AppItem } from '../../contract/rest.gen.ts'
+import { useSessionStore } from '../auth/store.ts'
 import { useClusterListStore } from '../clusters/clusterListStore.ts'
 import AppsPage from './AppsPage.tsx'
 import { AppHealth } from './appCells.tsx'
@@ -67,6 +68,37 @@ it.each([
   [{ state: 'unknown', health: 'unknown' }, 'Unknown'],
 ] as const)('shows the health of %o as %s', (changes, text) => {
   expect(render(<AppHealth app={buildApp('shop', changes)} />).container.textContent).toBe(text)
+})
+
+it('turns discovery on for this cluster only, and keeps its selection of guests', async () => {
+  useSessionStore.setState({ role: 'admin' })
+  const saved = {
+    enabled: false,
+    selector: { tag: 'docker' },
+    intervalMinutes: 5,
+    guests: 2,
+    checkImages: true,
+  }
+  const clusters = ['lab', 'office'].map((cluster) => ({ ...saved, cluster }))
+  const settings = { status: 200, body: { statement: '', command: 'true', clusters } }
+  const list = (enabled: boolean) => ({ status: 200, body: { items: [], unread: [], pending: 2, enabled } })
+  const requests = mockFetch({
+    'GET /api/apps?cluster=lab': [list(false), list(true)],
+    'GET /api/apps/clusters': { status: 200, body: [] },
+    'GET /api/apps/settings': settings,
+    'PUT /api/apps/settings': settings,
+  })
+  renderWithProviders(<AppsPage cluster="lab" params={{}} />, { path: '/c/lab/apps' })
+  fireEvent.click(await screen.findByRole('button', { name: 'Turn on' }))
+  await screen.findByText(/read-only script as root in 2 guests/)
+  fireEvent.click(screen.getByLabelText('Check for image updates'))
+  fireEvent.click(screen.getByRole('button', { name: 'Turn on discovery' }))
+
+  await screen.findByText('No apps read yet')
+  expect(requests.filter(({ method }) => method === 'PUT').map(({ body }) => body)).toEqual([
+    { cluster: 'lab', enabled: true, selector: { tag: 'docker' }, intervalMinutes: 5, checkImages: false },
+  ])
+  useSessionStore.setState({ role: null })
 })
 
 it('renders few of 1,000 apps, finds one, and states a lengthened interval', async () => {

@@ -5,6 +5,7 @@ import type {
   DetectionPage,
   DetectionView,
   FacesView,
+  IntegrationTestResult,
 } from '../../contract/rest.gen.ts'
 import { api, fetchMedia } from '../../lib/api/request.ts'
 
@@ -58,6 +59,9 @@ export const getCameraSettings = (): Promise<CameraSettingsView> => api.get('/ap
 
 export const updateNvr = (nvr: NvrDraft): Promise<void> =>
   api.put('/api/cameras/settings/nvr', { body: nvr, timeoutMs: CONNECT_TIMEOUT_MS })
+
+export const testNvr = (): Promise<IntegrationTestResult> =>
+  api.post('/api/cameras/settings/nvr/test', { timeoutMs: CONNECT_TIMEOUT_MS })
 
 export const deleteNvr = (): Promise<void> => api.delete('/api/cameras/settings/nvr')
 

@@ -31,11 +31,13 @@ export function CustomRunbooks() {
     </button>
   )
   return (
-    <Panel title="Custom runbooks" actions={isAdmin && createButton}>
+    <Panel title="Custom runbooks" actions={isAdmin && Boolean(runbooks.data?.length) && createButton}>
       <QueryBoundary subject="custom runbooks" query={runbooks} lines={2}>
         {(items) =>
           items.length === 0 ? (
-            <EmptyState title="No custom runbooks" />
+            <EmptyState title="No custom runbooks" action={isAdmin && createButton}>
+              A runbook lists the steps that fix one kind of problem.
+            </EmptyState>
           ) : (
             <ul>
               {items.map((runbook) => (

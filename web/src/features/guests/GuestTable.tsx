@@ -80,7 +80,11 @@ export function GuestTable({ cluster, node }: Props) {
     <GuestsUnavailable key={each.key} cluster={each} showName={showCluster} />
   ))
   if (allRows.length === 0) {
-    return unreadable.length > 0 ? notices : <EmptyState title="No guests" />
+    return unreadable.length > 0 ? (
+      notices
+    ) : (
+      <EmptyState title="No guests">VMs and containers appear here with their state and usage.</EmptyState>
+    )
   }
 
   const noResults = (

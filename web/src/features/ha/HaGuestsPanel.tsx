@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import { Panel } from '../../components/layout/Panel.tsx'
+import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { Notice } from '../../components/status/Notice.tsx'
 import { type Column, DataTable } from '../../components/table/DataTable.tsx'
 import type { HaGuestView, HaOverview } from '../../contract/rest.gen.ts'
@@ -77,13 +78,11 @@ export function HaGuestsPanel({
     )
   }
   const excluded = ha.guests.map(({ vmid }) => vmid)
+  const addButton = (
+    <PickGuestButton cluster={cluster} kind="addToHa" title="Add guest to HA" excluded={excluded} />
+  )
   return (
-    <Panel
-      title="High availability"
-      actions={
-        <PickGuestButton cluster={cluster} kind="addToHa" title="Add guest to HA" excluded={excluded} />
-      }
-    >
+    <Panel title="High availability" actions={ha.guests.length > 0 && addButton}>
       <div className="stack">
         {ha.warnings.map((warning) => (
           <Notice key={warning} title={warning} tone={ha.quorate === false ? 'bad' : 'warn'} banner />
@@ -93,7 +92,11 @@ export function HaGuestsPanel({
           rows={ha.guests}
           columns={columns}
           getRowId={({ vmid }) => String(vmid)}
-          empty="No HA guests"
+          empty={
+            <EmptyState title="No HA guests" action={addButton}>
+              HA restarts a guest on another node when its node fails.
+            </EmptyState>
+          }
         />
         <div className="inline">
           {ha.managerNode !== null && (

@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import { Panel } from '../../components/layout/Panel.tsx'
+import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { Notice } from '../../components/status/Notice.tsx'
 import { type Column, DataTable } from '../../components/table/DataTable.tsx'
 import type { HaOverview, ReplicationJobView } from '../../contract/rest.gen.ts'
@@ -85,11 +86,9 @@ export function ReplicationPanel({
 }) {
   const { replication, replicationError } = overview
   const columns = useMemo(() => getColumns(cluster), [cluster])
+  const createButton = <PickGuestButton cluster={cluster} kind="replicate" title="Create replication job" />
   return (
-    <Panel
-      title="Replication"
-      actions={<PickGuestButton cluster={cluster} kind="replicate" title="Create replication job" />}
-    >
+    <Panel title="Replication" actions={replication?.length !== 0 && createButton}>
       {replication === null ? (
         <Notice title="Replication state unknown" tone="warn">
           <p>{replicationError}</p>
@@ -101,7 +100,11 @@ export function ReplicationPanel({
             rows={replication}
             columns={columns}
             getRowId={({ id }) => id}
-            empty="No replication jobs"
+            empty={
+              <EmptyState title="No replication jobs" action={createButton}>
+                Replication copies a guest’s ZFS disks to another node, so that it can fail over.
+              </EmptyState>
+            }
           />
           {replication.length > 0 && (
             <div className="inline">

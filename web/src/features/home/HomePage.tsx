@@ -88,6 +88,7 @@ function HomePanels({ home }: { readonly home: HomeView }) {
   if (link.state === 'none' && home.people.length === 0) {
     return (
       <Notice title="Home Assistant is not connected">
+        <p>See and control your thermostats, locks and lights from Jarvis.</p>
         {isAdmin ? (
           <Link className="btn btn-strong" to="/settings/home">
             Connect Home Assistant

@@ -3,6 +3,7 @@ import type {
   HomeSettings,
   HomeSetupView,
   HomeView,
+  IntegrationTestResult,
   PresenceRow,
 } from '../../contract/rest.gen.ts'
 import { api } from '../../lib/api/request.ts'
@@ -23,6 +24,9 @@ export const searchEntities = (text: string): Promise<EntityPage> =>
 
 export const connectHome = (address: string, token: string): Promise<HomeSetupView> =>
   api.put('/api/home/connection', { body: { address, token }, timeoutMs: CONNECT_TIMEOUT_MS })
+
+export const testHome = (): Promise<IntegrationTestResult> =>
+  api.post('/api/home/connection/test', { timeoutMs: CONNECT_TIMEOUT_MS })
 
 export const disconnectHome = (): Promise<HomeSetupView> => api.delete('/api/home/connection')
 

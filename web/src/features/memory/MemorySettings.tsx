@@ -1,10 +1,11 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import { useDeferredValue, useState } from 'react'
 import { Field } from '../../components/forms/Field.tsx'
 import { Select } from '../../components/forms/Select.tsx'
 import { ConfirmDialog } from '../../components/overlays/TitledDialog.tsx'
+import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
-import { Notice } from '../../components/status/Notice.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import type { MemoryEntry, MemoryPage } from '../../contract/rest.gen.ts'
 import { saveTextFile } from '../../lib/browser/saveFile.ts'
@@ -37,10 +38,7 @@ export default function MemorySettings() {
   const counts = query.data?.counts
   return (
     <section className="settings-block">
-      <p>
-        The assistant uses these memories in its answers. Only you can see them. To add one, say “remember
-        that …”.
-      </p>
+      <p className="dim">The assistant uses these memories in its answers, and only you can see them.</p>
       <div className="memory-find">
         <Field
           label="Search"
@@ -120,11 +118,18 @@ export default function MemorySettings() {
 
 const EmptyList = ({ searched }: { searched: boolean }) =>
   searched ? (
-    <Notice title="No results" />
+    <EmptyState title="No results" />
   ) : (
-    <Notice title="No memories">
-      <p>Say “remember that backups go to tank” to the assistant to add one.</p>
-    </Notice>
+    <EmptyState
+      title="No memories"
+      action={
+        <Link className="btn" to="/chat">
+          Open chat
+        </Link>
+      }
+    >
+      Say “remember that backups go to tank” to the assistant to add one.
+    </EmptyState>
   )
 
 function BulkButtons({ count, onCleared }: { count: number; onCleared: () => void }) {

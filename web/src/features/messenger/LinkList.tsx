@@ -25,7 +25,9 @@ export function LinkList() {
       <QueryBoundary subject="linked accounts" query={links}>
         {(list) =>
           list.length === 0 ? (
-            <EmptyState title="No linked accounts" />
+            <EmptyState title="No linked accounts">
+              Each user links their own account under Settings → Account.
+            </EmptyState>
           ) : (
             <ul className="rows" aria-label="Linked accounts">
               {list.map((link) => (

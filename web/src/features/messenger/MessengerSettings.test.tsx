@@ -24,7 +24,45 @@ const link = {
   isSuspended: false,
 }
 const unlinked = { botName: 'lab_bot', link: null }
-const noBot = { 'GET /api/messenger/link': ok({ botName: null, link: null }) }
+const kinds = [
+  { kind: 'telegram', title: 'Telegram', fields: [{ id: 'token', label: 'Bot token', secret: true }] },
+]
+const phone = {
+  id: 7,
+  kind: 'telegram',
+  name: 'Phone',
+  values: { chat: '1001' },
+  secrets: ['token'],
+  last: null,
+}
+const mail = { ...phone, id: 8, kind: 'email', name: 'Mail' }
+const noBot = {
+  'GET /api/notifications': ok({ kinds, channels: [phone] }),
+  'GET /api/messenger/link': ok({ botName: null, link: null }),
+}
+
+it('connects the bot, tests it and offers the chat in one section', async () => {
+  const requests = mockFetch({
+    ...noBot,
+    'GET /api/notifications': [ok({ kinds, channels: [mail] }), ok({ kinds, channels: [mail, phone] })],
+    'GET /api/messenger/settings': [ok({ ...off, channels: [] }), ok(off)],
+    'POST /api/notifications/channels': ok({}),
+    'POST /api/notifications/channels/7/test': ok({ milliseconds: 12, said: 'HTTP 200' }),
+  })
+  renderWithProviders(<MessengerSettings />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Connect Telegram' }))
+  fireEvent.change(screen.getByLabelText('Bot token'), { target: { value: '1:a' } })
+  fireEvent.click(screen.getByRole('button', { name: 'Add' }))
+  fireEvent.click(await screen.findByRole('button', { name: 'Test Phone' }))
+
+  await screen.findByText(/Response: HTTP 200/)
+  await screen.findByRole('switch', { name: /^Chat with linked users/ })
+  expect(screen.queryByText('Mail')).toBeNull()
+  expect(requests.find(({ method }) => method === 'POST')?.body).toMatchObject({
+    kind: 'telegram',
+    values: { token: '1:a' },
+  })
+})
 
 it('states who can read the messages, and turns the chat on without RED approvals', async () => {
   const requests = mockFetch({
@@ -35,10 +73,10 @@ it('states who can read the messages, and turns the chat on without RED approval
   })
   renderWithProviders(<MessengerSettings />)
   await screen.findByText('Telegram can read these messages.')
-  expect(screen.getByRole('switch', { name: /^Approve RED actions/ })).toHaveProperty('disabled', true)
+  expect(screen.getByRole('switch', { name: /^Approve changes/ })).toHaveProperty('disabled', true)
   expect(screen.queryByText('Your Telegram account')).toBeNull()
 
-  fireEvent.click(screen.getByRole('switch', { name: 'Chat with linked users in Telegram' }))
+  fireEvent.click(screen.getByRole('switch', { name: /^Chat with linked users/ }))
   fireEvent.click(screen.getByRole('button', { name: 'Save settings' }))
 
   await screen.findByText('The chat with @lab_bot is on.')

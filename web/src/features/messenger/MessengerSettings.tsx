@@ -7,6 +7,8 @@ import { Panel } from '../../components/layout/Panel.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import { StatusIcon } from '../../components/status/StatusIcon.tsx'
 import type { MessengerSettingsView } from '../../contract/rest.gen.ts'
+import { getNotifications } from '../notifications/api.ts'
+import { ChannelList } from '../notifications/ChannelList.tsx'
 import { getSettings, MESSENGER_KEY, saveSettings } from './api.ts'
 import { LinkList } from './LinkList.tsx'
 import { OwnLinkPanel } from './OwnLinkPanel.tsx'
@@ -14,39 +16,57 @@ import { PrivacyStatement } from './PrivacyStatement.tsx'
 
 const STATUS_INTERVAL_MS = 10_000
 
+const TELEGRAM_CHANNELS = {
+  kind: 'telegram',
+  title: 'Telegram bot',
+  emptyTitle: 'Telegram is not connected',
+  purpose: 'Get alerts in Telegram, act on them with buttons, and chat with the assistant.',
+  addLabel: 'Connect Telegram',
+}
+
+/** The whole setup: the bot, which is a notification channel, and the two-way chat that uses it. */
 export default function MessengerSettings() {
+  const notifications = useQuery({ queryKey: ['notifications'], queryFn: getNotifications })
+  return (
+    <QueryBoundary subject="Telegram settings" query={notifications}>
+      {(view) => (
+        <>
+          <ChannelList view={view} isAdmin only={TELEGRAM_CHANNELS} />
+          <TwoWayChat
+            channelIds={view.channels
+              .filter(({ kind }) => kind === TELEGRAM_CHANNELS.kind)
+              .map(({ id }) => id)}
+          />
+        </>
+      )}
+    </QueryBoundary>
+  )
+}
+
+function TwoWayChat({ channelIds }: { readonly channelIds: readonly number[] }) {
   const settings = useQuery({
-    queryKey: [MESSENGER_KEY, 'settings'],
+    // The settings list the bots, so they are loaded again when one is added or removed.
+    queryKey: [MESSENGER_KEY, 'settings', channelIds],
     queryFn: getSettings,
-    // A channel may just have been added in the notification settings.
     staleTime: 0,
     refetchInterval: ({ state }) => (state.data?.enabled ? STATUS_INTERVAL_MS : false),
   })
   return (
-    <QueryBoundary subject="Telegram settings" query={settings}>
+    <QueryBoundary subject="the two-way chat" query={settings} lines={1}>
       {(view) => (
         <>
-          <Panel
-            title="Two-way chat"
-            link={{ label: 'Notification channels', to: '/settings/notifications' }}
-          >
-            <div className="stack">
-              <p className="dim">
-                Linked users chat with the assistant in Telegram, and act on problems with buttons. Jarvis
-                opens no port.
-              </p>
-              <PrivacyStatement />
-              <Status view={view} />
-              {view.channels.length === 0 && !view.enabled ? (
-                <p>Add a Telegram notification channel first. The chat uses its bot.</p>
-              ) : (
+          {(view.channels.length > 0 || view.enabled) && (
+            <Panel title="Two-way chat">
+              <div className="stack">
+                <PrivacyStatement />
+                <Status view={view} />
                 <SettingsForm
                   key={`${view.enabled} ${view.channelId} ${view.allowRedApprovals}`}
                   view={view}
                 />
-              )}
-            </div>
-          </Panel>
+              </div>
+            </Panel>
+          )}
           <OwnLinkPanel />
           {view.enabled && <LinkList />}
         </>
@@ -89,18 +109,25 @@ function SettingsForm({ view }: { readonly view: MessengerSettingsView }) {
       error={save.error}
       onSubmit={() => save.mutate()}
     >
-      <Switch label="Chat with linked users in Telegram" checked={enabled} onChange={setEnabled} />
-      <Select
-        label="Bot"
-        hint="The notification channel whose bot is used. No other program may use this bot. Another bot ends all links."
-        value={String(channelId ?? '')}
-        options={view.channels.map(({ id, name }) => ({ value: String(id), label: name }))}
-        disabled={!enabled}
-        onChange={(value) => setChannelId(Number(value))}
-      />
       <Switch
-        label="Approve RED actions in Telegram"
-        description="Anyone with access to a linked operator’s Telegram account can then stop, change and restore guests. ORANGE actions and the deletion of a guest can never be approved there."
+        label="Chat with linked users in Telegram"
+        description="No other program may use the bot."
+        checked={enabled}
+        onChange={setEnabled}
+      />
+      {view.channels.length > 1 && (
+        <Select
+          label="Bot"
+          hint="Another bot ends all links."
+          value={String(channelId ?? '')}
+          options={view.channels.map(({ id, name }) => ({ value: String(id), label: name }))}
+          disabled={!enabled}
+          onChange={(value) => setChannelId(Number(value))}
+        />
+      )}
+      <Switch
+        label="Approve changes in Telegram"
+        description="Anyone with access to a linked operator’s Telegram account can then stop, change and restore guests. Deleting a guest and actions that need the passphrase stay in the dashboard."
         checked={enabled && allowRedApprovals}
         disabled={!enabled}
         onChange={setAllowRedApprovals}

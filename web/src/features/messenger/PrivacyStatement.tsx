@@ -1,6 +1,6 @@
 export const PrivacyStatement = () => (
   <p>
-    <b>Telegram can read these messages.</b> Chats with a bot are not end-to-end encrypted. They contain your
-    questions, the answers, names, addresses, log lines, charts and plans.
+    <b>Telegram can read these messages.</b> They are not end-to-end encrypted, and can contain names,
+    addresses and log lines.
   </p>
 )

@@ -31,9 +31,7 @@ export default function ModelSettings() {
       {({ models, caps, known }) => (
         <>
           <Panel title="Language models">
-            <p className="dim">
-              The assistant tries the strongest model first. A follow-up stays with the model that answered.
-            </p>
+            <p className="dim">The assistant tries the strongest model first.</p>
             <ul className="rows" aria-label="Models">
               {models.map((model) => (
                 <ModelRow

@@ -12,6 +12,9 @@ interface Props {
   readonly view: NotificationsView
   /** The channel to edit, or null to add one. */
   readonly before: ChannelView | null
+
+  /** Fixes the type of a new channel. */
+  readonly onlyKind?: string | undefined
   readonly onDone: () => void
   readonly onCancel: () => void
 }
@@ -21,8 +24,8 @@ const PUSH_KIND = 'push'
 const DEFAULT_KIND = 'email'
 
 /** Shows the fields that the server defines for the channel type. */
-export function ChannelForm({ view, before, onDone, onCancel }: Props) {
-  const [kind, setKind] = useState(before?.kind ?? DEFAULT_KIND)
+export function ChannelForm({ view, before, onlyKind, onDone, onCancel }: Props) {
+  const [kind, setKind] = useState(before?.kind ?? onlyKind ?? DEFAULT_KIND)
   const [name, setName] = useState(before?.name ?? '')
   const [values, setValues] = useState<Readonly<Record<string, string>>>(before?.values ?? {})
   const [deletedSecrets, setDeletedSecrets] = useState<readonly string[]>([])
@@ -51,7 +54,7 @@ export function ChannelForm({ view, before, onDone, onCancel }: Props) {
       onSubmit={() => save.mutate()}
       onCancel={onCancel}
     >
-      {!before && (
+      {!before && !onlyKind && (
         <Select
           label="Type"
           value={kind}

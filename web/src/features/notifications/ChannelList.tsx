@@ -13,15 +13,29 @@ type ChannelDialog =
   | { readonly kind: 'form'; readonly channel: ChannelView | null }
   | { readonly kind: 'remove'; readonly channel: ChannelView }
 
-export function ChannelList({
-  view,
-  isAdmin,
-}: {
+const ALL_CHANNELS = {
+  title: 'Channels',
+  emptyTitle: 'No channels',
+  purpose: 'A channel sends problems and approval requests by e-mail, chat or push notification.',
+  addLabel: 'Add channel',
+}
+
+interface Props {
   readonly view: NotificationsView
   readonly isAdmin: boolean
-}) {
+
+  /** Lists and adds only the channels of one type, with its own texts. */
+  readonly only?: typeof ALL_CHANNELS & { readonly kind: string }
+}
+
+export function ChannelList({ view, isAdmin, only }: Props) {
+  const { title, emptyTitle, purpose, addLabel } = only ?? ALL_CHANNELS
+  const channels = view.channels.filter(({ kind }) => !only || kind === only.kind)
   const client = useQueryClient()
-  const [dialog, setDialog] = useDraft<ChannelDialog | null>('channels', null)
+  const [dialog, setDialog] = useDraft<ChannelDialog | null>(
+    only ? `channels ${only.kind}` : 'channels',
+    null,
+  )
   const refresh = () => {
     void client.invalidateQueries({ queryKey: ['notifications'] })
     void client.invalidateQueries({ queryKey: ['deliveries'] })
@@ -31,27 +45,25 @@ export function ChannelList({
     close()
     refresh()
   }
-  const addButton = (
+  const addButton = isAdmin && (
     <button
       type="button"
-      className="btn btn-small btn-strong"
+      className={channels.length === 0 ? 'btn btn-strong' : 'btn btn-small'}
       onClick={() => setDialog({ kind: 'form', channel: null })}
     >
-      Add channel
+      {addLabel}
     </button>
   )
   return (
-    <Panel title="Channels" actions={isAdmin && addButton}>
-      <p className="dim">
-        Jarvis sends problems, approval requests and the daily digest by e-mail, chat or push notification.
-      </p>
-      {view.channels.length === 0 && (
-        <EmptyState title="No channels">
-          {isAdmin ? 'Add a channel, then test it.' : 'An administrator can add channels.'}
+    <Panel title={title} actions={channels.length > 0 && !only && addButton}>
+      {channels.length === 0 && (
+        <EmptyState title={emptyTitle} action={addButton}>
+          {purpose}
+          {!isAdmin && ' An administrator can add one.'}
         </EmptyState>
       )}
-      <ul className="rows" aria-label="Channels">
-        {view.channels.map((channel) => (
+      <ul className="rows" aria-label={title}>
+        {channels.map((channel) => (
           <ChannelRow
             key={channel.id}
             channel={channel}
@@ -64,8 +76,14 @@ export function ChannelList({
         ))}
       </ul>
       {dialog?.kind === 'form' && (
-        <TitledDialog title={dialog.channel ? `Edit ${dialog.channel.name}` : 'Add channel'} onClose={close}>
-          <ChannelForm view={view} before={dialog.channel} onDone={finish} onCancel={close} />
+        <TitledDialog title={dialog.channel ? `Edit ${dialog.channel.name}` : addLabel} onClose={close}>
+          <ChannelForm
+            view={view}
+            before={dialog.channel}
+            onlyKind={only?.kind}
+            onDone={finish}
+            onCancel={close}
+          />
         </TitledDialog>
       )}
       {dialog?.kind === 'remove' && (

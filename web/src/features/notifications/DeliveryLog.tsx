@@ -24,11 +24,10 @@ export function DeliveryLog() {
   )
   return (
     <Panel title="Delivery log" actions={refreshButton}>
-      <p className="dim">“Sent” means that the service accepted the message. Test messages aren’t listed.</p>
       <QueryBoundary subject="the delivery log" query={deliveries}>
         {(items) => (
           <ul className="rows" aria-label="Messages">
-            {items.length === 0 && <li className="dim">No messages</li>}
+            {items.length === 0 && <li className="dim">No messages yet. Test messages are not listed.</li>}
             {items.map((delivery) => (
               <DeliveryRow key={delivery.id} delivery={delivery} />
             ))}

@@ -2,6 +2,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
+import { Details } from '../../components/layout/Details.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { StatusIcon } from '../../components/status/StatusIcon.tsx'
 import type { HeartbeatView, NotificationSettings } from '../../contract/rest.gen.ts'
@@ -35,8 +36,7 @@ export function HeartbeatForm({ heartbeat, settings }: Props) {
   return (
     <Panel title="Heartbeat (dead-man’s switch)">
       <p className="dim">
-        Jarvis calls a URL from a service such as Healthchecks or Uptime Kuma. The service alerts you when the
-        calls stop.
+        A service such as Healthchecks or Uptime Kuma alerts you when Jarvis stops calling it.
       </p>
       {last && (
         <p role="status">
@@ -44,49 +44,51 @@ export function HeartbeatForm({ heartbeat, settings }: Props) {
           {formatTimestamp(last.at)}: {last.said}
         </p>
       )}
-      <Form
-        submitLabel="Save heartbeat"
-        busyLabel="Saving…"
-        busy={save.isPending}
-        canSubmit={address !== '' || Number(minutes) !== settings.heartbeatMinutes}
-        error={save.error}
-        onSubmit={() => save.mutate(address.trim() || undefined)}
-        extraActions={
-          isSet && (
-            <button
-              type="button"
-              className="btn btn-danger"
-              disabled={save.isPending}
-              onClick={() => save.mutate(null)}
-            >
-              Disable heartbeat
-            </button>
-          )
-        }
-      >
-        <div className="field-row">
-          <Field
-            label="Heartbeat URL"
-            type="password"
-            value={address}
-            onChange={(event) => setAddress(event.target.value)}
-            className="mono"
-            placeholder="https://hc-ping.com/…"
-            hint={isSet ? 'Leave empty to keep the saved URL.' : 'Keep this URL secret.'}
-            autoComplete="off"
-            spellCheck={false}
-          />
-          <Field
-            label="Interval (minutes)"
-            type="number"
-            min={1}
-            max={1_440}
-            value={minutes}
-            onChange={(event) => setMinutes(event.target.value)}
-            required
-          />
-        </div>
-      </Form>
+      <Details title={isSet ? 'Edit heartbeat' : 'Set up heartbeat'}>
+        <Form
+          submitLabel="Save heartbeat"
+          busyLabel="Saving…"
+          busy={save.isPending}
+          canSubmit={address !== '' || Number(minutes) !== settings.heartbeatMinutes}
+          error={save.error}
+          onSubmit={() => save.mutate(address.trim() || undefined)}
+          extraActions={
+            isSet && (
+              <button
+                type="button"
+                className="btn btn-danger"
+                disabled={save.isPending}
+                onClick={() => save.mutate(null)}
+              >
+                Disable heartbeat
+              </button>
+            )
+          }
+        >
+          <div className="field-row">
+            <Field
+              label="Heartbeat URL"
+              type="password"
+              value={address}
+              onChange={(event) => setAddress(event.target.value)}
+              className="mono"
+              placeholder="https://hc-ping.com/…"
+              hint={isSet ? 'Leave empty to keep the saved URL.' : 'Keep this URL secret.'}
+              autoComplete="off"
+              spellCheck={false}
+            />
+            <Field
+              label="Interval (minutes)"
+              type="number"
+              min={1}
+              max={1_440}
+              value={minutes}
+              onChange={(event) => setMinutes(event.target.value)}
+              required
+            />
+          </div>
+        </Form>
+      </Details>
     </Panel>
   )
 }

@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { Checkbox } from '../../components/forms/Checkbox.tsx'
 import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
+import { Details } from '../../components/layout/Details.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import type { NotificationSettings } from '../../contract/rest.gen.ts'
 import { toTimeOfDay } from './timeOfDay.ts'
@@ -41,7 +42,7 @@ export function ScheduleForm({ settings }: Props) {
             value={draft.timeZone ?? ''}
             onChange={(event) => updateDraft({ timeZone: event.target.value || null })}
             placeholder={zone}
-            hint={`Your browser uses ${zone}. Leave empty to use the server’s time zone.`}
+            hint="Leave empty for the server’s time zone."
             maxLength={64}
             autoComplete="off"
             spellCheck={false}
@@ -51,42 +52,44 @@ export function ScheduleForm({ settings }: Props) {
           label="Send the weekly report by e-mail"
           checked={draft.weeklyReport ?? false}
           onChange={(weeklyReport) => updateDraft({ weeklyReport })}
-          hint="Every e-mail channel receives it on Mondays, at the digest time or at 08:00."
+          hint="On Mondays, at the digest time or at 08:00."
         />
-        <div className="field-row">
-          <Field
-            label="Grouping delay (seconds)"
-            type="number"
-            min={0}
-            max={600}
-            value={draft.groupSeconds}
-            onChange={(event) => updateDraft({ groupSeconds: Number(event.target.value) })}
-            hint="Lets one e-mail report both a problem and its resolution."
-            required
-          />
-          <Field
-            label="Reminder interval (hours)"
-            type="number"
-            min={0}
-            max={168}
-            value={draft.reminderHours}
-            onChange={(event) => updateDraft({ reminderHours: Number(event.target.value) })}
-            hint="Repeat unacknowledged alerts (0 = never)"
-            required
-          />
-        </div>
         <Field
           label="Jarvis URL"
           value={draft.address ?? ''}
           onChange={(event) => updateDraft({ address: event.target.value || null })}
           className="mono"
           placeholder={location.origin}
-          hint="Used for links in messages. Enter a URL that your phone can reach."
+          hint="For links in messages. Your phone must be able to reach it."
           inputMode="url"
           autoComplete="off"
           autoCapitalize="none"
           spellCheck={false}
         />
+        <Details title="Grouping and reminders">
+          <div className="field-row">
+            <Field
+              label="Grouping delay (seconds)"
+              type="number"
+              min={0}
+              max={600}
+              value={draft.groupSeconds}
+              onChange={(event) => updateDraft({ groupSeconds: Number(event.target.value) })}
+              hint="Lets one e-mail report both a problem and its resolution."
+              required
+            />
+            <Field
+              label="Reminder interval (hours)"
+              type="number"
+              min={0}
+              max={168}
+              value={draft.reminderHours}
+              onChange={(event) => updateDraft({ reminderHours: Number(event.target.value) })}
+              hint="Repeat unacknowledged alerts (0 = never)"
+              required
+            />
+          </div>
+        </Details>
       </Form>
     </Panel>
   )

@@ -75,6 +75,11 @@ export function ServiceChecksPanel({ cluster, vmid }: Props) {
     [cluster, vmid, isOperator, perform],
   )
 
+  const addButton = isAdmin && (
+    <button type="button" className="btn btn-small" onClick={() => setDialog({ type: 'edit', check: null })}>
+      Add check
+    </button>
+  )
   return (
     <>
       <Panel
@@ -84,15 +89,7 @@ export function ServiceChecksPanel({ cluster, vmid }: Props) {
             <span className="dim" role="status">
               {isPending && 'Working…'}
             </span>
-            {isAdmin && (
-              <button
-                type="button"
-                className="btn btn-small"
-                onClick={() => setDialog({ type: 'edit', check: null })}
-              >
-                Add check
-              </button>
-            )}
+            {Boolean(checks.data?.items.length) && addButton}
           </>
         }
       >
@@ -105,7 +102,7 @@ export function ServiceChecksPanel({ cluster, vmid }: Props) {
               columns={columns}
               getRowId={(row) => row.id}
               empty={
-                <EmptyState title="No service checks">
+                <EmptyState title="No service checks" action={addButton}>
                   A check tests the service inside a guest, and raises an alert when it fails.
                 </EmptyState>
               }

@@ -87,13 +87,19 @@ export default function SpendingPage() {
 
 function SpendingReport({ spend }: { readonly spend: SpendView }) {
   const conversations = useConversations('')
+  const isAdmin = useHasRole('admin')
   const byModel = useMemo(
     () => sumBy(spend.lines, ({ provider, model }) => `${provider}\n${model}`),
     [spend.lines],
   )
   if (spend.lines.length === 0) {
+    const link = isAdmin && !spend.priced && (
+      <Link className="btn" to="/settings/models">
+        Add a model
+      </Link>
+    )
     return (
-      <EmptyState title="No spending">
+      <EmptyState title="No spending" action={link}>
         {spend.priced
           ? `No model was used in the last ${HISTORY_DAYS} days.`
           : 'No paid model is configured. The built-in assistant is free.'}

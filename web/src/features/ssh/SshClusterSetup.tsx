@@ -1,6 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { CommandSnippet } from '../../components/CommandSnippet.tsx'
+import { Details } from '../../components/layout/Details.tsx'
 import { ConfirmDialog, TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import type { SshClusterView, SshHostView } from '../../contract/rest.gen.ts'
@@ -128,13 +129,19 @@ export function SshClusterSetup({ setup, hosts, heading: Heading, onChange }: Pr
 }
 
 const GrantedAccess = ({ user }: { readonly user: string }) => (
-  <p>
-    <b>What this allows:</b> Jarvis signs in to every node as the new user{' '}
-    <code className="mono">{user}</code>. That user can read logs and the Proxmox configuration, control
-    services, install packages and run commands in containers, which <b>amounts to root access</b>, even with
-    a monitor-only API token. Actions still need their usual approval, but operators can open shells without
-    one.
-  </p>
+  <div>
+    <p>
+      Jarvis signs in to every node as the new user <code className="mono">{user}</code>, which{' '}
+      <b>amounts to root access</b>, even with a monitor-only API token.
+    </p>
+    <Details title="What this allows">
+      <p>
+        That user can read logs and the Proxmox configuration, control services, install packages and run
+        commands in containers. Actions still need their usual approval, but operators can open shells without
+        one.
+      </p>
+    </Details>
+  </div>
 )
 
 const RemovalCommand = ({ setup }: { readonly setup: SshClusterView }) => (

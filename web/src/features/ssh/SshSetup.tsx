@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
-import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
+import { NoClusters } from '../clusters/NoClusters.tsx'
 import { useClusterStore } from '../clusters/store.ts'
 import { getSshClusters, getSshHosts } from './api.ts'
 import { SshClusterSetup } from './SshClusterSetup.tsx'
@@ -33,14 +33,13 @@ export function SshSetup({ cluster, heading = 'h3' }: Props) {
   }
   return (
     <div className="stack">
-      <p>
-        Jarvis needs SSH to upgrade nodes and containers, open shells, manage files and services, read
-        temperatures and logs, and back up host configuration. Everything else works without it.
+      <p className="dim">
+        SSH is optional: it adds upgrades, shells, files, logs, temperatures and host backups.
       </p>
       <QueryBoundary subject="the SSH setup" query={query}>
         {([clusters, hosts]) => (
           <>
-            {clusters.length === 0 && <EmptyState title="No clusters" />}
+            {clusters.length === 0 && <NoClusters />}
             {clusters
               .filter((entry) => cluster === undefined || entry.cluster === cluster)
               .map((entry) => (

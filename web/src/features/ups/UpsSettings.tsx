@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { IntegrationRow, type TestResult } from '../../components/IntegrationRow.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { RemoveDialog } from '../../components/overlays/RemoveDialog.tsx'
+import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import type { UpsConnection } from '../../contract/rest.gen.ts'
 import { getUpsConnections, removeUps, testUps, UPS_QUERY_KEY, useUpsList } from './api.ts'
@@ -24,6 +25,11 @@ export default function UpsSettings() {
   const [editing, setEditing] = useState<UpsConnection | 'new' | null>(null)
   const [removing, setRemoving] = useState<UpsConnection | null>(null)
   const refresh = () => void client.invalidateQueries({ queryKey: UPS_QUERY_KEY })
+  const addButton = (className: string) => (
+    <button type="button" className={className} onClick={() => setEditing('new')}>
+      Add UPS
+    </button>
+  )
   const renderRow = (connection: UpsConnection) => {
     const status = statuses.data?.items.find(({ key }) => key === connection.key)
     const { label, icon } = UPS_STATES[status?.state ?? 'unknown']
@@ -45,27 +51,23 @@ export default function UpsSettings() {
   }
   return (
     <>
-      <Panel title="UPS connections">
-        <div className="stack">
-          <p>
-            Jarvis reads each UPS from a Network UPS Tools (NUT) server every 5 seconds. It needs no NUT
-            account and sends no commands to the UPS.
-          </p>
-          <QueryBoundary subject="the UPS connections" query={connections}>
-            {({ items }) =>
-              items.length > 0 && (
-                <ul className="rows" aria-label="UPS connections">
-                  {items.map(renderRow)}
-                </ul>
-              )
-            }
-          </QueryBoundary>
-          <div className="inline">
-            <button type="button" className="btn" onClick={() => setEditing('new')}>
-              Add UPS
-            </button>
-          </div>
-        </div>
+      <Panel
+        title="UPS connections"
+        actions={Boolean(connections.data?.items.length) && addButton('btn btn-small')}
+      >
+        <QueryBoundary subject="the UPS connections" query={connections}>
+          {({ items }) =>
+            items.length === 0 ? (
+              <EmptyState title="No UPS connected" action={addButton('btn btn-strong')}>
+                Jarvis reads a UPS through Network UPS Tools (NUT), and notices a power cut within seconds.
+              </EmptyState>
+            ) : (
+              <ul className="rows" aria-label="UPS connections">
+                {items.map(renderRow)}
+              </ul>
+            )
+          }
+        </QueryBoundary>
       </Panel>
       {statuses.data?.items.map((ups) => (
         <UpsCard key={ups.key} ups={ups} isCurrent={!statuses.isError}>

@@ -28,13 +28,12 @@ export default function WallSettings() {
   return (
     <>
       <Panel title="Displays">
-        <p className="dim">
-          A wall display has read-only access. Its link signs it in until you revoke the link.
-        </p>
         <QueryBoundary subject="wall displays" query={tokens}>
           {(list) =>
             list.length === 0 ? (
-              <EmptyState title="No wall displays" />
+              <EmptyState title="No wall displays">
+                A wall display shows your clusters on a tablet or TV, read-only. Create its link below.
+              </EmptyState>
             ) : (
               <ul className="rows" aria-label="Wall displays">
                 {list.map((token) => (

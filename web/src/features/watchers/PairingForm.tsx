@@ -8,6 +8,7 @@ import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import type { NewWatcherPairing } from '../../contract/rest.gen.ts'
 import { useDraft } from '../auth/useDraft.ts'
 import { createPairing, getWatcherSetup } from './api.ts'
+import { LoopbackWarning } from './LoopbackWarning.tsx'
 
 interface Props {
   readonly onCreated: (pairing: NewWatcherPairing) => void
@@ -63,11 +64,12 @@ export function PairingForm({ onCreated, onCancel }: Props) {
             maxLength={300}
             required
           />
+          <LoopbackWarning address={address} />
           {clusters.length > 0 && (
             <>
               <p>
-                The watcher needs its own Monitor-only token. Run these commands as root on one node of each
-                cluster, and paste their output below. It does not poll a cluster without a token.
+                To poll a cluster, the watcher needs its own Monitor-only token. Run this as root on one node
+                of each cluster, and paste the output below.
               </p>
               <CommandSnippet commands={tokenCommands} />
             </>

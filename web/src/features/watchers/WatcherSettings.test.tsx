@@ -61,7 +61,12 @@ it('shows a refused token, and then the pairing command for each kind of install
   expect(screen.getByText('No notification channel')).toBeTruthy()
 
   fill('Name', ' pi ')
+  for (const host of ['127.0.0.1', 'localhost', '[::1]']) {
+    fill('Address of Jarvis', `http://${host}:8080`)
+    expect(screen.getByText(`Another computer cannot reach ${host}`)).toBeTruthy()
+  }
   fill('Address of Jarvis', 'https://jarvis.lan')
+  expect(screen.queryByText(/cannot reach/)).toBeNull()
   fill('API token for Lab', 'w@pve!w=secret')
   clickButton('Create pairing command')
   await screen.findByText('A watcher needs a Monitor-only token.')

@@ -31,26 +31,25 @@ export default function WatcherSettings() {
     setIsAdding(false)
     setPairing(null)
   }
+  const addButton = !isAdding && (
+    <button
+      type="button"
+      className={known.length === 0 ? 'btn btn-strong' : 'btn btn-small'}
+      onClick={() => setIsAdding(true)}
+    >
+      Add watcher
+    </button>
+  )
   return (
     <>
-      <Panel
-        title="Paired watchers"
-        actions={
-          !isAdding && (
-            <button type="button" className="btn btn-small" onClick={() => setIsAdding(true)}>
-              Add watcher
-            </button>
-          )
-        }
-      >
-        <p className="dim">
-          A watcher runs on another node, or on a small computer outside the cluster. While Jarvis is down, it
-          notifies you and sends the alerts. It cannot change the cluster.
-        </p>
+      <Panel title="Paired watchers" actions={known.length > 0 && addButton}>
         <QueryBoundary subject="watchers" query={watchers}>
           {(list) =>
             list.length === 0 ? (
-              <EmptyState title="No watchers" />
+              <EmptyState title="No watchers" action={addButton}>
+                A watcher runs on another computer, such as a Raspberry Pi, and sends the alerts while Jarvis
+                is down.
+              </EmptyState>
             ) : (
               <ul className="rows" aria-label="Watchers">
                 {list.map((watcher) => (

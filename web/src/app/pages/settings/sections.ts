@@ -12,7 +12,7 @@ export interface SettingsSection extends Searchable {
   readonly view: LazyExoticComponent<ComponentType>
 }
 
-/** In the order in which they appear within their groups. */
+/** `sectionGroups.ts` places each section on a page. */
 export const sections: readonly SettingsSection[] = [
   {
     id: 'account',
@@ -176,7 +176,7 @@ export const sections: readonly SettingsSection[] = [
     id: 'telegram',
     title: 'Telegram',
     role: 'admin',
-    settings: ['Two-way chat', 'Bot', 'Approve RED actions in Telegram', 'Linked accounts'],
+    settings: ['Two-way chat', 'Bot', 'Bot token', 'Approve changes in Telegram', 'Linked accounts'],
     examples: ['chat with Jarvis in Telegram', 'approve fixes from my phone', 'unlink a Telegram account'],
     view: lazy(() => import('../../../features/messenger/MessengerSettings.tsx')),
   },
@@ -258,6 +258,22 @@ export const sections: readonly SettingsSection[] = [
     ],
     examples: ['talk to Jarvis by voice', 'turn off text to speech'],
     view: lazy(() => import('../../../features/voice/settings/VoiceSettings.tsx')),
+  },
+  {
+    id: 'speech',
+    title: 'Speech servers',
+    role: 'admin',
+    settings: ['Speech to text', 'Text to speech'],
+    examples: ['connect a Whisper server', 'use Piper or ElevenLabs for a better voice'],
+    view: lazy(() => import('../../../features/voice/servers/SpeechSettings.tsx')),
+  },
+  {
+    id: 'web-search',
+    title: 'Web search',
+    role: 'admin',
+    settings: ['Search engine', 'SearXNG', 'Brave Search'],
+    examples: ['set up a search engine for the assistant', 'enter my Brave Search API key'],
+    view: lazy(() => import('../../../features/web-search/WebSearchSettings.tsx')),
   },
   {
     id: 'about',

@@ -2,6 +2,7 @@ import { useInfiniteQuery, useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Checkbox } from '../../../components/forms/Checkbox.tsx'
 import { Panel } from '../../../components/layout/Panel.tsx'
+import { EmptyState } from '../../../components/status/EmptyState.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import { StatusIcon } from '../../../components/status/StatusIcon.tsx'
@@ -86,7 +87,20 @@ function AuditLog({ cluster }: { readonly cluster: string }) {
         <Checkbox label="Show read-only calls" checked={includeReads} onChange={setIncludeReads} />
       </AuditToolbar>
       <QueryBoundary subject="the audit log" query={log} lines={8}>
-        {({ pages }) => <AuditTable pages={pages} empty={isFiltered ? 'No results' : 'No audit entries'} />}
+        {({ pages }) => (
+          <AuditTable
+            pages={pages}
+            empty={
+              isFiltered ? (
+                'No results'
+              ) : (
+                <EmptyState title="No audit entries">
+                  Every action appears here with its requester, approval and result.
+                </EmptyState>
+              )
+            }
+          />
+        )}
       </QueryBoundary>
       {log.hasNextPage && (
         <div className="inline">

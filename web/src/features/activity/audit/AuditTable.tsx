@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react'
+import { type ReactNode, useMemo, useState } from 'react'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { Badge } from '../../../components/status/Badge.tsx'
 import { type Column, DataTable } from '../../../components/table/DataTable.tsx'
@@ -70,7 +70,7 @@ export function AuditTable({
   empty,
 }: {
   readonly pages: readonly AuditActionPage[]
-  readonly empty: string
+  readonly empty: ReactNode
 }) {
   const [opened, setOpened] = useState<AuditAction | null>(null)
   const columns = useMemo(() => createColumns(setOpened), [])

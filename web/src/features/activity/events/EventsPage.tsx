@@ -61,7 +61,11 @@ function EventList({ cluster, severity, filters }: ListProps) {
   }
   if (rows.length === 0 && !hasNextPage && !error) {
     const isFiltered = severity !== null || Object.keys(filters).some((name) => name !== 'allClusters')
-    return <EmptyState title={isFiltered ? 'No matching events' : 'No events'} />
+    return isFiltered ? (
+      <EmptyState title="No matching events" />
+    ) : (
+      <EmptyState title="No events">Starts, stops, backups and alerts appear here as they happen.</EmptyState>
+    )
   }
   return (
     <>

@@ -1,6 +1,7 @@
 import { useCallback, useMemo, useState } from 'react'
 import { Select } from '../../../components/forms/Select.tsx'
 import { DataUnavailable } from '../../../components/status/DataUnavailable.tsx'
+import { EmptyState } from '../../../components/status/EmptyState.tsx'
 import { Loading } from '../../../components/status/Notice.tsx'
 import { useQueryParams } from '../../../hooks/useQueryParams.ts'
 import type { PageProps } from '../../../lib/routing/pageProps.ts'
@@ -72,7 +73,15 @@ export default function TasksPage({ cluster }: PageProps) {
         <TaskTable
           rows={rows}
           showCluster={clusters.length > 1}
-          empty={tasks.length > 0 ? 'No results' : 'No recent tasks'}
+          empty={
+            tasks.length > 0 ? (
+              'No results'
+            ) : (
+              <EmptyState title="No recent tasks">
+                Proxmox tasks, such as backups and migrations, appear here with their logs.
+              </EmptyState>
+            )
+          }
           toolbar={toolbar}
           onOpenLog={openLog}
         />

@@ -1,9 +1,12 @@
+import { Link } from '@tanstack/react-router'
 import { Panel } from '../../../components/layout/Panel.tsx'
+import { EmptyState } from '../../../components/status/EmptyState.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import { type Column, DataTable } from '../../../components/table/DataTable.tsx'
 import type { ScheduleRunView, ScheduleView } from '../../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../../lib/format.ts'
 import type { PageProps } from '../../../lib/routing/pageProps.ts'
+import { scopedPath } from '../../../lib/routing/paths.ts'
 import { useScheduleRuns, useSchedules } from './api.ts'
 import { describeRunState, formatCall, RunStatusBadge } from './scheduleDisplay.tsx'
 
@@ -51,6 +54,11 @@ const getUpcomingRuns = (schedules: readonly ScheduleView[]): Run[] =>
 export default function RunsTab({ cluster }: PageProps) {
   const schedules = useSchedules(cluster)
   const runs = useScheduleRuns(cluster)
+  const schedulesLink = (
+    <Link className="btn" to={`${scopedPath(cluster, 'automation')}/schedules`}>
+      Open schedules
+    </Link>
+  )
   return (
     <>
       <Panel title="Upcoming runs" flush>
@@ -61,7 +69,11 @@ export default function RunsTab({ cluster }: PageProps) {
               rows={getUpcomingRuns(items)}
               columns={UPCOMING_COLUMNS}
               getRowId={(run) => `${run.scheduleId} ${run.dueAt}`}
-              empty="No upcoming runs"
+              empty={
+                <EmptyState title="No upcoming runs" action={schedulesLink}>
+                  The next runs of your schedules appear here.
+                </EmptyState>
+              }
             />
           )}
         </QueryBoundary>

@@ -4,6 +4,7 @@ import { Panel } from '../../../components/layout/Panel.tsx'
 import { Menu } from '../../../components/overlays/Menu.tsx'
 import { ConfirmDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { Badge } from '../../../components/status/Badge.tsx'
+import { EmptyState } from '../../../components/status/EmptyState.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import { type Column, DataTable } from '../../../components/table/DataTable.tsx'
@@ -176,6 +177,7 @@ export function SchedulesPanel({ cluster, title, tools, presets }: PanelProps) {
       navigate(location.pathname, true)
     }
   }
+  const rows = schedules.data?.items.filter(({ tool }) => !tools || tools.includes(tool)) ?? []
   const buttons = presets.map((preset) => (
     <button
       key={preset.label}
@@ -187,16 +189,20 @@ export function SchedulesPanel({ cluster, title, tools, presets }: PanelProps) {
     </button>
   ))
   return (
-    <Panel title={title} actions={isOperator && buttons} flush>
+    <Panel title={title} actions={isOperator && (rows.length > 0 || schedules.isError) && buttons} flush>
       <ErrorMessage error={pauseError} />
       <QueryBoundary subject="schedules" query={schedules}>
-        {({ items }) => (
+        {() => (
           <DataTable
             label={title}
-            rows={tools ? items.filter(({ tool }) => tools.includes(tool)) : items}
+            rows={rows}
             columns={columns}
             getRowId={(row) => row.id}
-            empty="No schedules"
+            empty={
+              <EmptyState title="No schedules" action={isOperator && <div className="inline">{buttons}</div>}>
+                A schedule repeats an action, such as a nightly snapshot or a weekly update, on one approval.
+              </EmptyState>
+            }
           />
         )}
       </QueryBoundary>

@@ -139,6 +139,16 @@ export default function DrillsTab({ cluster }: PageProps) {
   const isOperator = useHasRole('operator')
   const canSchedule = useHasWholeClusters() && isOperator
   const target = cluster || onlyCluster
+  const actions = target ? (
+    <>
+      {canSchedule && <ScheduleLink cluster={target} />}
+      <ActionButton cluster={target} dialog={{ kind: 'drill', cluster: target }}>
+        Run restore test…
+      </ActionButton>
+    </>
+  ) : (
+    <span className="dim">Select a cluster to run a restore test.</span>
+  )
   return (
     <QueryBoundary query={drills} subject="restore tests">
       {({ items }) => (
@@ -149,23 +159,15 @@ export default function DrillsTab({ cluster }: PageProps) {
           getRowId={getRowId}
           defaultSort={NEWEST_FIRST}
           empty={
-            <EmptyState title={isTesting ? 'Starting the restore test…' : 'No restore tests'}>
+            <EmptyState
+              title={isTesting ? 'Starting the restore test…' : 'No restore tests'}
+              action={!isTesting && <div className="inline">{actions}</div>}
+            >
               A restore test restores a backup to an isolated temporary guest, checks that it boots, and
               deletes it.
             </EmptyState>
           }
-          toolbarEnd={
-            target ? (
-              <>
-                {canSchedule && <ScheduleLink cluster={target} />}
-                <ActionButton cluster={target} dialog={{ kind: 'drill', cluster: target }}>
-                  Run restore test…
-                </ActionButton>
-              </>
-            ) : (
-              <span className="dim">Select a cluster to run a restore test.</span>
-            )
-          }
+          toolbarEnd={items.length > 0 && actions}
         />
       )}
     </QueryBoundary>

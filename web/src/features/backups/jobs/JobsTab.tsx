@@ -1,6 +1,7 @@
 import { Plus } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
+import { EmptyState } from '../../../components/status/EmptyState.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import { DataTable } from '../../../components/table/DataTable.tsx'
 import type { BackupJobView } from '../../../contract/rest.gen.ts'
@@ -63,8 +64,19 @@ export default function JobsTab({ cluster }: PageProps) {
               rows={items}
               columns={columns}
               getRowId={getRowId}
-              empty={unavailable.length > 0 ? 'Backup jobs unknown' : 'No backup jobs'}
-              toolbarEnd={isOperator && createButtons}
+              empty={
+                unavailable.length > 0 ? (
+                  'Backup jobs unknown'
+                ) : (
+                  <EmptyState
+                    title="No backup jobs"
+                    action={isOperator && <div className="inline">{createButtons}</div>}
+                  >
+                    A job backs up guests on a schedule and deletes old backups.
+                  </EmptyState>
+                )
+              }
+              toolbarEnd={isOperator && (items.length > 0 || unavailable.length > 0) && createButtons}
             />
           </>
         )}

@@ -4,8 +4,10 @@ import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { Panel } from '../../../components/layout/Panel.tsx'
 import { Menu } from '../../../components/overlays/Menu.tsx'
 import { RemoveDialog } from '../../../components/overlays/RemoveDialog.tsx'
+import { RowButton } from '../../../components/RowButton.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import { Notice } from '../../../components/status/Notice.tsx'
+import { StatusIcon } from '../../../components/status/StatusIcon.tsx'
 import type { PbsServerView } from '../../../contract/rest.gen.ts'
 import { formatCount, formatTimestamp } from '../../../lib/format.ts'
 import { useHasRole } from '../../auth/store.ts'
@@ -55,7 +57,10 @@ export function ServerPanel({ server }: { readonly server: PbsServerView }) {
       }
     >
       <div className="stack">
-        <p className="dim">{facts.filter(Boolean).join(' · ')}</p>
+        <div className="inline">
+          <p className="dim">{facts.filter(Boolean).join(' · ')}</p>
+          <ConnectionTest server={server} onTested={reload} />
+        </div>
         <ErrorMessage error={refresh.error} />
         {server.error === null ? (
           <>
@@ -102,6 +107,37 @@ export function ServerPanel({ server }: { readonly server: PbsServerView }) {
         </RemoveDialog>
       )}
     </Panel>
+  )
+}
+
+interface TestProps {
+  readonly server: PbsServerView
+  readonly onTested: () => Promise<void>
+}
+
+/** The panel shows the cause of a failure, as the server's status. */
+function ConnectionTest({ server, onTested }: TestProps) {
+  const test = useMutation({ mutationFn: () => refreshServer(server.key), onSuccess: onTested })
+  const isWorking = test.data?.error === null
+  if (!useHasRole('admin')) {
+    return null
+  }
+  return (
+    <>
+      <RowButton
+        label={test.isPending ? 'Testing…' : 'Test'}
+        subject={server.name}
+        disabled={test.isPending}
+        onClick={() => test.mutate()}
+      />
+      {test.data?.error === server.error && (
+        <p role="status">
+          <StatusIcon shape={isWorking ? 'disc' : 'triangle'} tone={isWorking ? 'good' : 'warn'} />{' '}
+          {isWorking ? 'The server accepted the API token.' : 'The test failed.'}
+        </p>
+      )}
+      <ErrorMessage error={test.error} />
+    </>
   )
 }
 

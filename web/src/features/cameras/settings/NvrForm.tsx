@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { Checkbox } from '../../../components/forms/Checkbox.tsx'
 import { Field } from '../../../components/forms/Field.tsx'
 import { Form } from '../../../components/forms/Form.tsx'
+import { LITERAL_INPUT } from '../../../components/forms/literalInput.ts'
 import type { NvrView } from '../../../contract/rest.gen.ts'
 import { describeError } from '../../../lib/api/errors.ts'
 import { type ServerConnection, updateNvr } from '../api.ts'
@@ -123,17 +124,11 @@ function ConnectionFields({
   required = false,
   onChange,
 }: FieldsProps) {
-  const inputProps = {
-    className: 'mono',
-    autoComplete: 'off',
-    autoCapitalize: 'none',
-    spellCheck: false,
-  }
   const encrypted = /^(https|mqtts):/.test(draft.address)
   return (
     <>
       <Field
-        {...inputProps}
+        {...LITERAL_INPUT}
         label={`${serverName} address`}
         value={draft.address}
         onChange={(event) => onChange({ ...draft, address: event.target.value })}
@@ -144,14 +139,14 @@ function ConnectionFields({
       />
       <div className="field-row">
         <Field
-          {...inputProps}
+          {...LITERAL_INPUT}
           label={`${serverName} user (optional)`}
           value={draft.user}
           onChange={(event) => onChange({ ...draft, user: event.target.value })}
           maxLength={100}
         />
         <Field
-          {...inputProps}
+          {...LITERAL_INPUT}
           label={`${serverName} password`}
           type="password"
           value={draft.password}
@@ -162,7 +157,7 @@ function ConnectionFields({
       </div>
       {encrypted && (
         <Field
-          {...inputProps}
+          {...LITERAL_INPUT}
           label={`${serverName} certificate fingerprint`}
           value={draft.fingerprint}
           onChange={(event) => onChange({ ...draft, fingerprint: event.target.value })}

@@ -2,6 +2,7 @@ import { Download } from 'lucide-react'
 import { useMemo } from 'react'
 import { Panel } from '../../../components/layout/Panel.tsx'
 import { Badge } from '../../../components/status/Badge.tsx'
+import { EmptyState } from '../../../components/status/EmptyState.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import { type Column, DataTable, type Sort } from '../../../components/table/DataTable.tsx'
 import type { BackupView } from '../../../contract/rest.gen.ts'
@@ -100,6 +101,8 @@ export function GuestBackupsTab({ cluster, guest }: GuestProps) {
     [isOperator, cluster, vmid, node],
   )
   const items = backups.data?.items ?? []
+  const isEmpty = items.length === 0 && backups.data?.unread.length === 0
+  const backUpButton = !guest.template && !guest.missing && <BackUpButton cluster={cluster} vmid={vmid} />
   const actions = (
     <div className="inline">
       {items.length > 0 && (
@@ -116,7 +119,7 @@ export function GuestBackupsTab({ cluster, guest }: GuestProps) {
           Run restore test…
         </ActionButton>
       )}
-      {!guest.template && !guest.missing && <BackUpButton cluster={cluster} vmid={vmid} />}
+      {!isEmpty && backUpButton}
     </div>
   )
   return (
@@ -133,7 +136,15 @@ export function GuestBackupsTab({ cluster, guest }: GuestProps) {
               columns={columns}
               getRowId={getRowId}
               defaultSort={NEWEST_FIRST}
-              empty={unavailable.length === 0 ? 'No backups' : 'No backups on the readable storages'}
+              empty={
+                isEmpty ? (
+                  <EmptyState title="No backups" action={backUpButton}>
+                    A backup restores this guest even if its disks are lost.
+                  </EmptyState>
+                ) : (
+                  'No backups on the readable storages'
+                )
+              }
             />
           </>
         )}

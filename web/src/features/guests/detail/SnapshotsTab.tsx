@@ -20,12 +20,15 @@ export function SnapshotsTab({ cluster, guest }: GuestProps) {
       Take snapshot…
     </ActionButton>
   )
+  const isEmpty = snapshots.data?.every(({ current }) => current)
   return (
-    <Panel title="Snapshots" actions={createButton}>
+    <Panel title="Snapshots" actions={!isEmpty && !snapshots.isPending && createButton}>
       <QueryBoundary subject="snapshots" query={snapshots}>
         {(list) =>
-          list.every(({ current }) => current) ? (
-            <EmptyState title="No snapshots" />
+          isEmpty ? (
+            <EmptyState title="No snapshots" action={createButton}>
+              A snapshot saves the current state, so that you can roll back a risky change.
+            </EmptyState>
           ) : (
             <SnapshotTree nodes={buildSnapshotTree(list)} cluster={cluster} guest={guest} />
           )

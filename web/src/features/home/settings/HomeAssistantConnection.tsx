@@ -4,10 +4,11 @@ import { Field } from '../../../components/forms/Field.tsx'
 import { Form } from '../../../components/forms/Form.tsx'
 import { Panel } from '../../../components/layout/Panel.tsx'
 import { ConfirmDialog } from '../../../components/overlays/TitledDialog.tsx'
+import { RowButton } from '../../../components/RowButton.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import { StatusIcon } from '../../../components/status/StatusIcon.tsx'
 import type { HomeSetupView } from '../../../contract/rest.gen.ts'
-import { connectHome, disconnectHome } from '../api.ts'
+import { connectHome, disconnectHome, testHome } from '../api.ts'
 
 interface Props {
   readonly setup: HomeSetupView
@@ -22,7 +23,7 @@ const linkIcons = {
   offline: { shape: 'triangle', tone: 'warn' },
 } as const
 const linkLabels = {
-  none: 'Not connected.',
+  none: 'Not connected. With Home Assistant, Jarvis shows and controls thermostats, locks and lights.',
   connecting: 'Connecting…',
   online: 'Connected.',
   offline: 'Home Assistant is unreachable.',
@@ -38,20 +39,36 @@ export function HomeAssistantConnection({ setup: { link, address }, admin, onCha
   const [token, setToken] = useState('')
   const [confirmingDisconnect, setConfirmingDisconnect] = useState(false)
   const canDisconnect = address !== null && !link.simulated
+  const test = useMutation({ mutationFn: testHome, onSettled: onChange })
   const onSuccess = () => {
+    test.reset()
     setToken('')
     setConfirmingDisconnect(false)
     onChange()
   }
   const connect = useMutation({ mutationFn: () => connectHome(url, token), onSuccess })
   const disconnect = useMutation({ mutationFn: disconnectHome, onSuccess })
+  const testButton = admin && address !== null && (
+    <RowButton
+      label={test.isPending ? 'Testing…' : 'Test'}
+      subject="Home Assistant"
+      disabled={test.isPending}
+      onClick={() => test.mutate()}
+    />
+  )
   return (
-    <Panel title="Home Assistant">
+    <Panel title="Home Assistant" actions={testButton}>
       <div className="stack">
         <p role="status">
           <StatusIcon {...linkIcons[link.state]} /> {linkLabels[link.state]} {describeInstance(link)}{' '}
           {link.simulated && 'This is a simulation until you connect your own.'} {link.why}
         </p>
+        {test.data && (
+          <p role="status">
+            <StatusIcon shape="disc" tone="good" /> {test.data.summary}
+          </p>
+        )}
+        <ErrorMessage error={test.error} />
         {admin && (
           <Form
             submitLabel="Connect"
@@ -90,7 +107,7 @@ export function HomeAssistantConnection({ setup: { link, address }, admin, onCha
               value={token}
               onChange={(event) => setToken(event.target.value)}
               className="mono"
-              hint="Create it in Home Assistant under Profile → Security, preferably in a separate account for Jarvis."
+              hint="Create it under Profile → Security, preferably in a separate account."
               maxLength={2_000}
               autoComplete="off"
               spellCheck={false}

@@ -1,6 +1,6 @@
-import { act, cleanup, screen } from '@testing-library/react'
+import { act, cleanup, fireEvent, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { mockFetch } from '../../../../tests/support/mockFetch.ts'
+import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { useSessionStore } from '../../auth/store.ts'
 import HomeSettings from './HomeSettings.tsx'
@@ -49,6 +49,20 @@ it('polls until Home Assistant is connected', async () => {
   await advance(1_000)
   expect(await screen.findByText(/Connected. My home/)).toBeTruthy()
   expect(requests.length).toBe(3)
+})
+
+it('tests the saved connection and names the cause of a failure', async () => {
+  mockFetch({
+    'GET /api/home/settings': settingsResponse('http://ha.lan/', 'online', 'My home'),
+    'POST /api/home/connection/test': problemResponse(
+      422,
+      'HOME_REFUSED',
+      'Home Assistant rejected the token.',
+    ),
+  })
+  renderWithProviders(<HomeSettings />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Test Home Assistant' }))
+  await screen.findByText('Home Assistant rejected the token.')
 })
 
 it('shows residents but no entities without Home Assistant', async () => {

@@ -1,6 +1,8 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { describeScope } from '../../../components/forms/ScopeFields.tsx'
+import { Details } from '../../../components/layout/Details.tsx'
 import { Panel } from '../../../components/layout/Panel.tsx'
 import { RemoveDialog } from '../../../components/overlays/RemoveDialog.tsx'
 import { RowButton } from '../../../components/RowButton.tsx'
@@ -23,17 +25,12 @@ export default function ConnectedAppSettings() {
   return (
     <>
       <Panel title="Apps with access">
-        <p className="dim">
-          To connect an MCP client through OAuth, enter{' '}
-          <code>{window.location.origin}/mcp?profile=facade</code> in the client. Without{' '}
-          <code>?profile=facade</code>, the client gets every tool’s description, which takes far more of a
-          model’s context.
-          {isAdmin && ' As an administrator, you see the apps of all users.'}
-        </p>
         <QueryBoundary subject="connected apps" query={grants}>
           {(list) =>
             list.length === 0 ? (
-              <EmptyState title="No connected apps" />
+              <EmptyState title="No connected apps">
+                MCP clients that you allow to use Jarvis appear here.
+              </EmptyState>
             ) : (
               <ul className="rows" aria-label="Connected apps">
                 {list.map((grant) => (
@@ -43,6 +40,15 @@ export default function ConnectedAppSettings() {
             )
           }
         </QueryBoundary>
+        <Details title="Connect an MCP client">
+          <p>Enter this address in the client, and sign in when it asks.</p>
+          <CommandSnippet commands={[`${window.location.origin}/mcp?profile=facade`]} />
+          <p className="dim">
+            Without <code>?profile=facade</code>, the client gets every tool’s description, which takes far
+            more of a model’s context.
+            {isAdmin && ' As an administrator, you see the apps of all users.'}
+          </p>
+        </Details>
       </Panel>
       {isAdmin && <OAuthClientsPanel onDeleted={() => void grants.refetch()} />}
       {grantToRevoke && (

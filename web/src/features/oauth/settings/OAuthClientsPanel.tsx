@@ -15,23 +15,19 @@ export function OAuthClientsPanel({ onDeleted }: { readonly onDeleted: () => voi
   const clients = useQuery({ queryKey: ['oauthClients'], queryFn: getClients })
   const [adding, setAdding] = useState(false)
   const [clientToDelete, setClientToDelete] = useState<OAuthClientView | null>(null)
+  const addButton = (
+    <button type="button" className="btn" onClick={() => setAdding(true)}>
+      Add client
+    </button>
+  )
   return (
-    <Panel
-      title="OAuth clients"
-      actions={
-        <button type="button" className="btn" onClick={() => setAdding(true)}>
-          Add client
-        </button>
-      }
-    >
-      <p className="dim">
-        Most apps register themselves. Add a client if an app asks for a client ID and secret. A client has no
-        access until a user allows it.
-      </p>
+    <Panel title="OAuth clients" actions={Boolean(clients.data?.length) && addButton}>
       <QueryBoundary subject="OAuth clients" query={clients}>
         {(list) =>
           list.length === 0 ? (
-            <EmptyState title="No OAuth clients" />
+            <EmptyState title="No OAuth clients" action={addButton}>
+              Most apps register themselves, so add a client only if an app asks for a client ID.
+            </EmptyState>
           ) : (
             <ul className="rows" aria-label="OAuth clients">
               {list.map((client) => (

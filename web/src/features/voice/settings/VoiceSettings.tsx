@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { Select } from '../../../components/forms/Select.tsx'
 import { Switch } from '../../../components/forms/Switch.tsx'
+import { Details } from '../../../components/layout/Details.tsx'
 import { Panel } from '../../../components/layout/Panel.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import { StatusIcon } from '../../../components/status/StatusIcon.tsx'
@@ -21,6 +22,9 @@ const SPEEDS = [
   ['1.5', 'Faster'],
 ] as const
 
+const needsAttention = ({ install, needed, lastError }: VoicePart) =>
+  Boolean(lastError) || (needed && install !== null)
+
 export default function VoiceSettings() {
   const query = useQuery({ queryKey: ['voice'], queryFn: getVoiceStatus })
   const { alerts, answers, wake } = useVoicePreferences()
@@ -30,13 +34,13 @@ export default function VoiceSettings() {
         <p>These settings are stored in this browser.</p>
         <Switch
           label="Read alerts aloud"
-          description="While Jarvis is open in this browser. Notification quiet hours apply."
+          description="While Jarvis is open, except in quiet hours."
           checked={alerts}
           onChange={(on) => useVoicePreferences.setState({ alerts: on })}
         />
         <Switch
           label="Read answers aloud"
-          description="For typed messages. Spoken requests are always answered aloud."
+          description="Also for typed messages."
           checked={answers}
           onChange={(on) => useVoicePreferences.setState({ answers: on })}
         />
@@ -50,17 +54,15 @@ export default function VoiceSettings() {
       <Panel title="Speech output">
         <div className="stack">
           <SpeechOutput voices={query.data?.voices ?? []} />
-        </div>
-      </Panel>
-      <Panel title="Components">
-        <div className="stack">
-          <QueryBoundary subject="voice components" query={query}>
+          <QueryBoundary subject="voice components" query={query} lines={1}>
             {({ parts }) => (
-              <ul className="rows" aria-label="Components">
-                {parts.map((part) => (
-                  <ComponentRow key={part.name} part={part} />
-                ))}
-              </ul>
+              <Details title="Components" open={parts.some(needsAttention)}>
+                <ul className="rows" aria-label="Components">
+                  {parts.map((part) => (
+                    <ComponentRow key={part.name} part={part} />
+                  ))}
+                </ul>
+              </Details>
             )}
           </QueryBoundary>
         </div>
