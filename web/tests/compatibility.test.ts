@@ -133,10 +133,12 @@ it.each([
   'monitoring',
   'notifications',
   'safety',
+  'speech',
   'ssh',
   'users',
   'voice',
   'wall',
+  'web-search',
 ])('/settings/%s is a section', (id) => {
   expect(ids(sections)).toContain(id)
 })

@@ -68,9 +68,9 @@ test('turns discovery on, lists apps, shows hostile text as text, and restarts a
     .getByRole('link', { name: 'Apps' })
   await signIn(page, server.url, '/c/lab/guest/100')
   await expect(page.getByRole('link', { name: 'Snapshots' })).toBeVisible()
-  await expect(sidebarEntry.or(guestTab)).toHaveCount(0)
+  await expect(guestTab).toHaveCount(0)
 
-  await page.goto(`${server.url}/c/lab/apps`)
+  await sidebarEntry.click()
   await page.getByRole('button', { name: 'Turn on', exact: true }).click()
   await expect(dialog).toContainText('read-only script as root')
   await dialog.getByRole('link', { name: 'Choose guests' }).click()

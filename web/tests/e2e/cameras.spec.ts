@@ -154,7 +154,7 @@ test('reports an unreachable Frigate and saves the rules', async ({ page }) => {
   await page.getByRole('button', { name: 'Connect Frigate' }).click()
   await page.getByLabel('Frigate address').fill('http://127.0.0.1:1')
   await checkAccessibility(page, 'the Frigate form')
-  await page.getByRole('button', { name: 'Connect', exact: true }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Connect', exact: true }).click()
   await expect(page.getByRole('alert')).toContainText('cannot be reached')
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click()
   await page.getByRole('group', { name: 'Entrances' }).getByLabel('Garden').check()

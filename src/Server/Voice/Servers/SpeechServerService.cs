@@ -1,4 +1,3 @@
-using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
