@@ -22,6 +22,11 @@ public sealed class PowerProgressTests
             await rig.FindSequenceAsync() is { Step: PowerSequenceStep.StopGuests, GuestStage: 1, IsEarlyStop: false }
         );
         Assert.Null((await rig.WaitForStateAsync(PowerSequenceState.Off)).GuestStage);
+        var overview = await rig.SendAsync(HttpMethod.Get, "/api/power", null, HttpStatusCode.OK);
+        Assert.Equal(
+            "On battery. The start waits for stable power.",
+            overview.GetProperty("plan").GetProperty("status").GetString()
+        );
 
         async Task<bool> HasAdviceAsync(string text)
         {

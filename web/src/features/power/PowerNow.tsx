@@ -82,7 +82,7 @@ function describeNext(overview: PowerOverview | undefined, cut: UpsStatus | unde
   if (cut && (!sequence || sequence.isEarlyStop)) {
     return describeOutlook(plan && usesUps(plan, cut) ? plan : null, getSubject(cluster))
   }
-  return sequence?.isAutomatic && !cut ? plan?.status : null
+  return sequence?.isAutomatic && (!cut || sequence.state === 'off') ? plan?.status : null
 }
 
 interface BannerProps {
@@ -104,6 +104,7 @@ function ClusterBanner({ cluster, upses, isCurrent }: BannerProps) {
     cut?.state === 'onBattery'
       ? `Power cut: ${cut.name} is on battery`
       : `Power cut: no contact with ${cut?.name}`
+  const isShutdownAhead = cut !== undefined && (!sequence || sequence.isEarlyStop)
   const next = describeNext(overview, cut, cluster)
   const path = scopedPath(cluster.key, 'power')
   return (
@@ -125,7 +126,7 @@ function ClusterBanner({ cluster, upses, isCurrent }: BannerProps) {
           <BatteryGauge
             ups={ups}
             isCurrent={isCurrent}
-            shutdownPercent={cut && getShutdownPercent(overview?.plan, cut)}
+            shutdownPercent={isShutdownAhead ? getShutdownPercent(overview?.plan, ups) : undefined}
           />
         )}
         <Link className="btn" to={path} href={path}>

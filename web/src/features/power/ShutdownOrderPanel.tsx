@@ -12,7 +12,9 @@ import { ShutdownDialog } from './ShutdownDialog.tsx'
 import { ShutdownOrderDialog } from './ShutdownOrderDialog.tsx'
 import { describeStage, groupByStage } from './stages.ts'
 
-const MAX_CHIPS = 4
+/** For all stages together. */
+const MAX_CHIPS = 12
+const MIN_CHIPS_PER_STAGE = 4
 
 const formatMinutes = (seconds: number) => formatCount(Math.ceil(seconds / 60), 'minute')
 
@@ -32,16 +34,17 @@ export function ShutdownOrderPanel({ cluster, name, readiness }: Props) {
   )
   const last = readiness.guests.filter(({ wasRunning, stopsWithNode }) => wasRunning && stopsWithNode)
   const nodes = readiness.nodes.map((node) => node.name)
+  const maxChips = Math.max(MIN_CHIPS_PER_STAGE, Math.floor(MAX_CHIPS / Math.max(1, stages.length)))
   const timeline: readonly Stage[] = [
     ...stages.map((guests) => ({
       title: describeStage(guests),
       state: 'planned' as const,
-      note: <GuestChips guests={guests} max={MAX_CHIPS} />,
+      note: <GuestChips guests={guests} max={maxChips} />,
     })),
     {
       title: `Power off ${nodes.length === 1 ? nodes[0] : formatCount(nodes.length, 'node')}`,
       state: 'planned',
-      note: last.length > 0 && <GuestChips guests={last} max={MAX_CHIPS} />,
+      note: last.length > 0 && <GuestChips guests={last} max={maxChips} />,
     },
   ]
   const actions = (

@@ -38,6 +38,7 @@ export function getPlanStages(plan: PowerPlanView, cluster: Cluster): readonly S
     note: `After ${formatMinutes(settings.earlyAfterMinutes)} on battery`,
   }
   return [
+    { title: 'Report the cut', note: 'At once' },
     ...(early.length > 0 ? [earlyStop] : []),
     { title: 'Shut down', note: capitalize(describeShutdown(settings)) },
     {

@@ -42,6 +42,9 @@ function nameGuests(guests: readonly SequenceGuest[]): string {
 const countByStatus = (guests: readonly SequenceGuest[], cluster: Cluster, status: string) =>
   guests.filter(({ vmid }) => cluster.guests.get(vmid)?.status === status).length
 
+const describeCount = (count: number, { length }: readonly SequenceGuest[], status: string) =>
+  length > 1 ? `${count} of ${length} ${status}` : undefined
+
 /** The position of the stage that is being stopped or started. One entry precedes the stages. */
 const findStagePosition = (stages: readonly (readonly SequenceGuest[])[], { guestStage }: PowerSequence) =>
   stages.findIndex(([first]) => first?.stage === guestStage) + 1
@@ -59,7 +62,7 @@ function getShutdownTimeline(sequence: PowerSequence, cluster: Cluster): Timelin
     { title: 'Prepare', note },
     ...stages.map((guests) => ({
       title: `Stop ${nameGuests(guests)}`,
-      note: `${countByStatus(guests, cluster, 'stopped')} of ${guests.length} stopped`,
+      note: describeCount(countByStatus(guests, cluster, 'stopped'), guests, 'stopped'),
     })),
     ...(isEarlyStop ? [] : [powerOff]),
   ]
@@ -86,7 +89,7 @@ function getStartTimeline(sequence: PowerSequence, cluster: Cluster): Timeline {
       const running = countByStatus(guests, cluster, 'running')
       return {
         title: `Start ${nameGuests(guests)}`,
-        note: `${running} of ${guests.length} running`,
+        note: describeCount(running, guests, 'running'),
         // The live status lags behind the run, so it alone proves no failure.
         hasFailed: startProblems.length > 0 && running < guests.length,
       }

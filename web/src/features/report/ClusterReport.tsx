@@ -2,7 +2,7 @@ import { Details } from '../../components/layout/Details.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { UsageBar } from '../../components/status/UsageBar.tsx'
 import type { WeeklyClusterReport } from '../../contract/rest.gen.ts'
-import { formatTimestamp } from '../../lib/format.ts'
+import { formatDate, formatShortTime } from '../../lib/format.ts'
 import { DayChart } from './DayChart.tsx'
 import { NodeTrends } from './NodeTrends.tsx'
 import { ReportDetails } from './ReportDetails.tsx'
@@ -78,7 +78,7 @@ function Recommendations({ report: { recommendations, checkedAt, notChecked } }:
       <p className="dim">
         {checkedAt === null
           ? 'No health check has run yet.'
-          : `Last health check: ${formatTimestamp(checkedAt)}.`}
+          : `Last health check: ${formatDate(checkedAt)} ${formatShortTime(checkedAt)}.`}
         {notChecked.length > 0 && ' Some checks could not run.'}
       </p>
     </section>

@@ -14,6 +14,9 @@ interface Props {
   readonly series: readonly Series[]
 }
 
+/** A single event must not fill the chart. */
+const MIN_SCALE = 4
+
 const getWeekday = (date: string) =>
   new Date(date).toLocaleDateString('en', { weekday: 'short', timeZone: 'UTC' })
 
@@ -22,7 +25,7 @@ export function DayChart({ title, days, series }: Props) {
   const getTotal = (day: WeeklyDay) => series.reduce((sum, { field }) => sum + day[field], 0)
   const formatDay = (day: WeeklyDay) =>
     `${day.date}: ${series.map(({ field, name }) => `${day[field]} ${name}`).join(', ')}`
-  const max = Math.max(1, ...days.map(getTotal))
+  const max = Math.max(MIN_SCALE, ...days.map(getTotal))
   return (
     <section className="report-section">
       <div className="report-chart-heading">
@@ -35,6 +38,7 @@ export function DayChart({ title, days, series }: Props) {
           ))}
       </div>
       <div className="report-days" role="img" aria-label={`${title}. ${days.map(formatDay).join('; ')}`}>
+        {days.every((day) => getTotal(day) === 0) && <p>None recorded</p>}
         {days.map((day) => (
           <div key={day.date} title={formatDay(day)}>
             <span>{getWeekday(day.date)}</span>

@@ -1,5 +1,6 @@
 import { Sparkline } from '../../components/charts/Sparkline.tsx'
 import type { WeeklyAvailability } from '../../contract/rest.gen.ts'
+import { formatBytes, formatPercent, safeRatio } from '../../lib/format.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import { useMetricHistory } from '../history/useMetricHistory.ts'
 import { formatAvailability } from './reportText.ts'
@@ -27,8 +28,8 @@ export function NodeTrends({ cluster, nodes }: Props) {
               {shown.length < nodes.length ? `${shown.length} of ${nodes.length} nodes` : 'Node'}
             </th>
             <th scope="col">Available</th>
-            <th scope="col">CPU</th>
-            <th scope="col">Memory</th>
+            <th scope="col">Average CPU</th>
+            <th scope="col">Average memory</th>
           </tr>
         </thead>
         <tbody>
@@ -41,6 +42,14 @@ export function NodeTrends({ cluster, nodes }: Props) {
   )
 }
 
+function getAverage(values: readonly (number | null)[]): number | null {
+  const known = values.filter((value) => value !== null)
+  return safeRatio(
+    known.reduce((sum, value) => sum + value, 0),
+    known.length,
+  )
+}
+
 function NodeRow({ cluster, node }: { readonly cluster: string; readonly node: WeeklyAvailability }) {
   const { cpu = [], memory = [] } = useMetricHistory(cluster, `node/${node.name}`, 'week').data?.series ?? {}
   const maxMemory = useClusterStore(({ clusters }) => clusters[cluster]?.nodes.get(node.name)?.maxMemory)
@@ -49,15 +58,21 @@ function NodeRow({ cluster, node }: { readonly cluster: string; readonly node: W
       <th scope="row">{node.name}</th>
       <td>{formatAvailability(node)}</td>
       <td>
-        <Sparkline label={`CPU usage of ${node.name} in the week`} values={cpu} max={1} />
+        <div className="report-trend">
+          <span>{formatPercent(getAverage(cpu))}</span>
+          <Sparkline label={`CPU usage of ${node.name} in the week`} values={cpu} max={1} />
+        </div>
       </td>
       <td>
-        <Sparkline
-          label={`Memory usage of ${node.name} in the week`}
-          values={memory}
-          max={maxMemory ?? undefined}
-          color={2}
-        />
+        <div className="report-trend">
+          <span>{formatBytes(getAverage(memory))}</span>
+          <Sparkline
+            label={`Memory usage of ${node.name} in the week`}
+            values={memory}
+            max={maxMemory ?? undefined}
+            color={2}
+          />
+        </div>
       </td>
     </tr>
   )

@@ -13,7 +13,7 @@ import { ForecastLabel } from './ForecastLabel.tsx'
 import { describeLayout, PoolDisks } from './PoolDisks.tsx'
 import { hasPool } from './StoragePoolPanel.tsx'
 import { getProblemNodes, type StorageRow } from './storageRows.ts'
-import { getTypeName, getUsageTone } from './storageText.ts'
+import { getTypeName, getUsageTone, MAX_FORECAST_DAYS } from './storageText.ts'
 import { UsageBreakdown } from './UsageBreakdown.tsx'
 import { getZfsHealth } from './zfsHealth.ts'
 import './storage.css'
@@ -64,7 +64,7 @@ export function StorageTile({ row, problems }: Props) {
               {usedFraction === null ? 'Unknown' : formatPercent(usedFraction)}
             </b>{' '}
             <span className="dim grow">{formatUsage(storage.used, storage.total)}</span>{' '}
-            {outlook?.trend === 'growing' && (
+            {(outlook?.daysUntilFull ?? Infinity) <= MAX_FORECAST_DAYS && (
               <span className="dim">
                 <ForecastLabel outlook={outlook} />
               </span>

@@ -2,7 +2,7 @@ import type { StorageView } from '../../contract/hubs.gen.ts'
 import { formatPercent, safeRatio } from '../../lib/format.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import type { StorageUse } from './api.ts'
-import { getUsageParts } from './usageParts.ts'
+import { getUsageParts, MIN_SHARE_OF_USED } from './usageParts.ts'
 import './storage.css'
 
 interface Props {
@@ -43,6 +43,12 @@ export function UsageBreakdown({ cluster, storage, items, maxParts }: Props) {
               {label}
             </li>
           ))}
+          {rest >= fraction * MIN_SHARE_OF_USED && (
+            <li>
+              <i />
+              Other
+            </li>
+          )}
         </ul>
       )}
     </div>

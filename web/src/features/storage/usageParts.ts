@@ -17,11 +17,11 @@ const FILE_LABELS: Readonly<Partial<Record<StorageUse['kind'], string>>> = {
 }
 
 /** A smaller part would be a sliver with a label. */
-const MIN_SHARE_OF_USED = 0.02
+export const MIN_SHARE_OF_USED = 0.02
 
 function getLabel({ kind, vmid }: StorageUse, guests: Cluster['guests']): string {
   const guest = guests.get(vmid ?? 0)
-  return FILE_LABELS[kind] ?? (guest ? formatGuest(guest) : 'Other files')
+  return FILE_LABELS[kind] ?? (guest ? formatGuest(guest) : 'Files')
 }
 
 /**

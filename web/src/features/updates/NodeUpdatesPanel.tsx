@@ -105,9 +105,7 @@ function GuestsPanel({ cluster, node: { name } }: Props) {
   }
   return (
     <Panel title="Guests">
-      <div className="stack">
-        <UpdatesTable label={`Guests on ${name}`} rows={rows} containerError={containerError} />
-      </div>
+      <UpdatesTable label={`Guests on ${name}`} rows={rows} containerError={containerError} />
     </Panel>
   )
 }

@@ -48,7 +48,7 @@ it('lists the urgent rows first, and counts a failed check as not checked', () =
     'Need updates 3 15 packages',
     'Need security updates 2 3 packages',
     'Up to date 1 of 202',
-    'Not checked 198 1 not running',
+    'Not checked 198 of which 1 not running',
   ])
   expect(getNames()).toHaveLength(30)
   expect(getNames().slice(0, 5)).toEqual([
@@ -72,6 +72,8 @@ it('searches and filters all rows, also those that are not shown', () => {
 
 it('checks the guests in one call, and each node that is online', async () => {
   fireEvent.click(screen.getByText('Check all'))
+  expect(screen.getByText('Checked 0 of 1 node.')).toBeTruthy()
+  await screen.findByText('Check all')
   await waitFor(() => expect(runTool).toHaveBeenCalledTimes(2))
   expect(vi.mocked(runTool).mock.calls.map(([{ tool, args }]) => [tool, args])).toEqual([
     ['check_all_guests', { cluster: 'lab' }],

@@ -23,7 +23,11 @@ export function UpdateFigures({ rows }: { readonly rows: readonly UpdateRow[] })
         tone={count('security') > 0 ? 'warn' : undefined}
       />
       <Stat label="Up to date" value={ifKnown(count('current'))} note={isKnown && `of ${rows.length}`} />
-      <Stat label="Not checked" value={count('unknown')} note={stopped > 0 && `${stopped} not running`} />
+      <Stat
+        label="Not checked"
+        value={count('unknown')}
+        note={stopped > 0 && `of which ${stopped} not running`}
+      />
     </StatRow>
   )
 }

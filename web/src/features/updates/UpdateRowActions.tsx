@@ -30,7 +30,7 @@ export function UpdateRowActions({ row, onUpdate }: Props) {
     <span className="updates-actions">
       {upgrade && (
         <ActionButton cluster={cluster} request={upgrade}>
-          Upgrade
+          Upgrade…
         </ActionButton>
       )}
       {hasUpdates && needsDialog && (

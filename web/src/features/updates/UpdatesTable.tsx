@@ -45,7 +45,6 @@ function useColumns(rows: readonly UpdateRow[], onUpdate: (row: UpdateRow) => vo
   const hidden = [
     new Set(rows.map((row) => row.cluster)).size < 2 && 'cluster',
     new Set(rows.map((row) => row.node)).size < 2 && 'node',
-    !rows.some((row) => row.check) && 'checked',
     !rows.some((row) => row.lastUpdate) && 'lastUpdate',
   ].join()
   return useMemo((): readonly Column<UpdateRow>[] => {
@@ -54,7 +53,7 @@ function useColumns(rows: readonly UpdateRow[], onUpdate: (row: UpdateRow) => vo
       header: 'Actions',
       hideHeader: true,
       align: 'right',
-      width: 140,
+      width: 128,
       cell: (row) => row.isRunning && <UpdateRowActions row={row} onUpdate={onUpdate} />,
     }
     return [
@@ -97,7 +96,7 @@ export function UpdatesTable({ label, rows, containerError, toolbarEnd }: Props)
     </>
   )
   return (
-    <>
+    <div className="stack updates-table">
       {containerError && (
         <p className="dim">
           Cannot check containers. {describeError(containerError).message}{' '}
@@ -129,6 +128,6 @@ export function UpdatesTable({ label, rows, containerError, toolbarEnd }: Props)
           onClose={() => setUpdating(null)}
         />
       )}
-    </>
+    </div>
   )
 }

@@ -58,22 +58,25 @@ export const updateColumns: readonly Column<UpdateRow>[] = [
     cell: (row) => <Name row={row} />,
   },
   { id: 'cluster', header: 'Cluster', width: 140, hideBelow: 'sm', value: (row) => row.clusterName },
-  { id: 'node', header: 'Node', width: 120, hideBelow: 'sm', value: (row) => row.guest?.node },
+  {
+    id: 'node',
+    header: 'Node',
+    width: 120,
+    hideBelow: 'sm',
+    value: (row) => row.node,
+    cell: (row) => row.guest?.node,
+  },
   {
     id: 'updates',
     header: 'Updates',
     wrap: true,
     descFirst: true,
     value: (row) => row.total,
-    cell: (row) => <Pending row={row} />,
-  },
-  {
-    id: 'checked',
-    header: 'Checked',
-    width: 110,
-    hideBelow: 'md',
-    value: (row) => row.check?.checkedAt,
-    cell: ({ check }) => check && <span className="dim">{formatTimestamp(check.checkedAt)}</span>,
+    cell: (row) => (
+      <div title={row.check && `Checked ${formatTimestamp(row.check.checkedAt)}`}>
+        <Pending row={row} />
+      </div>
+    ),
   },
   {
     id: 'lastUpdate',

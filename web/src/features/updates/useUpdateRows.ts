@@ -56,5 +56,15 @@ export function useUpdateRows(clusters: readonly Cluster[], onlyNode?: string) {
       })
   })
   const rows: readonly UpdateRow[] = [...nodeRows, ...guestRows].sort(compareRows)
-  return { rows, containerError: containerChecks.find(({ error }) => error)?.error ?? null }
+  const isUnknownOn = (cluster: string, node: string) =>
+    rows.some(
+      (row) =>
+        row.cluster === cluster &&
+        row.node === node &&
+        row.type === 'container' &&
+        row.isRunning &&
+        !row.check,
+    )
+  const failed = containerChecks.find(({ error, cluster, node }) => error && isUnknownOn(cluster, node))
+  return { rows, containerError: failed?.error ?? null }
 }

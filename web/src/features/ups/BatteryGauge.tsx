@@ -2,7 +2,7 @@ import { Zap } from 'lucide-react'
 import type { UpsStatus } from '../../contract/rest.gen.ts'
 import { formatDuration } from '../../lib/format.ts'
 import { formatWholePercent } from './upsDisplay.ts'
-import './battery-gauge.css'
+import './ups.css'
 
 interface Props {
   readonly ups: UpsStatus

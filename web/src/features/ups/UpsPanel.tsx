@@ -15,6 +15,7 @@ import { setDemoPowerCut, UPS_QUERY_KEY, useUpsList } from './api.ts'
 import { BatteryGauge } from './BatteryGauge.tsx'
 import { UpsHistoryCharts } from './UpsHistoryCharts.tsx'
 import { formatWholePercent, listWarnings, UPS_SETTINGS_PATH, UPS_STATES } from './upsDisplay.ts'
+import './ups.css'
 
 /** The UPSes of a cluster and those without one, or all of them if `cluster` is empty. */
 export const filterByCluster = (upses: readonly UpsStatus[], cluster: string) =>
@@ -56,7 +57,7 @@ export function UpsPanel({ cluster, getShutdownPercent }: Props) {
 
 export function UpsHistoryPanels({ cluster }: { readonly cluster: string }) {
   return filterByCluster(useUpsList().data?.items ?? [], cluster).map((ups) => (
-    <Panel key={ups.key} title={`History of ${ups.name}`}>
+    <Panel key={ups.key} title={`History of ${ups.name}`} className="ups-history">
       <div className="stack">
         <UpsHistoryCharts ups={ups} />
       </div>

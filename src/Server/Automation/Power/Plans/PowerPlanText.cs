@@ -123,6 +123,11 @@ internal static class PowerPlanText
         var isOnBattery = supply.Upses.Any(ups => ups.State is UpsState.OnBattery);
         if (outage is { OnBatterySince: not null })
         {
+            if (sequence is { IsAutomatic: true, State: PowerSequenceState.Off })
+            {
+                return $"{DescribeCut(supply, isOnBattery)} The start waits for stable power.";
+            }
+
             var outlook = outage.ShutdownReason is { } reason
                 ? $"The shutdown is due, because {reason}."
                 : "No shutdown condition is met yet.";
