@@ -74,6 +74,10 @@ public sealed record Change(string What, string? Before, string? After)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool NamesSubject { get; init; }
 
+    /// <summary>Whether the row only spells out what the summary or a warning says, so that a dialog can collapse it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsDetail { get; init; }
+
     /// <summary>The guest that the row is about. Set only where another plan is built from this one.</summary>
     [JsonIgnore]
     public int? Vmid { get; init; }

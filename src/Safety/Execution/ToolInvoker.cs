@@ -143,6 +143,7 @@ public sealed class ToolInvoker
         return new(verdict, _context.Rules.PlanRenderer.Render(call, caller, turn), call.PreviewDigest)
         {
             Targets = call.Targets,
+            TwoPersons = verdict.Waits && _authorizer.RequiresTwoPersons(call),
         };
     }
 
@@ -574,4 +575,7 @@ public sealed record Preview(Verdict Verdict, ShownPlan? Plan, string? Seen = nu
 {
     /// <summary>The targets that the call would touch.</summary>
     public IReadOnlyList<Touched> Targets { get; init; } = [];
+
+    /// <summary>Whether the call would wait for an approval that its requester cannot give.</summary>
+    public bool TwoPersons { get; init; }
 }

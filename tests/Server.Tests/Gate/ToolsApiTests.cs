@@ -117,6 +117,21 @@ public sealed class ToolsApiTests(SharedServers shared) : IClassFixture<SharedSe
     }
 
     [Fact]
+    public async Task A_withdrawn_request_cannot_be_approved()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var before = await rig.GetGuestStatesAsync();
+        var approval = (await rig.SendAsync(Stop104)).Answer.GetProperty("approval");
+        var path = $"/api/approvals/{approval.GetProperty("id").GetString()}/withdraw";
+
+        Assert.Equal(HttpStatusCode.NoContent, (await rig.SendAsync("{}", path: path)).Status);
+
+        Assert.Equal(HttpStatusCode.Conflict, (await rig.SendAsync("{}", path: path)).Status);
+        Assert.Equal(HttpStatusCode.Conflict, (await rig.DecideAsync(approval, new { decision = "approve" })).Status);
+        Assert.Equal(before, await rig.GetGuestStatesAsync());
+    }
+
+    [Fact]
     public async Task Edited_call_is_evaluated_again_and_needs_approval()
     {
         await using var rig = await ToolRig.StartAsync();

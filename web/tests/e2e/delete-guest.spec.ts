@@ -40,13 +40,12 @@ for (const { name, vmid, viewport } of [
     await page.getByRole('menuitem', { name: 'Delete…' }).click()
     await expect(dialog.getByRole('region', { name: 'Plan' })).toContainText(`Back up ${guest} to nfs`)
     const submit = dialog.getByRole('button', { name: 'Back up and delete' })
+    await dialog.getByLabel('Approval passphrase').fill(passphrase)
     await dialog.getByLabel(`Type “${name}” to confirm`).fill('web')
     await expect(submit).toBeDisabled()
     await dialog.getByLabel(`Type “${name}” to confirm`).fill(name)
     await checkAccessibility(page, 'delete dialog')
     await submit.click()
-    await dialog.getByLabel('Approval passphrase').fill(passphrase)
-    await dialog.getByRole('button', { name: 'Approve' }).click()
 
     await expect(page.getByText(`${guest} was deleted`, { exact: true })).toBeVisible(TASK)
     expect(await listVmids()).not.toContain(vmid)
@@ -82,5 +81,6 @@ test('the assistant links to the dialog, which shuts a running guest down first'
   await dialog.getByRole('button', { name: 'Shut down' }).click()
 
   await expect(dialog.getByRole('region', { name: 'Plan' })).toContainText('Back up cache (103) to nfs')
+  await dialog.getByLabel('Approval passphrase').fill(passphrase)
   await expect(dialog.getByRole('button', { name: 'Back up and delete' })).toBeEnabled()
 })

@@ -38,9 +38,8 @@ const dialog = (page: Page) => page.getByRole('dialog')
 
 async function approve(page: Page, action: string, plan: string | RegExp): Promise<void> {
   await expect(dialog(page)).toContainText(plan)
-  await dialog(page).getByRole('button', { name: action }).click()
   await dialog(page).getByLabel('Approval passphrase').fill(passphrase)
-  await dialog(page).getByRole('button', { name: 'Approve' }).click()
+  await dialog(page).getByRole('button', { name: action }).click()
   await expect(dialog(page)).toHaveCount(0)
 }
 

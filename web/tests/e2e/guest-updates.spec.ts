@@ -30,9 +30,8 @@ test('verifies the update of a guest that has no service check', async ({ page }
   await expect(dialog).toContainText('discards everything written to its disks since the snapshot')
   await expect(dialog).toContainText('also discards the new data of all its containers: gitea')
   await checkAccessibility(page, 'guest update dialog')
-  await dialog.getByRole('button', { name: 'Update guests' }).click()
   await dialog.getByLabel('Approval passphrase').fill(passphrase)
-  await dialog.getByRole('button', { name: 'Approve' }).click()
+  await dialog.getByRole('button', { name: 'Update guests' }).click()
 
   await page.getByRole('link', { name: /^Last update/ }).click()
   await expect(page.getByRole('row', { name: /^ci \(104\)/ })).toContainText('Running as before', {

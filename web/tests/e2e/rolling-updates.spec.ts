@@ -24,6 +24,7 @@ test('starts a rolling update of the selected nodes with the passphrase, and pau
 
   await page.getByRole('button', { name: 'Start rolling update…' }).click()
   const dialog = page.getByRole('dialog')
+  await dialog.getByText('Options', { exact: true }).click()
   const shutdownOptions = dialog.getByRole('checkbox', { name: /Allow shutdowns|Delete snapshots/ })
   await dialog.getByRole('checkbox', { name: 'Reboot the nodes' }).uncheck()
   await expect(shutdownOptions).toHaveCount(0)
@@ -34,9 +35,8 @@ test('starts a rolling update of the selected nodes with the passphrase, and pau
     'Update 4 nodes of lab, one at a time: node002, node003, node004, node005.',
   )
   await checkAccessibility(page, 'rolling update dialog')
-  await dialog.getByRole('button', { name: 'Start rolling update' }).click()
   await dialog.getByLabel('Approval passphrase').fill(passphrase)
-  await dialog.getByRole('button', { name: 'Approve' }).click()
+  await dialog.getByRole('button', { name: 'Start rolling update' }).click()
 
   await expect(dialog).toBeHidden()
   await expect(page.getByRole('row', { name: /^node002/ })).toContainText('At step:')

@@ -87,7 +87,6 @@ test('an operator must enroll, then signs in and approves with the passkey', asy
   await expectDashboard(page)
 
   await page.getByRole('button', { name: 'Reboot node' }).click()
-  await dialog.getByRole('button', { name: 'Reboot node' }).click()
   const decision = page.waitForResponse((response) => response.url().endsWith('/decide'))
   await clickButton(page, 'Approve with passkey')
   expect((await decision).status()).toBe(200)

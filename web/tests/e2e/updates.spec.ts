@@ -1,7 +1,7 @@
 import { chmodSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, test } from '@playwright/test'
+import { expect, type Page, test } from '@playwright/test'
 import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { sendApiRequest } from '../support/send.ts'
 import { Sshd } from '../support/sshd.ts'
@@ -12,6 +12,9 @@ let lab: Simulator
 let host: Sshd
 let server: Server
 let folder: string
+
+const findRow = (page: Page, name: string) =>
+  page.getByRole('row').filter({ has: page.getByRole('link', { name, exact: true }) })
 
 /** Replaces a program that would modify the test machine. */
 function writeFakeProgram(name: string, script: string): void {
@@ -53,23 +56,23 @@ test('lists node and container updates, and upgrades a container with the passph
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/node/pve1')
   await page.getByRole('navigation', { name: 'Node sections' }).getByRole('link', { name: 'Updates' }).click()
-  await expect(page.getByText(/^\d+ packages/)).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Updates' }).getByText(/^\d+ packages/)).toBeVisible()
   await expect(page.getByText(/ → /).first()).toBeVisible()
   const container = page
-    .getByRole('list', { name: 'Guests on pve1' })
-    .getByRole('listitem')
+    .getByRole('table', { name: 'Guests on pve1' })
+    .getByRole('row')
     .filter({ hasText: 'dns (101)' })
   await expect(container).toContainText('1 package')
-  await expect(container).toContainText('1 security update')
+  await expect(container).toContainText('1 security')
   await checkAccessibility(page, 'updates of a node')
 
   await container.getByRole('button', { name: 'Upgrade' }).click()
   const dialog = page.getByRole('dialog')
   await expect(dialog).toContainText('openssl')
-  await dialog.getByRole('button', { name: 'Upgrade container' }).click()
+  await expect(dialog.getByRole('button', { name: 'Upgrade container' })).toBeDisabled()
   expect(existsSync(join(folder, 'done'))).toBe(false)
   await dialog.getByLabel('Approval passphrase').fill(passphrase)
-  await dialog.getByRole('button', { name: 'Approve' }).click()
+  await dialog.getByRole('button', { name: 'Upgrade container' }).click()
   await expect(container).toContainText('Up to date')
   expect(existsSync(join(folder, 'done'))).toBe(true)
 
@@ -81,22 +84,26 @@ test('lists node and container updates, and upgrades a container with the passph
 test('lists the updates of all nodes, and explains missing container data', async ({ page }) => {
   await signIn(page, server.url, '/c/lab/updates')
   for (const node of ['pve1', 'pve2', 'pve3']) {
-    await expect(page.getByRole('region', { name: node })).toContainText(/\d+ packages/)
+    await expect(findRow(page, node)).toContainText(/\d+ packages/)
   }
   await expect(page.getByText(/needs SSH/)).toHaveText('Updating nodes and containers needs SSH.')
   await expect(page.getByText('It is missing on pve2, pve3.')).toBeVisible()
-  await page.getByRole('region', { name: 'pve1' }).getByRole('button', { name: 'Show packages' }).click()
-  await expect(page.getByRole('table', { name: 'Packages on pve1' })).toContainText(' → ')
   await checkAccessibility(page, 'updates of all nodes')
+  await findRow(page, 'pve1').getByRole('link').click()
+  await expect(page.getByRole('table', { name: 'Packages on pve1' })).toContainText(' → ')
 })
 
 test('says that the updates of a VM are unknown, and checks them', async ({ page }, testInfo) => {
   await signIn(page, server.url, '/c/lab/updates')
-  const guest = (name: string) => page.getByRole('listitem').filter({ has: page.getByRole('link', { name }) })
-  await expect(guest('spare (105)')).toContainText('Unknown Not running')
-  await expect(guest('ci (104)')).toContainText('Unknown Not checked')
-  await guest('ci (104)').getByRole('button', { name: 'Check' }).click()
+  const guest = (name: string) => findRow(page, name)
+  await expect(guest('spare (105)')).toContainText('Not running')
+  await expect(guest('ci (104)')).toContainText('Not checked')
+  await page.getByRole('button', { name: 'Update actions for ci (104)' }).click()
+  await page.getByRole('menuitem', { name: 'Check' }).click()
   await expect(guest('ci (104)')).toContainText(/\d+ packages?/)
+  await expect(guest('db (102)')).toContainText('Not checked')
+  await page.getByRole('button', { name: 'Check all' }).click()
+  await expect(guest('db (102)')).toContainText(/\d+ packages?/, { timeout: 60_000 })
   await page.screenshot({ path: testInfo.outputPath('updates.png') })
   await guest('ci (104)').getByRole('button', { name: 'Upgrade…' }).click()
   await expect(page.getByRole('dialog', { name: 'Upgrade ci (104)' })).toContainText('create a snapshot')

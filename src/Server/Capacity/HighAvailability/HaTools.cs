@@ -305,7 +305,7 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
         var rules = await NodeLossReader.ReadRulesAsync(handle.Client);
         warnings.AddRange(
             from rule in HaPlacement.GetRules(handle.Sid, rules)
-            select new PlanWarning(
+            select PlanWarning.Note(
                 rule.Resources == handle.Sid
                     ? $"Proxmox deletes the HA rule {rule.Rule}, which has no other guest."
                     : $"Proxmox also removes the guest from the HA rule {rule.Rule}."

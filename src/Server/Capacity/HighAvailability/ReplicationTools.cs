@@ -225,7 +225,7 @@ internal sealed class ReplicationTools(TargetResolver resolver, TargetRefresher 
 
         if (handle.Guest.Type is GuestType.Vm)
         {
-            warnings.Add("A replicated VM can be live-migrated only to a node that has a replica.");
+            warnings.Add(PlanWarning.Note("A replicated VM can be live-migrated only to a node that has a replica."));
         }
 
         var limit = rateMbps is { } rate ? $", at up to {PlanText.FormatNumber(rate)} MB/s" : "";

@@ -54,6 +54,11 @@ internal static class ApprovalsApi
             .ProducesProblem(403)
             .ProducesProblem(409)
             .WithSummary("Lifts a denial, so that the same call can be requested again.");
+        approvals
+            .MapPost("/{id}/withdraw", Withdraw)
+            .AllowScoped()
+            .ProducesProblem(409)
+            .WithSummary("Withdraws the user's own pending request. Unlike a denial, this does not block the call.");
     }
 
     private static IReadOnlyList<ApprovalView> List(
@@ -217,6 +222,11 @@ internal static class ApprovalsApi
         ToResult(
             await kernel.Approvals.UndoDenialAsync(id, CallerFactory.CreateOperator(user, kernel), cancellationToken)
         );
+
+    private static Results<NoContent, ProblemHttpResult> Withdraw(string id, SafetyKernel kernel, CurrentUser user) =>
+        kernel.Approvals.WithdrawOwn(id, CallerFactory.CreateOperator(user, kernel))
+            ? TypedResults.NoContent()
+            : VerdictResults.Problem(new(VerdictCode.DenyReplay, "You have no pending request with this ID."), null);
 
     internal static Results<NoContent, ProblemHttpResult> ToResult(Verdict verdict) =>
         verdict.Allows ? TypedResults.NoContent() : VerdictResults.Problem(verdict, null);

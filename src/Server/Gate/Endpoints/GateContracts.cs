@@ -113,6 +113,11 @@ public sealed record ToolCallResponse
     /// <summary>The plan of a dry run.</summary>
     public ShownPlan? Plan { get; init; }
 
+    /// <summary>Whether the call of a dry run would wait for the approval of a second user.</summary>
+    [JsonPropertyName("twoPersons")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool NeedsSecondApprover { get; init; }
+
     /// <summary>Whether the plan of a dry run deletes or discards data.</summary>
     public bool Destructive => Plan is not null && DestructiveActions.Includes(Plan);
 

@@ -145,6 +145,7 @@ internal static class ToolsApi
                         Commands = preview.Verdict.FixCommands,
                         Plan = ToolTitles.ReplaceToolName(preview.Plan),
                         PlanDigest = preview.Seen,
+                        NeedsSecondApprover = preview.TwoPersons,
                     }
                 );
         }

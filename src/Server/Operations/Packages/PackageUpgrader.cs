@@ -46,6 +46,7 @@ public sealed record UpgradeReport(
 /// <summary>Plans and runs the upgrades of nodes and their containers over SSH.</summary>
 internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner apt, UpgradeHistory history)
 {
+    private const int MaxPackagesInView = 5;
     private const int MaxListedPackages = 200;
 
     /// <summary>
@@ -137,7 +138,10 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
         [
             .. (pending?.Steps ?? [])
                 .Take(MaxListedPackages)
-                .Select(s => new Change(s.Package, s.Before, s.After ?? "removed")),
+                .Select(s => new Change(s.Package, s.Before, s.After ?? "removed")
+                {
+                    IsDetail = s.After is not null && pending!.Steps.Count > MaxPackagesInView,
+                }),
         ];
 
     public static IReadOnlyList<PlanWarning> GetWarnings(

@@ -210,7 +210,7 @@ internal static partial class DeviceChanges
                         ? "This is the guest's only network interface."
                         : "Connections through this interface will be interrupted.",
                     .. bootPosition is not null
-                        ? (string[])[$"Proxmox also takes {device} out of the boot order."]
+                        ? (PlanWarning[])[PlanWarning.Note($"Proxmox also takes {device} out of the boot order.")]
                         : [],
                 ],
                 Undo = undo is null

@@ -1,31 +1,47 @@
-import { TriangleAlert } from 'lucide-react'
+import { Details } from '../../components/layout/Details.tsx'
 import type { ShownPlan } from '../../contract/rest.gen.ts'
+import { formatCount } from '../../lib/format.ts'
 import { JobPlan } from './jobs/JobPlan.tsx'
 import { PlanChanges } from './PlanChanges.tsx'
-import { PlanFacts } from './PlanFacts.tsx'
+import { BackgroundFacts, EssentialFacts } from './PlanFacts.tsx'
+import { PlanWarnings } from './PlanWarning.tsx'
+import { splitWarnings } from './warningOrder.ts'
 import './plan.css'
 
 interface Props {
   readonly plan: ShownPlan
   /** The heading above the plan. A summary that only repeats it is left out. */
   readonly title?: string
+  /** Opens Details. */
+  readonly expanded?: boolean
+  /** False if the gate exempts a job's ORANGE steps from the passphrase. */
+  readonly needsPassphrase?: boolean
 }
 
-/** The gate's plan for a call. Only a job's title and the row "Assistant's reason" contain a language model's prose. */
-export function PlanDetails({ plan, title }: Props) {
+/**
+ * The gate's plan for a call: one sentence, the changes and the main warnings, with the rest under Details.
+ * Only a job's title and the row "Assistant's reason" contain a language model's prose.
+ */
+export function PlanDetails({ plan, title, expanded, needsPassphrase = true }: Props) {
   if (plan.steps) {
-    return <JobPlan plan={plan} title={title} />
+    return <JobPlan plan={plan} title={title} needsPassphrase={needsPassphrase} />
   }
+  const { shown, collapsed } = splitWarnings(plan.warningDetails)
+  const moreWarnings = collapsed.filter(({ severity }) => severity !== 'note').length
   return (
     <div className="plan">
-      {plan.summary.replace(/\.$/, '?') !== title && <p className="plan-summary">{plan.summary}</p>}
-      <PlanChanges changes={plan.changes} />
-      {plan.warnings.map((warning) => (
-        <p key={warning} className="plan-note text-warn">
-          <TriangleAlert size={15} role="img" aria-label="Warning" /> {warning}
-        </p>
-      ))}
-      <PlanFacts plan={plan} />
+      {plan.summary.replace(/\.$/, '?') !== title && <p className="plan-summary plan-text">{plan.summary}</p>}
+      <PlanChanges changes={plan.changes.filter(({ isDetail }) => !isDetail)} />
+      <PlanWarnings warnings={shown} />
+      <EssentialFacts plan={plan} />
+      <Details
+        title={moreWarnings > 0 ? `Details and ${formatCount(moreWarnings, 'more warning')}` : 'Details'}
+        open={expanded}
+      >
+        <PlanWarnings warnings={collapsed} />
+        <PlanChanges changes={plan.changes.filter(({ isDetail }) => isDetail)} />
+        <BackgroundFacts plan={plan} />
+      </Details>
     </div>
   )
 }

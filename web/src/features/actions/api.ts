@@ -52,6 +52,9 @@ export const cancelRun = (auditId: string): Promise<unknown> =>
 export const getApproval = (id: string): Promise<ApprovalView> =>
   api.get('/api/approvals/{id}', { path: { id } })
 
+export const withdrawApproval = (id: string): Promise<unknown> =>
+  api.post('/api/approvals/{id}/withdraw', { path: { id } })
+
 /** Returns undefined for a denial. */
 export const decideApproval = (
   id: string,

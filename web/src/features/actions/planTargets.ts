@@ -22,8 +22,12 @@ const formatList = (names: readonly string[]): string => [...new Set(names)].joi
 export const formatPlanTargets = (targets: readonly ShownTarget[]): string =>
   formatList(targets.map(({ target, text }) => (target ? formatNamedTarget(target) : text)))
 
+export const listDependents = (targets: readonly ShownTarget[]): readonly string[] => [
+  ...new Set(targets.flatMap(({ dependents }) => dependents.map(formatNamedTarget))),
+]
+
 export const formatDependents = (targets: readonly ShownTarget[]): string =>
-  formatList(targets.flatMap(({ dependents }) => dependents.map(formatNamedTarget)))
+  formatList(listDependents(targets))
 
 /** The targets that a job interrupts, and their dependents. Null if a step, such as a command, may interrupt anything. */
 export function formatDowntime(steps: readonly ShownStep[]): string | null {

@@ -56,6 +56,8 @@ export interface ToolRun {
   /** The request that the run waits for. */
   readonly approvalId?: string | undefined
   readonly isCancelled?: boolean
+  /** The request, if it was refused for a privilege that the user can grant meanwhile. */
+  readonly retry?: ToolRequest | undefined
   /** The run started before the page was loaded. */
   readonly isRestored?: boolean
 }
@@ -158,12 +160,20 @@ export interface ResourceAction extends ToolRequest {
   readonly dialog?: ActionDialog
 }
 
-export interface ConfirmationState {
-  readonly kind: 'confirm'
-  readonly request: ToolRequest
+/** The gate's answer to a dry run of a call that it permits. */
+export interface PlannedCall {
   readonly plan: ShownPlan
   readonly planDigest: string | null
   readonly destructive: boolean
+  /** The gate runs the call without a confirmation. */
+  readonly isAllowed?: boolean
+  readonly needsPassphrase?: boolean
+  readonly needsSecondUser?: boolean
+}
+
+export interface ConfirmationState extends PlannedCall {
+  readonly kind: 'confirm'
+  readonly request: ToolRequest
 }
 
 export type ActionDialogState =
@@ -177,11 +187,14 @@ export type ActionDialogState =
 interface ToolRunState {
   readonly runs: ReadonlyMap<string, ToolRun>
   readonly dialog: ActionDialogState | null
+  /** The latest request that a dialog has created in order to approve it itself. */
+  readonly ownApprovalId: string | null
 }
 
 export const useToolRunStore = createStore<ToolRunState>('toolRuns', () => ({
   runs: new Map(),
   dialog: null,
+  ownApprovalId: null,
 }))
 
 const MAX_RUNS = 20

@@ -6,6 +6,7 @@ import { TextArea } from '../../components/forms/TextArea.tsx'
 import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import type { ApprovalView, DecisionRequest } from '../../contract/rest.gen.ts'
 import { ActionError } from '../actions/ActionError.tsx'
+import { PassphraseField } from '../actions/confirmation/PassphraseField.tsx'
 import { parseArguments } from '../actions/jobs/jobCall.ts'
 import { PlanDetails } from '../actions/PlanDetails.tsx'
 import { submitApprovalDecision } from '../actions/runs/runTool.ts'
@@ -61,11 +62,12 @@ export function ApprovalDialog({ approval, onClose }: Props) {
             plan={approval.plan}
             title={title}
             args={getExactArguments(approval)}
+            needsPassphrase={approval.keywordRequired}
             replan={replan}
             disabled={decide.isPending}
           />
         ) : (
-          <PlanDetails plan={approval.plan} title={title} />
+          <PlanDetails plan={approval.plan} title={title} needsPassphrase={approval.keywordRequired} />
         )}
         {approval.twoPersons && (
           <p className="dim">Two-person approval: the requester cannot approve this request.</p>
@@ -138,17 +140,7 @@ function ApproveForm({
         setPassphrase('')
       }}
     >
-      {needsPassphrase && (
-        <Field
-          label="Approval passphrase"
-          type="password"
-          autoComplete="off"
-          // The focus would scroll past the steps of a job.
-          autoFocus={!isJob}
-          value={passphrase}
-          onChange={(event) => setPassphrase(event.target.value)}
-        />
-      )}
+      {needsPassphrase && <PassphraseField value={passphrase} takesFocus={!isJob} onChange={setPassphrase} />}
       {needsPassphrase && (
         <PasskeyApproval
           approval={{ id, seen: planDigest }}

@@ -60,7 +60,7 @@ function ApprovalDetails({ approval }: { readonly approval: ApprovalView }) {
       <div className="stack">
         <p className="dim">{formatRequester(approval)}</p>
         <ApprovalReason approval={approval} />
-        <PlanDetails plan={approval.plan} />
+        <PlanDetails plan={approval.plan} needsPassphrase={approval.keywordRequired} />
         {approval.state === 'requested' && secondsLeft > 0 ? (
           <p className="inline">
             <button type="button" className="btn btn-strong" onClick={() => openApprovalDialog(approval)}>

@@ -22,10 +22,11 @@ function showApproval(approval: ApprovalView): void {
   showBrowserNotification(title, description, id, buildPath('approvals', approval.id))
 }
 
-/** The user's own request already has an entry in the tray. */
+/** The user's own request is in its dialog, or has an entry in the tray. */
 function isOnScreen({ id }: ApprovalView): boolean {
-  const { dialog, runs } = useToolRunStore.getState()
+  const { dialog, runs, ownApprovalId } = useToolRunStore.getState()
   return (
+    id === ownApprovalId ||
     (dialog?.kind === 'approval' && dialog.approval.id === id) ||
     [...runs.values()].some(({ approvalId }) => approvalId === id)
   )

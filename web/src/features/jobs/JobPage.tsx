@@ -7,8 +7,8 @@ import type { JobView } from '../../contract/rest.gen.ts'
 import { describeError } from '../../lib/api/errors.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 import type { PageProps } from '../../lib/routing/pageProps.ts'
-import { StepWarning } from '../actions/jobs/JobPlan.tsx'
 import { StepList } from '../actions/jobs/StepList.tsx'
+import { PlanWarning } from '../actions/PlanWarning.tsx'
 import { useRunStatus } from '../actions/runs/useRunStatus.ts'
 import { useJob } from './api.ts'
 import { CancelJobButton, FinishedJobActions } from './JobActions.tsx'
@@ -57,7 +57,7 @@ function JobDetails({ job }: { readonly job: JobView }) {
     <Panel title="Report" className="job-report" actions={status}>
       <div className="stack">
         {report.status === 'running' && <ProgressBar id={report.id} />}
-        {stopReason && <StepWarning text={stopReason} />}
+        {stopReason && <PlanWarning text={stopReason} severity="warning" />}
         <StepList>
           {report.steps.map((step) => (
             <StepReport key={step.number} step={step} job={report} />

@@ -1,3 +1,4 @@
+import { Details } from '../../components/layout/Details.tsx'
 import { Badge } from '../../components/status/Badge.tsx'
 import type { JobReport, JobStepReport } from '../../contract/rest.gen.ts'
 import { capitalize } from '../../lib/format.ts'
@@ -19,8 +20,8 @@ export function StepReport({ step, job }: Props) {
   return (
     <StepItem number={number} summary={summary} aside={<Badge tone={tone}>{label}</Badge>}>
       {state === 'running' && <Progress jobId={job.id} />}
-      {error && <p className={state === 'skipped' ? 'job-text dim' : 'job-text text-bad'}>{error}</p>}
-      {verification && <p className="job-text dim">{capitalize(verification.detail)}.</p>}
+      {error && <p className={state === 'skipped' ? 'plan-text dim' : 'plan-text text-bad'}>{error}</p>}
+      {verification && <p className="plan-text dim">{capitalize(verification.detail)}.</p>}
       {step.result && <Result tool={step.tool} text={step.result} />}
     </StepItem>
   )
@@ -29,7 +30,7 @@ export function StepReport({ step, job }: Props) {
 function Progress({ jobId }: { readonly jobId: string }) {
   // The list already shows which step runs.
   const text = useRunStatus(jobId).data?.progress?.text.replace(/^Step \d+ of \d+\.\s*/, '')
-  return text && <p className="job-text dim">{text}</p>
+  return text && <p className="plan-text dim">{text}</p>
 }
 
 /** What the user must know of a result, such as a change that waits for a restart, or the output of a command. */
@@ -38,13 +39,12 @@ function Result({ tool, text }: { readonly tool: string; readonly text: string }
   if (result && !tool.startsWith('execute_')) {
     const { summary, hasWarning } = parseRunReport({ ...result, previous: null })
     return (
-      summary && <p className={hasWarning ? 'job-text text-warn' : 'job-text dim'}>{escapeText(summary)}</p>
+      summary && <p className={hasWarning ? 'plan-text text-warn' : 'plan-text dim'}>{escapeText(summary)}</p>
     )
   }
   return (
-    <details className="job-details">
-      <summary>Output</summary>
-      <pre className="job-text mono">{text}</pre>
-    </details>
+    <Details title="Output">
+      <pre className="plan-text mono">{text}</pre>
+    </Details>
   )
 }

@@ -71,14 +71,35 @@ export function PowerPlanDialog({ cluster, name, plan, upses, readiness, onClose
     args: { settings, include_protected: getIncluded(form, readiness.protected), cluster },
   }
 
+  const options = (
+    <>
+      <div className="field-row">
+        <NumberInput name="start_after_minutes" label="Start after stable power for (minutes)" />
+        <NumberInput name="start_charge_percent" label="And at this charge (%)" />
+      </div>
+      <NumberInput name="early_after_minutes" label="Stop unimportant guests after (minutes)" />
+      <fieldset className="action-checkboxes">
+        <legend>Unimportant guests</legend>
+        <div className="action-choices">
+          {candidates.map((guest) => (
+            <CheckboxInput key={guest.vmid} name={earlyField(guest.vmid)} label={formatGuest(guest)} />
+          ))}
+        </div>
+      </fieldset>
+      <p className="dim">{readiness.wake.summary}</p>
+    </>
+  )
+
   return (
-    <TitledDialog title={`Power plan of ${name}`} wide onClose={onClose}>
-      <ActionForm form={form} request={request} submitLabel="Save plan" onClose={onClose}>
-        <SelectInput
-          name="ups"
-          label="UPS"
-          options={upses.map(({ key, name }) => ({ value: key, label: name }))}
-        />
+    <TitledDialog title={`Power plan of ${name}`} onClose={onClose}>
+      <ActionForm form={form} request={request} submitLabel="Save plan" options={options} onClose={onClose}>
+        {upses.length > 1 && (
+          <SelectInput
+            name="ups"
+            label="UPS"
+            options={upses.map(({ key, name }) => ({ value: key, label: name }))}
+          />
+        )}
         {others.length > 0 && (
           <fieldset className="action-checkboxes">
             <legend>Further UPSes</legend>
@@ -94,28 +115,15 @@ export function PowerPlanDialog({ cluster, name, plan, upses, readiness, onClose
             hint="Optional. One if all power the same nodes, otherwise all."
           />
         )}
-        <NumberInput
-          name="shutdown_charge_percent"
-          label="Shut down at this charge (%)"
-          hint="An empty condition is off. A low battery always shuts the cluster down."
-        />
-        <NumberInput name="shutdown_runtime_minutes" label="Or with this runtime left (minutes)" />
-        <NumberInput
-          name="shutdown_after_minutes"
-          label="Or after this time on battery (minutes)"
-          hint="Optional. Useful if the UPS overestimates its runtime."
-        />
-        <NumberInput name="start_after_minutes" label="Start after stable power for (minutes)" />
-        <NumberInput name="start_charge_percent" label="And at this charge (%)" />
-        <ProtectedInputs targets={readiness.protected} />
-        <NumberInput name="early_after_minutes" label="Stop unimportant guests after (minutes)" />
         <fieldset className="action-checkboxes">
-          <legend>Unimportant guests</legend>
-          {candidates.map((guest) => (
-            <CheckboxInput key={guest.vmid} name={earlyField(guest.vmid)} label={formatGuest(guest)} />
-          ))}
+          <legend>Shutdown thresholds</legend>
+          <div className="field-row action-sizes">
+            <NumberInput name="shutdown_charge_percent" label="Charge (%)" placeholder="Off" />
+            <NumberInput name="shutdown_runtime_minutes" label="Runtime (min)" placeholder="Off" />
+            <NumberInput name="shutdown_after_minutes" label="On battery (min)" placeholder="Off" />
+          </div>
         </fieldset>
-        <p>{readiness.wake.summary}</p>
+        <ProtectedInputs targets={readiness.protected} />
       </ActionForm>
     </TitledDialog>
   )

@@ -27,7 +27,7 @@ export function ShutdownDialog({ cluster, name, readiness, onClose }: Props) {
   }
 
   return (
-    <TitledDialog title={request.title} wide onClose={onClose}>
+    <TitledDialog title={request.title} onClose={onClose}>
       <ActionForm
         form={form}
         request={request}
@@ -44,11 +44,6 @@ export function ShutdownDialog({ cluster, name, readiness, onClose }: Props) {
           ]}
         />
         <ProtectedInputs targets={targets} />
-        <p>
-          {readiness.wake.location === 'outside'
-            ? 'Jarvis can start the nodes again with Wake-on-LAN.'
-            : 'Jarvis cannot wake the node that it runs on.'}
-        </p>
       </ActionForm>
     </TitledDialog>
   )

@@ -17,6 +17,7 @@ interface Props {
   readonly args: Arguments | null
   /** Plans the call with other arguments, and shows the new plan. It fails if the gate refuses them. */
   readonly replan: UseMutationResult<void, Error, Arguments>
+  readonly needsPassphrase: boolean
   readonly disabled?: boolean
 }
 
@@ -26,13 +27,13 @@ interface Removal {
 }
 
 /** The plan of a job, with buttons that edit or remove each step. */
-export function JobPlanEditor({ plan, title, args, replan, disabled = false }: Props) {
+export function JobPlanEditor({ plan, title, args, replan, needsPassphrase, disabled = false }: Props) {
   const [editedIndex, setEditedIndex] = useState<number | null>(null)
   const [removal, setRemoval] = useState<Removal | null>(null)
   const steps = readJob(plan.tool, args)?.steps
   if (!args || !steps) {
     return (
-      <JobPlan plan={plan} title={title} takesFocus>
+      <JobPlan plan={plan} title={title} needsPassphrase={needsPassphrase} takesFocus>
         <p className="dim">The steps cannot be edited, because part of their arguments is not shown.</p>
       </JobPlan>
     )
@@ -85,7 +86,13 @@ export function JobPlanEditor({ plan, title, args, replan, disabled = false }: P
   const editedStep = editedIndex === null ? undefined : steps[editedIndex]
   return (
     <>
-      <JobPlan plan={plan} title={title} takesFocus renderStepActions={renderStepActions}>
+      <JobPlan
+        plan={plan}
+        title={title}
+        needsPassphrase={needsPassphrase}
+        takesFocus
+        renderStepActions={renderStepActions}
+      >
         <p className="inline job-edit-status" role="status">
           {replan.isPending && 'Planning…'}
           {removal && !replan.isPending && (

@@ -20,7 +20,6 @@ internal static class GuestUpdatePlanText
         var backups = planned.Count(c => c.BackupStorage is not null);
         string?[] actions =
         [
-            "record what is running",
             backups switch
             {
                 0 => "create a snapshot",
@@ -46,10 +45,23 @@ internal static class GuestUpdatePlanText
         return $"Update {subject}: {string.Join(", ", actions.OfType<string>())}, and verify the result.";
     }
 
-    public static string DescribeChange(GuestUpdateRequest request, GuestUpdateCandidate candidate) =>
-        CanRollBack(request, candidate)
-            ? "updated, or rolled back if something stops working"
-            : "updated and verified, without automatic rollback";
+    public static IEnumerable<Change> ListChanges(GuestUpdateRequest request, List<GuestUpdateCandidate> planned)
+    {
+        var isOnlyGuest = planned.Count == 1;
+        foreach (var candidate in planned)
+        {
+            var outcome = CanRollBack(request, candidate)
+                ? "updated, or rolled back if something stops working"
+                : "updated and verified, without automatic rollback";
+            yield return new(candidate.Handle.DisplayName, null, outcome) { IsDetail = isOnlyGuest };
+        }
+
+        var projects = isOnlyGuest ? planned[0].Selection?.Projects : null;
+        foreach (var change in (projects ?? []).SelectMany(p => p.Pullable).Select(DescribeImageChange).Distinct())
+        {
+            yield return change;
+        }
+    }
 
     public static IEnumerable<PlanWarning> DescribeRollback(
         GuestUpdateRequest request,
@@ -69,9 +81,12 @@ internal static class GuestUpdatePlanText
 
         var restorePoint = planned.TrueForAll(c => c.BackupStorage is null) ? "snapshot" : "snapshot or backup";
         yield return PlanWarning.DataLoss(
-            "If a service, container, port or service check that the update touched keeps failing afterwards, Jarvis "
-                + "rolls the guest back without asking again. A rollback stops the guest and discards everything written to "
-                + $"its disks since the {restorePoint}."
+            "If the update breaks the guest, an automatic rollback discards everything written to its disks since the "
+                + $"{restorePoint}."
+        );
+        yield return PlanWarning.Note(
+            "Jarvis stops the guest and rolls it back without asking again if a service, container, port or service "
+                + "check that the update touched keeps failing."
         );
         yield return PlanWarning.Note(
             $"The services have {Plural.Format((int)request.CheckTimeout.TotalSeconds, "second")} to start. "
@@ -110,8 +125,10 @@ internal static class GuestUpdatePlanText
             )
         )
         {
-            yield return "Compose pulls the images of the running services. It creates those with a newer image again, and "
-                + "those that use their network. Old images are kept.";
+            yield return PlanWarning.Note(
+                "Compose recreates the running services that have a newer image, and those that use their network. "
+                    + "Old images are kept."
+            );
         }
 
         if (!request.Packages)
@@ -128,9 +145,11 @@ internal static class GuestUpdatePlanText
 
         foreach (var manager in planned.Select(c => c.System?.OtherManager?.Name).Distinct(StringComparer.Ordinal))
         {
-            yield return manager is null
-                ? "apt installs the updates that are available at run time and removes no package. Services that use them will restart."
-                : $"{manager} installs the updates that are available at run time, and removes the packages that they replace.";
+            yield return PlanWarning.Note(
+                manager is null
+                    ? "apt installs the updates that are available at run time and removes no package. Services that use them will restart."
+                    : $"{manager} installs the updates that are available at run time, and removes the packages that they replace."
+            );
         }
     }
 
@@ -269,6 +288,14 @@ internal static class GuestUpdatePlanText
             );
         }
     }
+
+    /// <summary>A registry reports only the digest of a tag, so the new version is known only after the pull.</summary>
+    private static Change DescribeImageChange(GuestContainer container) =>
+        new(
+            container.Compose!.Service,
+            container.Version is { } version ? UpdateText.ShowName(version) : null,
+            $"newest {UpdateText.ShowName(container.Image.Split('/')[^1])}"
+        );
 
     /// <summary>Returns "db (postgres:16, version 16.4)".</summary>
     private static string DescribeVersion(GuestContainer container)

@@ -120,14 +120,7 @@ internal sealed class GuestUpdatePlanner(
         return new()
         {
             Summary = GuestUpdatePlanText.Summarize(request, planned),
-            Changes =
-            [
-                .. planned.Select(c => new Change(
-                    c.Handle.DisplayName,
-                    null,
-                    GuestUpdatePlanText.DescribeChange(request, c)
-                )),
-            ],
+            Changes = [.. GuestUpdatePlanText.ListChanges(request, planned)],
             Touches =
             [
                 .. planned.Select(c => new PlannedTarget(
@@ -277,7 +270,11 @@ internal sealed class GuestUpdatePlanner(
             candidate.Lock = config.Lock;
             if (SnapshotRules.FindObstacle(handle, config) is not { } snapshotObstacle)
             {
-                candidate.RestorePointWarnings.AddRange(MigrationRules.WarnOfSnapshot(handle, config));
+                candidate.RestorePointWarnings.AddRange(
+                    MigrationRules
+                        .WarnOfSnapshot(handle, config)
+                        .Select(w => w with { Severity = WarningSeverity.Note })
+                );
                 candidate.RestorePointWarnings.AddRange(
                     StorageSpace.WarnOfSnapshot(handle.Cluster.Current, handle.Guest.Node, GuestVolume.From(config))
                 );

@@ -182,13 +182,16 @@ internal sealed class PowerPlanTools(
         var connected = upses.All.Where(ups => ups.Cluster == liveCluster.Key);
         return new()
         {
-            Summary = $"In a power cut at {supply.FormatNames()}:",
-            Changes = [.. PowerPlanText.GetChanges(settings, supply, early), .. shutdown.Changes],
+            Summary = $"In every power cut at {supply.FormatNames()}:",
+            Changes =
+            [
+                new("Mode", null, isArmed ? "stays armed" : "report only, until armed"),
+                .. PowerPlanText.GetChanges(settings, supply, early),
+                .. shutdown.Changes.Select(change => change with { IsDetail = true }),
+            ],
             WarningDetails =
             [
-                isArmed
-                    ? "This approval covers every power cut until the plan is deleted. The plan stays armed."
-                    : "This approval covers every power cut until the plan is deleted. The plan only reports what it would do until an administrator arms it.",
+                PlanWarning.Note("This approval covers every power cut until the plan is deleted."),
                 .. PowerPlanText.GetWarnings(settings, supply, connected, survey, expectedSeconds),
                 .. shutdown.WarningDetails,
             ],

@@ -24,17 +24,17 @@ internal static class ShutdownPlanText
     {
         if (hasHa)
         {
-            yield return new("HA", "active", "suspended until the start");
+            yield return new("HA", "active", "suspended until the start") { IsDetail = true };
         }
 
         foreach (var stage in ShutdownOrder.GetStopStages(survey.Guests))
         {
-            yield return new($"Stage {stage[0].Stage}", null, $"shut down {FormatGuests(stage)}");
+            yield return new($"Stage {stage[0].Stage}", null, $"shut down {FormatGuests(stage)}") { IsDetail = true };
         }
 
         if (survey.Ceph is { IsNooutSet: false })
         {
-            yield return new("Ceph's noout flag", "not set", "set until the start");
+            yield return new("Ceph's noout flag", "not set", "set until the start") { IsDetail = true };
         }
 
         foreach (var node in survey.Nodes)
@@ -55,7 +55,7 @@ internal static class ShutdownPlanText
         if (survey.Guests.Any(guest => guest.WasRunning))
         {
             yield return PlanWarning.DataLoss(
-                "A guest that does not shut down within its timeout will be forced off, and can lose unsaved data."
+                "Guests that exceed their timeout are forced off and can lose unsaved data."
             );
         }
 

@@ -179,7 +179,7 @@ internal sealed class ShutdownPlanner(
         return rows is not null && !HaPowerSteps.SupportsDisarming(rows);
     }
 
-    private static IEnumerable<string> DescribeOtherGuests(ShutdownSurvey survey, List<string> remaining)
+    private static IEnumerable<PlanWarning> DescribeOtherGuests(ShutdownSurvey survey, List<string> remaining)
     {
         if (survey.Nodes.FirstOrDefault(node => node.RunsJarvis) is { } own)
         {
@@ -192,7 +192,11 @@ internal sealed class ShutdownPlanner(
             )
         )
         {
-            yield return $"{guest.GetDisplayName()} provides {string.Join(", ", guest.ServedStorages)}, which the other nodes will lose.";
+            var storages = string.Join(", ", guest.ServedStorages);
+            yield return new($"{guest.GetDisplayName()} provides {storages}, which the other nodes will lose.")
+            {
+                Cause = CauseCode.Dependents,
+            };
         }
     }
 

@@ -3,52 +3,79 @@ import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import type { ShownPlan } from '../../../contract/rest.gen.ts'
 import { useKillSwitchActive } from '../../safety/store.ts'
+import { ActionError } from '../ActionError.tsx'
+import { ConfirmationFields } from '../confirmation/ConfirmationFields.tsx'
+import { useConfirmation } from '../confirmation/useConfirmation.ts'
 import { formatToolName } from '../formatTool.ts'
 import { PlanDetails } from '../PlanDetails.tsx'
+import { planConfirmation } from '../runs/planConfirmation.ts'
 import { runConfirmedTool } from '../runs/runTool.ts'
-import type { ToolRequest } from '../store.ts'
-import { NO_PASSPHRASE, usePassphraseMissing } from '../usePassphraseMissing.ts'
+import { type ConfirmationState, setActionDialog, type ToolRequest, useToolRunStore } from '../store.ts'
 
 interface Props {
-  readonly request: ToolRequest
-  readonly plan: ShownPlan
-  readonly planDigest: string | null
-  readonly destructive: boolean
+  readonly dialog: ConfirmationState
+  /** Replaces the dialog's request, for another title. */
+  readonly request?: ToolRequest
   readonly disabled?: boolean
   readonly extraActions?: ReactNode
   /** Replaces the display of the plan. */
-  readonly children?: ReactNode
+  readonly renderPlan?: (plan: ShownPlan) => ReactNode
   readonly onClose: () => void
+}
+
+/** Shows a new plan in the dialog, unless the user has closed it meanwhile. Throws a refusal. */
+export async function replanConfirmation(dialog: ConfirmationState, request: ToolRequest): Promise<void> {
+  const next = await planConfirmation(request)
+  if (useToolRunStore.getState().dialog === dialog) {
+    setActionDialog(next)
+  }
 }
 
 /** Shows the plan of an action that has no dialog of its own. */
 export function ConfirmationDialog({
-  request,
-  plan,
-  planDigest,
-  destructive,
+  dialog,
+  request = dialog.request,
   disabled = false,
   extraActions,
-  children,
+  renderPlan,
   onClose,
 }: Props) {
   const killSwitchActive = useKillSwitchActive()
-  const needsPassphrase = plan.tier === 'orange'
-  const isPassphraseMissing = usePassphraseMissing(needsPassphrase)
-  const isBlocked = killSwitchActive || isPassphraseMissing
+  const confirmation = useConfirmation({
+    request,
+    planned: dialog,
+    onAccepted: onClose,
+    // The refusal is on screen already.
+    onRefused: () => void replanConfirmation(dialog, request).catch(() => null),
+  })
+  const plan = confirmation.plan ?? dialog.plan
+  const isBlocked = killSwitchActive || disabled
+  const canSubmit = confirmation.canSubmit && !isBlocked && !confirmation.isPending
   const title = `${request.title.replace(/[.?]$/, '')}?`
+  const label = request.confirmLabel ?? formatToolName(request.tool)
   const confirm = () => {
-    onClose()
-    void runConfirmedTool(request, planDigest)
+    // Only an ORANGE call has an approval that can fail in the dialog.
+    if (plan.tier === 'orange') {
+      confirmation.submit()
+    } else {
+      onClose()
+      void runConfirmedTool(request, dialog.planDigest)
+    }
   }
   return (
     <TitledDialog title={title} onClose={onClose}>
-      <div className="stack">
-        {children ?? <PlanDetails plan={plan} />}
-        {needsPassphrase && !isPassphraseMissing && (
-          <p>You enter the approval passphrase in the next step.</p>
-        )}
-        <ErrorMessage error={isPassphraseMissing && NO_PASSPHRASE} />
+      <form
+        className="stack"
+        onSubmit={(event) => {
+          event.preventDefault()
+          if (canSubmit) {
+            confirm()
+          }
+        }}
+      >
+        {renderPlan?.(plan) ?? <PlanDetails plan={plan} title={title} expanded={confirmation.isChanged} />}
+        <ConfirmationFields confirmation={confirmation} disabled={isBlocked} takesFocus={!plan.steps} />
+        <ActionError error={confirmation.error} />
         <ErrorMessage error={killSwitchActive && 'The kill switch is on, so all changes are blocked.'} />
         <div className="dialog-actions">
           <button type="button" className="btn" onClick={onClose}>
@@ -56,15 +83,14 @@ export function ConfirmationDialog({
           </button>
           {extraActions}
           <button
-            type="button"
-            className={destructive ? 'btn btn-danger' : 'btn btn-strong'}
-            disabled={isBlocked || disabled}
-            onClick={confirm}
+            type="submit"
+            className={dialog.destructive ? 'btn btn-danger' : 'btn btn-strong'}
+            disabled={!canSubmit}
           >
-            {request.confirmLabel ?? formatToolName(request.tool)}
+            {confirmation.isPending ? 'Sending…' : label}
           </button>
         </div>
-      </div>
+      </form>
     </TitledDialog>
   )
 }

@@ -36,21 +36,19 @@ export function DeleteGuestForm({ cluster, guest, onClose }: GuestFormProps) {
       submitLabel={finalBackup ? 'Back up and delete' : 'Delete without backup'}
       isConfirmed={form.text('confirm_name') === guest.name}
       danger
+      options={
+        finalBackup && (
+          <>
+            <OptionsProblems query={options} />
+            <StorageSelect storages={storages} defaultLabel="Automatic" />
+          </>
+        )
+      }
       onClose={onClose}
     >
       {shutDown && <ShutDownOffer request={shutDown} runningAction={runningAction} />}
       <TextInput name="confirm_name" label={`Type “${guest.name}” to confirm`} />
-      <CheckboxInput
-        name="final_backup"
-        label="Take a final backup"
-        hint="Nothing is deleted if it fails. Restore it under Recently deleted."
-      />
-      {finalBackup && (
-        <>
-          <OptionsProblems query={options} />
-          <StorageSelect storages={storages} defaultLabel="Automatic" />
-        </>
-      )}
+      <CheckboxInput name="final_backup" label="Take a final backup" hint="Nothing is deleted if it fails." />
     </ActionForm>
   )
 }

@@ -38,7 +38,11 @@ export function GuestActionDialog({
   const guest = useClusterStore(({ clusters }) => clusters[cluster]?.guests.get(vmid))
   const { title, Content } = kinds[kind]
   return (
-    <TitledDialog title={`${title} ${guest ? formatGuest(guest) : `guest ${vmid}`}`} wide onClose={onClose}>
+    <TitledDialog
+      title={`${title} ${guest ? formatGuest(guest) : `guest ${vmid}`}`}
+      wide={kind === 'edit' || kind === 'resize'}
+      onClose={onClose}
+    >
       {guest ? (
         <Content
           cluster={cluster}

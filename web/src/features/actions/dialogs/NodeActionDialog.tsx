@@ -53,23 +53,26 @@ export function NodeActionDialog({ dialog: { kind, cluster, node }, onClose }: P
       }
     : { title: `Migrate all guests off ${node}`, tool: 'evacuate_node', args }
   return (
-    <TitledDialog title={isMaintenance ? `Update and reboot ${node}` : request.title} wide onClose={onClose}>
+    <TitledDialog title={isMaintenance ? `Update and reboot ${node}` : request.title} onClose={onClose}>
       <ActionForm
         form={form}
         request={request}
         submitLabel={isMaintenance ? `${label} ${node}` : 'Migrate guests'}
+        options={
+          <>
+            {isMaintenance && upgrade && <UpgradeOptions />}
+            <DeleteSnapshotsInput />
+          </>
+        }
         onClose={onClose}
       >
         {isMaintenance && (
           <>
-            <p>Running guests move to other nodes first, and return afterwards.</p>
             <CheckboxInput name="upgrade" label="Install updates" />
-            {upgrade && <UpgradeOptions />}
             <CheckboxInput name="restart" label="Reboot" />
           </>
         )}
-        <DeleteSnapshotsInput />
-        <fieldset className="action-checkboxes action-target-nodes">
+        <fieldset className="action-checkboxes">
           <legend>Target nodes</legend>
           {otherNodes.length === 0 && <p className="dim">This cluster has no other node.</p>}
           {otherNodes.map((other) => (

@@ -1,7 +1,9 @@
+import { useState } from 'react'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import type { DeniedAction } from '../../../contract/rest.gen.ts'
 import { formatToolName } from '../formatTool.ts'
+import { RecheckButton } from '../permissions/RecheckButton.tsx'
 
 interface Props {
   readonly denials: readonly DeniedAction[]
@@ -9,7 +11,8 @@ interface Props {
 }
 
 /** Explains why actions are disabled. Actions that need the same commands are listed together. */
-export function PrivilegesDialog({ denials, onClose }: Props) {
+export function PrivilegesDialog({ denials: initialDenials, onClose }: Props) {
+  const [denials, setDenials] = useState(initialDenials)
   const groups = new Map<string, { readonly denial: DeniedAction; readonly names: string[] }>()
   for (const denial of denials) {
     const key = denial.commands.join('\n') || denial.reason
@@ -28,6 +31,10 @@ export function PrivilegesDialog({ denials, onClose }: Props) {
             <CommandSnippet commands={denial.commands} />
           </div>
         ))}
+        <RecheckButton
+          denials={denials}
+          onChecked={(remaining) => (remaining.length === 0 ? onClose() : setDenials(remaining))}
+        />
       </div>
     </TitledDialog>
   )

@@ -21,7 +21,7 @@ export function UpgradeActionDialog({ dialog, onClose }: Props) {
     : { guest: dialog.vmid }
   const args = { ...target, ...getUpgradeArgs(form), cluster: dialog.cluster }
   return (
-    <TitledDialog title={title} wide onClose={onClose}>
+    <TitledDialog title={title} onClose={onClose}>
       <ActionForm
         form={form}
         request={{ title, tool: isNode ? 'upgrade_node' : 'upgrade_container', args }}

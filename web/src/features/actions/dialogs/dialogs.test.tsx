@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { buildClusterView, buildGuest } from '../../../../tests/support/clusterFixtures.ts'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../../tests/support/render.tsx'
-import { buildPlan, buildTool } from '../../../../tests/support/toolFixtures.ts'
+import { buildPlan, buildTool, buildWarning } from '../../../../tests/support/toolFixtures.ts'
 import ActionHost from '../../../app/shell/ActionHost.tsx'
 import { useConnectionStore } from '../../../lib/api/connectionStore.ts'
 import { useSessionStore } from '../../auth/store.ts'
@@ -28,7 +28,7 @@ const planned = (planDigest: string, verdict = 'NEEDS_HUMAN') =>
     plan: buildPlan({
       tool: 'update_guest',
       summary: `Plan ${planDigest}`,
-      warnings: ['A safety snapshot is taken first.'],
+      warningDetails: [buildWarning('A safety snapshot is taken first.', 'note')],
     }),
   })
 const completed = ok({ outcome: 'completed', auditId: 'run', result: null })

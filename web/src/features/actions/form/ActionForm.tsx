@@ -1,20 +1,22 @@
-import { useMutation } from '@tanstack/react-query'
 import { type MouseEvent, type ReactNode, useState } from 'react'
 import { Form } from '../../../components/forms/Form.tsx'
+import { Details } from '../../../components/layout/Details.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import type { CauseCode, ShownPlan, ToolCallResponse } from '../../../contract/rest.gen.ts'
 import { describeError, type ErrorDescription } from '../../../lib/api/errors.ts'
 import { getCause } from '../../../lib/api/http.ts'
 import { withoutCommands } from '../../../lib/commands.ts'
 import { ActionError } from '../ActionError.tsx'
+import { ConfirmationFields } from '../confirmation/ConfirmationFields.tsx'
+import { readPlannedCall } from '../confirmation/plannedCall.ts'
+import { useConfirmation } from '../confirmation/useConfirmation.ts'
 import { PlanDetails } from '../PlanDetails.tsx'
 import { isPermitted } from '../permissions/isPermitted.ts'
+import { RecheckButton } from '../permissions/RecheckButton.tsx'
 import { useActionsBlocked } from '../permissions/useActionsBlocked.ts'
 import { useDenial } from '../permissions/useDeniedActions.ts'
-import { submitToolCall } from '../runs/runTool.ts'
 import { SshSetupButton } from '../ssh/SshRequired.tsx'
 import type { ToolRequest } from '../store.ts'
-import { NO_PASSPHRASE, usePassphraseMissing } from '../usePassphraseMissing.ts'
 import type { FormModel } from './FormModel.ts'
 import { FormContext } from './formContext.ts'
 import { usePlan } from './usePlan.ts'
@@ -32,7 +34,9 @@ interface Props {
   readonly onClose: () => void
   /** Called instead of `onClose` once the server has accepted the action. */
   readonly onSubmitted?: () => void
-  readonly children: ReactNode
+  /** The fields whose defaults suit most users. They are collapsed below the plan. */
+  readonly options?: ReactNode
+  readonly children?: ReactNode
 }
 
 interface Refusal extends Pick<ErrorDescription, 'message' | 'commands'> {
@@ -43,17 +47,11 @@ interface Refusal extends Pick<ErrorDescription, 'message' | 'commands'> {
 const getArgument = (source: object): string | null =>
   'argument' in source && typeof source.argument === 'string' ? source.argument : null
 
-const getPermittedPlan = (preview: ToolCallResponse | undefined) =>
-  preview && isPermitted(preview) ? preview.plan : null
-
 /** A field has no room for a command. */
 const toFieldError = (refusal: Refusal | null) =>
   refusal?.argument && refusal.commands.length === 0
     ? { argument: refusal.argument, message: refusal.message }
     : null
-
-const needsPassphrase = (preview: ToolCallResponse | undefined) =>
-  preview?.plan?.tier === 'orange' && preview.verdict.startsWith('NEEDS')
 
 function getRefusal(error: Error | null, preview: ToolCallResponse | undefined): Refusal | null {
   if (error) {
@@ -71,7 +69,7 @@ function getRefusal(error: Error | null, preview: ToolCallResponse | undefined):
 }
 
 /**
- * A dialog's fields beside the gate's plan for their values. Submitting confirms that plan, so the button is
+ * A dialog's fields and the gate's plan for their values. Submitting confirms that plan, so the button is
  * enabled only while the plan on screen belongs to exactly these values.
  */
 export function ActionForm({
@@ -83,6 +81,7 @@ export function ActionForm({
   onAccepted,
   onClose,
   onSubmitted = onClose,
+  options,
   children,
 }: Props) {
   const blockedReason = useActionsBlocked()
@@ -90,57 +89,57 @@ export function ActionForm({
   const obstacle = blockedReason ?? (denial && { message: denial.reason, commands: denial.commands })
   const isPlannable = form.isValid && !obstacle
   const { preview, error, isCurrent, refetch } = usePlan(isPlannable ? request : null)
-  const isPassphraseMissing = usePassphraseMissing(needsPassphrase(preview))
   const [errorShownAtField, setErrorShownAtField] = useState(false)
-  const submit = useMutation({
-    mutationFn: ({ call, plan }: { readonly call: ToolRequest; readonly plan: ToolCallResponse }) =>
-      submitToolCall(call, plan.verdict.startsWith('NEEDS') ? { planDigest: plan.seen } : null),
-    onSuccess: () => {
+  const confirmation = useConfirmation({
+    request,
+    planned: readPlannedCall(preview),
+    onAccepted: () => {
       onAccepted?.()
       onSubmitted()
     },
-    // The target may have changed, so the user needs to see a new plan before trying again.
-    onError: () => void refetch(),
+    onRefused: () => void refetch(),
   })
 
-  const isSameCall = JSON.stringify(submit.variables?.call.args) === JSON.stringify(request.args)
-  const submitError = isSameCall ? submit.error : null
+  const { plan, error: submitError } = confirmation
   const planRefusal = isCurrent ? getRefusal(error, preview) : null
   const refusal = planRefusal ?? getRefusal(submitError, undefined)
   const serverError = toFieldError(refusal)
-  const plan = getPermittedPlan(preview)
+  const isReady = isCurrent && isConfirmed
 
   return (
     <Form
       submitLabel={submitLabel}
       busyLabel="Sending…"
-      busy={submit.isPending}
-      canSubmit={isCurrent && plan !== null && !isPassphraseMissing && isConfirmed}
+      busy={confirmation.isPending}
+      canSubmit={isReady && confirmation.canSubmit}
       danger={danger || preview?.destructive}
-      onSubmit={() => preview && submit.mutate({ call: request, plan: preview })}
+      onSubmit={() => confirmation.submit()}
       onCancel={onClose}
     >
       <div className="action-layout">
-        <div className="stack">
-          <FormContext value={{ form, serverError, setErrorShownAtField }}>{children}</FormContext>
-        </div>
-        <section className="action-plan stack" aria-label="Plan" aria-busy={isPlannable && !isCurrent}>
-          <h3>Plan</h3>
-          <ErrorMessage error={obstacle} />
-          <ErrorMessage error={isPassphraseMissing && NO_PASSPHRASE} />
-          <p className="dim action-plan-status" role="status">
-            {obstacle ? null : getStatus(form, isCurrent, errorShownAtField)}
-          </p>
-          <ShowFieldButton visible={hasFieldError(form, errorShownAtField)} />
-          {!errorShownAtField && (
-            <DialogError planRefusal={planRefusal} submitError={submitError} onRetry={() => void refetch()} />
-          )}
-          {plan && <PlanDetails plan={plan} />}
-          <SshOffer cluster={String(request.args.cluster)} refusal={refusal} plan={plan} />
-          {needsPassphrase(preview) && !isPassphraseMissing && (
-            <p>You enter the approval passphrase in the next step.</p>
-          )}
-        </section>
+        <FormContext value={{ form, serverError, setErrorShownAtField }}>
+          <div className="action-fields stack">{children}</div>
+          <section className="action-plan stack" aria-label="Plan" aria-busy={isPlannable && !isCurrent}>
+            <ErrorMessage error={obstacle} />
+            {denial && !blockedReason && <RecheckButton denials={[denial]} />}
+            <p className="dim action-plan-status" role="status">
+              {obstacle ? null : getStatus(form, isCurrent, errorShownAtField)}
+            </p>
+            <ShowFieldButton visible={hasFieldError(form, errorShownAtField)} />
+            {!errorShownAtField && (
+              <DialogError
+                planRefusal={planRefusal}
+                submitError={submitError}
+                onRetry={() => void refetch()}
+              />
+            )}
+            {plan && <PlanDetails plan={plan} expanded={confirmation.isChanged} />}
+            {options && <Details title="Options">{options}</Details>}
+            <PrivilegeOffer plan={plan} onRetry={() => void refetch()} />
+            <SshOffer cluster={String(request.args.cluster)} refusal={refusal} plan={plan} />
+            <ConfirmationFields confirmation={confirmation} disabled={!isReady} />
+          </section>
+        </FormContext>
       </div>
     </Form>
   )
@@ -172,17 +171,36 @@ function DialogError({ planRefusal, submitError, onRetry }: DialogErrorProps) {
   return (
     <>
       <ErrorMessage error={planRefusal} />
-      <button type="button" className="btn btn-small" onClick={onRetry}>
-        Check again
-      </button>
+      <CheckAgainButton onClick={onRetry} />
     </>
   )
 }
 
+const CheckAgainButton = ({ onClick }: { readonly onClick: () => void }) => (
+  <button type="button" className="btn btn-small" onClick={onClick}>
+    Check again
+  </button>
+)
+
+/** A call that needs no approval only gets a warning for a missing privilege. */
+function PrivilegeOffer({
+  plan,
+  onRetry,
+}: {
+  readonly plan: ShownPlan | null
+  readonly onRetry: () => void
+}) {
+  const isMissing = plan?.warningDetails.some(({ cause }) => cause === 'missingPrivilege')
+  return isMissing && <CheckAgainButton onClick={onRetry} />
+}
+
 /** In a long dialog, the invalid field can be out of view. */
 function ShowFieldButton({ visible }: { readonly visible: boolean }) {
-  const focusField = ({ currentTarget }: MouseEvent<HTMLButtonElement>) =>
-    currentTarget.form?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
+  const focusField = ({ currentTarget }: MouseEvent<HTMLButtonElement>) => {
+    const field = currentTarget.form?.querySelector<HTMLElement>('[aria-invalid="true"]')
+    field?.closest('details')?.setAttribute('open', '')
+    field?.focus()
+  }
   return visible ? (
     <button type="button" className="btn btn-small" onClick={focusField}>
       Show field

@@ -1,11 +1,13 @@
-import { TriangleAlert } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { Details } from '../../../components/layout/Details.tsx'
 import { Badge } from '../../../components/status/Badge.tsx'
 import type { ShownPlan, ShownStep, ShownWarning } from '../../../contract/rest.gen.ts'
 import { capitalize, formatCount } from '../../../lib/format.ts'
 import { formatToolName } from '../formatTool.ts'
 import { PlanChanges } from '../PlanChanges.tsx'
-import { Fact, PlanFacts } from '../PlanFacts.tsx'
+import { BackgroundFacts, EssentialFacts, Fact } from '../PlanFacts.tsx'
+import { PlanWarnings } from '../PlanWarning.tsx'
+import { sortWarnings } from '../warningOrder.ts'
 import { escapeText, formatStepNumbers, parseArguments } from './jobCall.ts'
 import { StepItem, StepList } from './StepList.tsx'
 import '../plan.css'
@@ -14,6 +16,7 @@ interface Props {
   readonly plan: ShownPlan
   /** The heading above the plan. A summary that starts with it is left out. */
   readonly title?: string | undefined
+  readonly needsPassphrase: boolean
   /** For a dialog, which would otherwise scroll past the steps to its first control. */
   readonly takesFocus?: boolean
   readonly renderStepActions?: ((index: number) => ReactNode) | undefined
@@ -24,10 +27,6 @@ interface Props {
 const isNote = ({ severity }: ShownWarning) => severity === 'note'
 
 const isDataLoss = ({ severity }: ShownWarning) => severity === 'dataLoss'
-
-const getNotes = (warnings: readonly ShownWarning[]) => [
-  ...new Set(warnings.filter(isNote).map(({ text }) => text)),
-]
 
 /** The warnings of the plan that none of its steps shows. */
 function getOwnWarnings({ warningDetails, steps }: ShownPlan): readonly ShownWarning[] {
@@ -56,7 +55,14 @@ const focusWithoutScrolling = (element: HTMLElement | null) => element?.focus({ 
  * The plan of a job, or of its schedule. No step or warning is ever shortened, so untrusted text can make the list long.
  * The overview above it therefore names the steps that need attention, in words that come from no plan.
  */
-export function JobPlan({ plan, title, takesFocus = false, renderStepActions, children }: Props) {
+export function JobPlan({
+  plan,
+  title,
+  needsPassphrase,
+  takesFocus = false,
+  renderStepActions,
+  children,
+}: Props) {
   const steps = listSteps(plan)
   const ownWarnings = getOwnWarnings(plan)
   const dataLossSteps = steps.filter(({ warnings }) => warnings.some(isDataLoss)).map(({ number }) => number)
@@ -64,14 +70,14 @@ export function JobPlan({ plan, title, takesFocus = false, renderStepActions, ch
   const repeatsTitle = title !== undefined && plan.summary.startsWith(`${title.replace(/\?$/, '')},`)
   return (
     <div className="plan job-plan">
-      {!repeatsTitle && <p className="plan-summary job-text">{plan.summary}</p>}
+      {!repeatsTitle && <p className="plan-summary plan-text">{plan.summary}</p>}
       <PlanChanges changes={plan.changes} />
       <p className="job-overview" tabIndex={-1} ref={takesFocus ? focusWithoutScrolling : null}>
         <b>{formatCount(steps.length, 'step')}</b>{' '}
         {dataLossSteps.length > 0 && (
           <Badge tone="bad">Data loss in {formatStepNumbers(dataLossSteps)}</Badge>
         )}{' '}
-        {passphraseSteps.length > 0 && (
+        {needsPassphrase && passphraseSteps.length > 0 && (
           <Badge tone="warn">Passphrase for {formatStepNumbers(passphraseSteps)}</Badge>
         )}
       </p>
@@ -91,42 +97,29 @@ export function JobPlan({ plan, title, takesFocus = false, renderStepActions, ch
         ))}
       </StepList>
       {children}
-      <PlanFacts plan={plan} />
-      <details className="job-details">
-        <summary>Details</summary>
+      <EssentialFacts plan={plan} />
+      <Details>
+        <BackgroundFacts plan={plan} />
         <Notes warnings={ownWarnings} />
         {steps.map((step) => (
           <StepDetails key={step.number} number={step.number} step={step} />
         ))}
-      </details>
+      </Details>
     </div>
   )
 }
 
-function Warnings({ warnings }: { readonly warnings: readonly ShownWarning[] }) {
-  const lossTexts = new Set(warnings.filter(isDataLoss).map(({ text }) => text))
-  const otherTexts = warnings.filter((warning) => !isNote(warning)).map(({ text }) => text)
-  return [...new Set([...lossTexts, ...otherTexts])].map((text) => (
-    <StepWarning key={text} text={text} isDataLoss={lossTexts.has(text)} />
-  ))
+interface WarningsProps {
+  readonly warnings: readonly ShownWarning[]
 }
 
-/** The bar and the icon mark a warning, because text cannot imitate them. */
-export function StepWarning({ text, isDataLoss }: { readonly text: string; readonly isDataLoss?: boolean }) {
-  return (
-    <p className="plan-note job-warning" data-loss={isDataLoss}>
-      <TriangleAlert size={15} role="img" aria-label={isDataLoss ? 'Data loss' : 'Warning'} />
-      <span className="job-text">{text}</span>
-    </p>
-  )
-}
+const Warnings = ({ warnings }: WarningsProps) => (
+  <PlanWarnings warnings={sortWarnings(warnings.filter((warning) => !isNote(warning)))} />
+)
 
-const Notes = ({ warnings }: { readonly warnings: readonly ShownWarning[] }) =>
-  getNotes(warnings).map((text) => (
-    <p key={text} className="job-text">
-      {text}
-    </p>
-  ))
+const Notes = ({ warnings }: WarningsProps) => (
+  <PlanWarnings warnings={sortWarnings(warnings.filter(isNote))} />
+)
 
 const formatValue = (value: unknown) => escapeText(typeof value === 'string' ? value : JSON.stringify(value))
 

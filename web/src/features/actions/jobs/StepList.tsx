@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import '../plan.css'
 import './job-steps.css'
 
 export const StepList = ({ children }: { readonly children: ReactNode }) => (
@@ -22,7 +23,7 @@ export const StepItem = ({ number, summary, aside, children }: Props) => (
     <div className="job-step-body">
       <div>
         {aside && <div className="job-step-aside">{aside}</div>}
-        <p className="job-text job-step-summary">{summary}</p>
+        <p className="plan-text job-step-summary">{summary}</p>
       </div>
       {children}
     </div>

@@ -1,4 +1,4 @@
-import { useQuery } from '@tanstack/react-query'
+import { type QueryClient, useQuery } from '@tanstack/react-query'
 import type { DeniedAction, DeniedActions } from '../../../contract/rest.gen.ts'
 import { api } from '../../../lib/api/request.ts'
 import { useHasWholeClusters } from '../../auth/store.ts'
@@ -69,6 +69,42 @@ export function useDeniedActions(cluster: string, target: number | string | null
   })
   const denied = query.data?.actions ?? none
   return hasWholeClusters ? denied : [...scopeDenials, ...denied]
+}
+
+const isSameDenial = (a: DeniedAction, b: DeniedAction) => a.tool === b.tool && a.reason === b.reason
+
+/** Reads the token's privileges again, and returns the denials that still hold. Throws if they cannot be read. */
+export async function recheckDenials(
+  queryClient: QueryClient,
+  denials: readonly DeniedAction[],
+): Promise<readonly DeniedAction[]> {
+  const queries = queryClient
+    .getQueriesData<DeniedActions>({ queryKey: ['denied-actions'] })
+    .filter(([, data]) =>
+      data?.actions.some((action) => denials.some((denial) => isSameDenial(action, denial))),
+    )
+  if (queries.length === 0) {
+    return denials
+  }
+  const results = await Promise.all(
+    queries.map(([queryKey]) => {
+      const [, cluster, , target] = queryKey as readonly [string, string, string, number | string]
+      return queryClient.fetchQuery({
+        queryKey,
+        queryFn: () => getDeniedActions(cluster, target),
+        staleTime: 0,
+      })
+    }),
+  )
+  // Other guests and nodes can have gained the privilege too.
+  void queryClient.invalidateQueries({ queryKey: ['denied-actions'], refetchType: 'none' })
+  return results
+    .flatMap(({ actions }) => actions)
+    .filter(
+      ({ tool }, index, all) =>
+        denials.some((denial) => denial.tool === tool) &&
+        all.findIndex((other) => other.tool === tool) === index,
+    )
 }
 
 interface Target {

@@ -1,14 +1,15 @@
 import { planToolCall } from '../api.ts'
+import { readPlannedCall } from '../confirmation/plannedCall.ts'
 import { describeRefusedPlan } from '../permissions/denialMessages.ts'
 import type { ConfirmationState, ToolRequest } from '../store.ts'
 
 /** Plans a call that always needs confirmation, and returns its dialog. Throws a refusal, so that a form can show it. */
 export async function planConfirmation(request: ToolRequest): Promise<ConfirmationState> {
   const preview = await planToolCall(request)
-  const { verdict, plan, seen: planDigest, destructive } = preview
-  if (!verdict.startsWith('NEEDS') || !plan) {
+  const planned = readPlannedCall(preview)
+  if (!planned || planned.isAllowed) {
     const { message, commands } = describeRefusedPlan(preview)
     throw Object.assign(new Error(message), { commands })
   }
-  return { kind: 'confirm', request, plan, planDigest, destructive }
+  return { kind: 'confirm', request, ...planned }
 }

@@ -21,7 +21,9 @@ import {
   getRun,
   getRuns,
   planToolCall,
+  withdrawApproval,
 } from '../api.ts'
+import { readPlannedCall } from '../confirmation/plannedCall.ts'
 import { formatJobTitle, JOB_TOOL, parseArguments, readJob } from '../jobs/jobCall.ts'
 import { type DenialText, describeDenial, describeRefusedPlan } from '../permissions/denialMessages.ts'
 import { openSshSetup } from '../ssh/availability.ts'
@@ -76,7 +78,8 @@ function reportRefusedPlan(request: ToolRequest, denial: DenialText, cause?: Cau
     openSshSetup(typeof request.args.cluster === 'string' ? request.args.cluster : undefined)
   }
   if (!needsSsh || denial.commands.length > 0) {
-    setToolRun({ ...createRun(request), outcome: 'refused', ...denial })
+    const retry = cause === 'missingPrivilege' ? request : undefined
+    setToolRun({ ...createRun(request), outcome: 'refused', ...denial, retry })
   }
 }
 
@@ -167,21 +170,12 @@ async function followRun(run: ToolRun, initial: RunStatus): Promise<void> {
   void refreshGateState()
 }
 
-/** Sends the call and throws if the gate refuses it. Returns null if there is no run to follow. */
-async function sendCall(
-  run: ToolRun,
-  request: ToolRequest,
-  confirmation: Confirmation,
-): Promise<RunStatus | null> {
+/** Throws if the gate refuses the request. Returns null if there is no run to follow. */
+async function startRun(send: () => Promise<RunStatus | undefined>): Promise<RunStatus | null> {
   const epoch = getSessionEpoch()
-  let status: RunStatus
+  let status: RunStatus | null
   try {
-    const options = {
-      confirmed: confirmation !== null,
-      planDigest: confirmation?.planDigest ?? null,
-      idempotencyKey: run.id,
-    }
-    status = await executeToolCall(request, options)
+    status = (await send()) ?? null
   } catch (error) {
     const mayHaveRun = error instanceof ApiError && (error.status === 0 || error.status >= 500)
     if (!mayHaveRun && getSessionEpoch() === epoch) {
@@ -196,6 +190,15 @@ async function sendCall(
   }
   return getSessionEpoch() === epoch ? status : null
 }
+
+const sendCall = (run: ToolRun, request: ToolRequest, confirmation: Confirmation) =>
+  startRun(() =>
+    executeToolCall(request, {
+      confirmed: confirmation !== null,
+      planDigest: confirmation?.planDigest ?? null,
+      idempotencyKey: run.id,
+    }),
+  )
 
 async function sendAndFollow(request: ToolRequest, confirmation: Confirmation): Promise<void> {
   const run = createRun(request)
@@ -225,10 +228,10 @@ export async function runTool(request: ToolRequest): Promise<void> {
   if (getSessionEpoch() !== epoch) {
     return
   }
-  const { verdict, plan, seen: planDigest } = preview
-  if (verdict.startsWith('NEEDS') && plan) {
-    setActionDialog({ kind: 'confirm', request, plan, planDigest, destructive: preview.destructive })
-  } else if (verdict.startsWith('ALLOW')) {
+  const planned = readPlannedCall(preview)
+  if (planned && !planned.isAllowed) {
+    setActionDialog({ kind: 'confirm', request, ...planned })
+  } else if (preview.verdict.startsWith('ALLOW')) {
     await sendAndFollow(request, null)
   } else {
     reportRefusedPlan(request, describeRefusedPlan(preview, request.tool), preview.cause)
@@ -239,12 +242,42 @@ export async function runTool(request: ToolRequest): Promise<void> {
 export const runConfirmedTool = (request: ToolRequest, planDigest: string | null): Promise<void> =>
   sendAndFollow(request, { planDigest })
 
-/** Starts a dialog's call and follows it in the task tray. Throws a refusal, so that the dialog can show it. */
-export async function submitToolCall(request: ToolRequest, confirmation: Confirmation): Promise<void> {
+/**
+ * Starts a dialog's call and follows it in the task tray. Throws a refusal, so that the dialog can show it.
+ * If the call waits for this user's own approval, returns that request, which the dialog must approve or withdraw.
+ */
+export async function submitToolCall(
+  request: ToolRequest,
+  confirmation: Confirmation,
+): Promise<ApprovalView | null> {
   const run = createRun(request)
   const status = await sendCall(run, request, confirmation)
+  if (status?.outcome === 'waiting' && status.approval && !status.approval.twoPersons) {
+    useToolRunStore.setState({ ownApprovalId: status.approval.id })
+    return status.approval
+  }
   if (status) {
     void followRun(run, status)
+  }
+  return null
+}
+
+/** A request that cannot be withdrawn has been decided, or expires soon. */
+export const withdrawOwnRequest = (id: string): void => void withdrawApproval(id).catch(() => null)
+
+/** Approves the request that `submitToolCall` has returned, and follows its run. Throws a refusal. */
+export async function approveOwnRequest(
+  request: ToolRequest,
+  { id, seen }: ApprovalView,
+  factor: Pick<DecisionRequest, 'keyword' | 'passkey'>,
+): Promise<void> {
+  const status = await startRun(() => decideApproval(id, { decision: 'approve', seen, ...factor }))
+  if (status?.auditId === null) {
+    // The decision may not have arrived.
+    withdrawOwnRequest(id)
+  }
+  if (status) {
+    void followRun(createRun(request), status)
   }
 }
 

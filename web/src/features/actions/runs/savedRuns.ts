@@ -12,7 +12,7 @@ interface SavedRun {
 }
 
 /** Other arguments and the undo call can hold free text, such as a file's content or a guest's notes. */
-function withoutFreeText({ undo, ...run }: ToolRun): ToolRun {
+function withoutFreeText({ undo, retry: _, ...run }: ToolRun): ToolRun {
   const { cluster, guest, node } = run.args
   return { ...run, hasUndo: undo !== undefined || run.hasUndo === true, args: { cluster, guest, node } }
 }

@@ -136,7 +136,7 @@ function RunButtons({ run }: { readonly run: ToolRun }) {
 }
 
 export function RunEntry({ run, hidden, isOpen, onShowLog }: Props) {
-  const { outcome, share, undo, commands = [] } = run
+  const { outcome, share, undo, retry, commands = [] } = run
   const approval = useGateStore(({ pendingApprovals }) =>
     pendingApprovals?.find(({ id }) => outcome === 'waiting' && id === run.approvalId),
   )
@@ -159,6 +159,15 @@ export function RunEntry({ run, hidden, isOpen, onShowLog }: Props) {
         <>
           <RunButtons run={run} />
           {approval && <EntryButton label="Review" onClick={() => openApprovalDialog(approval)} />}
+          {retry && (
+            <EntryButton
+              label="Try again"
+              onClick={() => {
+                removeToolRuns(({ id }) => id === run.id)
+                return runTool(retry)
+              }}
+            />
+          )}
           {undo && (
             <span className="tray-secondary">
               <EntryButton

@@ -4,18 +4,20 @@ import type { ApprovalView, PasskeyResponse } from '../../../contract/rest.gen.t
 import { createApprovalChallenge, factorsQuery } from './api.ts'
 import { getPasskeyProblem, signWithPasskey } from './passkeys.ts'
 
-interface Props {
-  readonly approval: Pick<ApprovalView, 'id' | 'seen'>
+type Approval = Pick<ApprovalView, 'id' | 'seen'>
+
+/** The signature is valid only for this request with this plan. */
+export const signApproval = async ({ id, seen: planDigest }: Approval): Promise<PasskeyResponse> =>
+  signWithPasskey(await createApprovalChallenge(id, planDigest))
+
+interface ButtonProps {
   readonly disabled: boolean
-  readonly onSigned: (passkey: PasskeyResponse) => void
+  readonly onClick: () => void
 }
 
 /** Offers a passkey in place of the approval passphrase, if the user has one and may use it. */
-export function PasskeyApproval({ approval: { id, seen: planDigest }, disabled, onSigned }: Props) {
+export function PasskeyButton({ disabled, onClick }: ButtonProps) {
   const factors = useQuery(factorsQuery).data
-  const sign = useMutation({
-    mutationFn: async () => signWithPasskey(await createApprovalChallenge(id, planDigest)),
-  })
   if (!factors?.passkeyApproval || factors.passkeys.length === 0) {
     return null
   }
@@ -27,20 +29,32 @@ export function PasskeyApproval({ approval: { id, seen: planDigest }, disabled, 
     return <p className="dim">{problem}</p>
   }
   return (
+    <div className="inline">
+      <span className="dim">or</span>
+      <button type="button" className="btn btn-danger" disabled={disabled} onClick={onClick}>
+        Approve with passkey
+      </button>
+    </div>
+  )
+}
+
+interface Props {
+  readonly approval: Approval
+  readonly disabled: boolean
+  readonly onSigned: (passkey: PasskeyResponse) => void
+}
+
+/** Signs a pending request. */
+export function PasskeyApproval({ approval, disabled, onSigned }: Props) {
+  const sign = useMutation({ mutationFn: () => signApproval(approval) })
+  return (
     <>
       <ErrorMessage error={sign.error} />
-      <div className="inline">
-        <span className="dim">or</span>
-        <button
-          type="button"
-          className="btn btn-danger"
-          disabled={disabled || sign.isPending}
-          // This callback does not run if the dialog was closed during the prompt.
-          onClick={() => sign.mutate(undefined, { onSuccess: (passkey) => onSigned(passkey) })}
-        >
-          Approve with passkey
-        </button>
-      </div>
+      <PasskeyButton
+        disabled={disabled || sign.isPending}
+        // This callback does not run if the dialog was closed during the prompt.
+        onClick={() => sign.mutate(undefined, { onSuccess: (passkey) => onSigned(passkey) })}
+      />
     </>
   )
 }

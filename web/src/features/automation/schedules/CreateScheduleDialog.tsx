@@ -116,7 +116,7 @@ function JobScheduleForm({ draft: { tool, args, frequency = DEFAULT_TIMING.frequ
       onSubmit={submit}
       onCancel={onClose}
     >
-      <p className="job-text">Job {formatToolArguments(tool, args)}</p>
+      <p className="plan-text">Job {formatToolArguments(tool, args)}</p>
       <TimingFields timing={timing} timeZone={timeZone.trim()} onChange={setTiming} />
       <TimeZoneField value={timeZone} onChange={setTimeZone} />
     </Form>

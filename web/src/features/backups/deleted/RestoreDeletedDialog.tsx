@@ -29,7 +29,7 @@ export function RestoreDeletedDialog({ guest, onClose }: Props) {
   const title = `Restore ${formatGuest(guest)}`
   const args = { id, node, storage: readStorage(form, storages, true), cluster }
   return (
-    <TitledDialog title={title} wide onClose={onClose}>
+    <TitledDialog title={title} onClose={onClose}>
       <ActionForm
         form={form}
         request={{ title, tool: 'restore_deleted_guest', args }}

@@ -139,7 +139,9 @@ function ApprovalRows({ tool, status }: { readonly tool: ChatToolLine; readonly 
   return (
     isAwaiting && (
       <>
-        {status.approval?.plan.steps && <PlanDetails plan={status.approval.plan} />}
+        {status.approval?.plan.steps && (
+          <PlanDetails plan={status.approval.plan} needsPassphrase={status.approval.keywordRequired} />
+        )}
         <ApprovalRow id={approvalId} {...status} />
       </>
     )

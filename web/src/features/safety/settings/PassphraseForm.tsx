@@ -9,13 +9,14 @@ import { updatePassphrase } from '../api.ts'
 
 interface Props {
   readonly isSet: boolean
-  readonly onSaved: () => void
+  readonly onSaved: (passphrase: string) => void
+  readonly onCancel?: () => void
   readonly onBack?: (() => void) | null
   readonly extraActions?: ReactNode
 }
 
 /** Sets the approval passphrase. The user confirms the change with their account password. */
-export function PassphraseForm({ isSet, onSaved, onBack, extraActions }: Props) {
+export function PassphraseForm({ isSet, onSaved, onCancel, onBack, extraActions }: Props) {
   const [passphrase, setPassphrase] = useState('')
   const [visible, setVisible] = useState(false)
   const [password, setPassword] = useState('')
@@ -24,7 +25,7 @@ export function PassphraseForm({ isSet, onSaved, onBack, extraActions }: Props) 
     onSuccess: () => {
       setPassphrase('')
       setPassword('')
-      onSaved()
+      onSaved(passphrase)
     },
   })
   const error = save.error
@@ -36,6 +37,7 @@ export function PassphraseForm({ isSet, onSaved, onBack, extraActions }: Props) 
       busy={save.isPending}
       error={passphraseError || isPasswordError(error) ? null : error}
       onSubmit={() => save.mutate()}
+      onCancel={onCancel}
       onBack={onBack}
       extraActions={extraActions}
     >

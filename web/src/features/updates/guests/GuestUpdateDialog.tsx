@@ -1,5 +1,6 @@
 import { Link } from '@tanstack/react-router'
 import { Checkbox } from '../../../components/forms/Checkbox.tsx'
+import { Details } from '../../../components/layout/Details.tsx'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import type { GuestView } from '../../../contract/hubs.gen.ts'
 import { scopedPath } from '../../../lib/routing/paths.ts'
@@ -10,7 +11,6 @@ import { type FormModel, useFormModel } from '../../actions/form/FormModel.ts'
 import { CheckboxInput, NumberInput, TextInput } from '../../actions/form/inputs.tsx'
 import { formatGuest } from '../../actions/resourceActions.ts'
 import { useClusterStore } from '../../clusters/store.ts'
-import '../updates.css'
 
 /** An item of the Apps page fits. */
 interface App {
@@ -117,12 +117,50 @@ export function GuestUpdateDialog(props: Props) {
   })
   const scheduleUrl = `${scopedPath(cluster, 'updates')}/schedules?${query}`
   const { title, submitLabel } = getLabels(props)
+  const options = (
+    <>
+      <ScopeFields app={app} />
+      {scope.packages && (
+        <>
+          <UpgradeOptions />
+          <CheckboxInput name="reboot" label="Reboot if required" />
+        </>
+      )}
+      <CheckboxInput name="rollback" label="Roll back if something stops working" />
+      <CheckboxInput name="backup_fallback" label="Create a backup if a snapshot is not possible" />
+      <CheckboxInput name="delete_snapshot" label="Delete the snapshot or backup after a verified update" />
+      <NumberInput name="check_timeout_s" label="Time for the services to start (seconds)" />
+      {!onlyGuest && (
+        <CheckboxInput name="stop_at_failure" label="Skip the remaining guests after a failure" />
+      )}
+      {selected.length > 0 && (
+        <Details title="Run on a schedule">
+          {rollback && (
+            <fieldset className="action-checkboxes">
+              <legend>Automatic rollback in scheduled runs</legend>
+              {selected.map((guest) => (
+                <CheckboxInput
+                  key={guest.vmid}
+                  name={optInField(guest.vmid)}
+                  label={`Roll back ${formatGuest(guest)}`}
+                />
+              ))}
+            </fieldset>
+          )}
+          <Link className="link" to={scheduleUrl} href={scheduleUrl}>
+            Schedule this update…
+          </Link>
+        </Details>
+      )}
+    </>
+  )
   return (
-    <TitledDialog title={title} wide onClose={onClose}>
+    <TitledDialog title={title} onClose={onClose}>
       <ActionForm
         form={form}
         request={{ title, tool: 'safe_update_guest', args }}
         submitLabel={submitLabel}
+        options={options}
         onClose={onClose}
       >
         {!onlyGuest && (
@@ -130,7 +168,7 @@ export function GuestUpdateDialog(props: Props) {
             <TextInput name="filter" label="Filter by name, VMID or tag" />
             <fieldset className="action-checkboxes">
               <legend>Guests</legend>
-              <div className="updates-guest-choices">
+              <div className="action-choices">
                 {listed.map((guest) => (
                   <Checkbox
                     key={guest.vmid}
@@ -143,40 +181,6 @@ export function GuestUpdateDialog(props: Props) {
               {listed.length === 0 && <p className="dim">No running guests match</p>}
             </fieldset>
           </>
-        )}
-        <ScopeFields app={app} />
-        {scope.packages && (
-          <>
-            <UpgradeOptions />
-            <CheckboxInput name="reboot" label="Reboot if required" />
-          </>
-        )}
-        <CheckboxInput name="rollback" label="Roll back if something stops working" />
-        <CheckboxInput name="backup_fallback" label="Create a backup if a snapshot is not possible" />
-        <CheckboxInput name="delete_snapshot" label="Delete the snapshot or backup after a verified update" />
-        <NumberInput name="check_timeout_s" label="Time for the services to start (seconds)" />
-        {!onlyGuest && (
-          <CheckboxInput name="stop_at_failure" label="Skip the remaining guests after a failure" />
-        )}
-        {selected.length > 0 && (
-          <details>
-            <summary>Run on a schedule</summary>
-            {rollback && (
-              <fieldset className="action-checkboxes">
-                <legend>Automatic rollback in scheduled runs</legend>
-                {selected.map((guest) => (
-                  <CheckboxInput
-                    key={guest.vmid}
-                    name={optInField(guest.vmid)}
-                    label={`Roll back ${formatGuest(guest)}`}
-                  />
-                ))}
-              </fieldset>
-            )}
-            <Link className="link" to={scheduleUrl} href={scheduleUrl}>
-              Schedule this update…
-            </Link>
-          </details>
         )}
       </ActionForm>
     </TitledDialog>

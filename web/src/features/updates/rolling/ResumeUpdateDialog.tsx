@@ -15,7 +15,7 @@ export function ResumeUpdateDialog({ update, name, onClose }: Props) {
   const title = `Resume the rolling update of ${name}`
   const args = { delete_snapshots: form.flag('delete_snapshots'), cluster: update.cluster }
   return (
-    <TitledDialog title={title} wide onClose={onClose}>
+    <TitledDialog title={title} onClose={onClose}>
       <ActionForm
         form={form}
         request={{ title, tool: 'resume_rolling_update', args }}

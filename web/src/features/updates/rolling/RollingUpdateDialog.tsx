@@ -40,11 +40,31 @@ export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
   const query = new URLSearchParams({ new: 'rolling_update', args: JSON.stringify(args) })
   const scheduleUrl = `${scopedPath(cluster, 'updates')}/schedules?${query}`
   return (
-    <TitledDialog title={`Rolling update of ${name}`} wide onClose={onClose}>
+    <TitledDialog title={`Rolling update of ${name}`} onClose={onClose}>
       <ActionForm
         form={form}
         request={{ title: `Rolling update of ${name}`, tool: 'rolling_update', args }}
         submitLabel="Start rolling update"
+        options={
+          <>
+            {upgrade && <UpgradeOptions />}
+            {upgrade && (
+              <CheckboxInput
+                name="only_if_needed"
+                label={
+                  reboot ? 'Skip up-to-date nodes, and reboot only if required' : 'Skip up-to-date nodes'
+                }
+              />
+            )}
+            {reboot && (
+              <CheckboxInput name="allow_shutdown" label="Allow shutdowns of guests that cannot migrate" />
+            )}
+            {reboot && <DeleteSnapshotsInput />}
+            <Link className="link" to={scheduleUrl} href={scheduleUrl}>
+              Schedule this update…
+            </Link>
+          </>
+        }
         onClose={onClose}
       >
         <p>
@@ -53,18 +73,7 @@ export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
             : 'One node at a time. The guests stay on their nodes.'}
         </p>
         <CheckboxInput name="upgrade" label="Install updates" />
-        {upgrade && <UpgradeOptions />}
         {upgrade && <CheckboxInput name="reboot" label="Reboot the nodes" />}
-        {upgrade && (
-          <CheckboxInput
-            name="only_if_needed"
-            label={reboot ? 'Skip up-to-date nodes, and reboot only if required' : 'Skip up-to-date nodes'}
-          />
-        )}
-        {reboot && (
-          <CheckboxInput name="allow_shutdown" label="Allow shutdowns of guests that cannot migrate" />
-        )}
-        {reboot && <DeleteSnapshotsInput />}
         <fieldset className="action-checkboxes">
           <legend>Nodes</legend>
           {nodes.map((node) => (
@@ -76,9 +85,6 @@ export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
             />
           ))}
         </fieldset>
-        <Link className="link" to={scheduleUrl} href={scheduleUrl}>
-          Schedule this update…
-        </Link>
       </ActionForm>
     </TitledDialog>
   )

@@ -1,0 +1,49 @@
+import { screen } from '@testing-library/react'
+import { expect, it } from 'vitest'
+import { renderWithProviders } from '../../../tests/support/render.tsx'
+import { buildPlan, buildWarning } from '../../../tests/support/toolFixtures.ts'
+import { PlanDetails } from './PlanDetails.tsx'
+
+const isCollapsed = (text: string) => screen.getByText(text).closest('details') !== null
+const getSeverity = (text: string) =>
+  screen.getByText(text).parentElement?.querySelector('svg')?.getAttribute('aria-label')
+
+it('shows two warnings, and counts the others in the title of Details', () => {
+  const warningDetails = [buildWarning('Note', 'note'), ...['A', 'B', 'C'].map((text) => buildWarning(text))]
+  renderWithProviders(<PlanDetails plan={buildPlan({ warningDetails })} />)
+  expect(['A', 'B', 'C', 'Note'].map(isCollapsed)).toEqual([false, false, true, true])
+  expect(['C', 'Note'].map(getSeverity)).toEqual(['Warning', 'Note'])
+  expect(screen.getByText('Details and 1 more warning')).toBeTruthy()
+})
+
+it('never collapses data loss, dependents or a command', () => {
+  const summary = `Run on pve1: echo ${'x'.repeat(20_000)}; touch /tmp/end`
+  const db = { cluster: 'lab', kind: 'guest', id: '102', name: 'db', node: 'pve2' } as const
+  const losses = ['Loss 1', 'Loss 2', 'Loss 3']
+  const plan = buildPlan({
+    summary,
+    tier: 'orange',
+    targets: buildPlan().targets.map((target) => ({ ...target, dependents: [db] })),
+    warningDetails: [
+      buildWarning('A'),
+      buildWarning('B'),
+      { ...buildWarning('It serves nfs.'), cause: 'dependents' },
+      { ...buildWarning('Quorum is lost.'), cause: 'sideEffect' },
+      ...losses.map((text) => buildWarning(text, 'dataLoss')),
+    ],
+  })
+  renderWithProviders(<PlanDetails plan={plan} />)
+  expect([summary, 'db (102)', 'It serves nfs.', 'Quorum is lost.', ...losses].filter(isCollapsed)).toEqual(
+    [],
+  )
+  expect(getSeverity('Loss 3')).toBe('Data loss')
+})
+
+it('collapses only the changes that the server marks as details', () => {
+  const changes = [
+    { what: 'pve1', before: 'on', after: 'off' },
+    { what: 'Stage 1', before: null, after: 'shut down web (101)', isDetail: true },
+  ]
+  renderWithProviders(<PlanDetails plan={buildPlan({ changes })} />)
+  expect(['pve1', 'Stage 1', 'How to undo'].map(isCollapsed)).toEqual([false, true, true])
+})

@@ -1,0 +1,43 @@
+import { RefreshCw, Users } from 'lucide-react'
+import { PasskeyButton } from '../../auth/second-factors/PasskeyApproval.tsx'
+import { ActionError } from '../ActionError.tsx'
+import { MissingPassphrase } from './MissingPassphrase.tsx'
+import { PassphraseField } from './PassphraseField.tsx'
+import type { ConfirmationModel } from './useConfirmation.ts'
+import '../plan.css'
+
+interface Props {
+  readonly confirmation: ConfirmationModel
+  /** Something other than the passphrase prevents the submission. */
+  readonly disabled: boolean
+  readonly takesFocus?: boolean
+}
+
+/** What the gate requires for a call besides the click: the passphrase, a second user, or a second look. */
+export function ConfirmationFields({ confirmation, disabled, takesFocus = false }: Props) {
+  const { passphrase, setPassphrase, submit } = confirmation
+  return (
+    <>
+      {confirmation.isChanged && (
+        <div className="plan-requirement">
+          <RefreshCw size={15} />
+          <p role="alert">The plan has changed, so nothing has run. Review it and confirm again.</p>
+        </div>
+      )}
+      {confirmation.needsSecondUser && (
+        <div className="plan-requirement">
+          <Users size={15} />
+          <p>A second user must approve this action.</p>
+        </div>
+      )}
+      {confirmation.isPassphraseMissing && <MissingPassphrase onSet={setPassphrase} />}
+      {confirmation.asksForPassphrase && (
+        <>
+          <PassphraseField value={passphrase} takesFocus={takesFocus} onChange={setPassphrase} />
+          <ActionError error={confirmation.passphraseError} />
+          <PasskeyButton disabled={disabled || confirmation.isPending} onClick={() => submit('passkey')} />
+        </>
+      )}
+    </>
+  )
+}
