@@ -39,6 +39,8 @@ test('ignores a recommendation with a reason and shows it in the printable repor
 
   await panel.getByRole('link', { name: 'Weekly report' }).click()
   const report = page.getByRole('region', { name: 'Lab' })
+  await expect(report.getByRole('img', { name: /^Backup tasks/ })).toBeVisible()
+  await report.getByText('Details', { exact: true }).click()
   await expect(report).toContainText('Reason (admin): Reachable only by VPN')
   await expect(report).toContainText('How to fix it')
   await page.getByRole('button', { name: 'Send by e-mail' }).click()

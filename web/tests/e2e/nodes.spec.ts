@@ -64,6 +64,11 @@ test('on a phone, the figures of a node come before its buttons', async ({ page 
 test('the storage pages show availability and content, and open dialogs', async ({ page }) => {
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/storage')
+  await expect(page.getByRole('region', { name: 'Shared by 3 nodes' })).toContainText('NFS share')
+  const tank = page.getByRole('region', { name: 'pve1' }).getByRole('listitem').filter({ hasText: 'tank' })
+  await expect(tank.getByRole('img', { name: /^\d+ disks?$/ })).toBeVisible()
+  await checkAccessibility(page, 'the storage layout')
+  await page.getByRole('radio', { name: 'Table' }).click()
   await expect(table(page, 'Storage')).toContainText('Shared, 3 nodes')
   await table(page, 'Storage').getByRole('link', { name: 'nfs', exact: true }).click()
   await expect(page.getByRole('list', { name: 'Availability per node' }).getByRole('listitem')).toHaveText([

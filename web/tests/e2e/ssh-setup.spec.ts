@@ -37,7 +37,11 @@ test('Upgrade leads to the setup, one pasted command enables all nodes, and anot
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/updates')
   await expect(page.getByText(/needs SSH/)).toHaveText('Updating nodes and containers needs SSH.')
-  await page.getByRole('region', { name: 'pve1' }).getByRole('button', { name: 'Upgrade' }).click()
+  await page
+    .getByRole('row')
+    .filter({ has: page.getByRole('link', { name: 'pve1', exact: true }) })
+    .getByRole('button', { name: 'Upgrade' })
+    .click()
 
   const dialog = page.getByRole('dialog', { name: 'Set up SSH' })
   await expect(dialog).toContainText('amounts to root access')
