@@ -125,7 +125,7 @@ internal static class MigrationTargetReader
                 migration.Deletions.Count == 0
                     ? target.Reason
                     : $"Snapshots that Jarvis created block the migration: {blocking}.",
-            Warnings = [.. migration.Warnings.Select(warning => warning.Text)],
+            Warnings = [.. migration.Warnings.Where(w => w.Severity is not WarningSeverity.Note).Select(w => w.Text)],
             BlockingSnapshots = [.. migration.Deletions.Select(d => d.Snapshot.Name)],
             Storages = migration.LocalDisks.Count > 0 ? GetStorages(migration.Handle, target.Node) : [],
         };
