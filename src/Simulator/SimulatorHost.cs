@@ -114,6 +114,30 @@ public sealed class SimulatorHost : IAsyncDisposable
         return removed;
     }
 
+    /// <summary>Returns an action that restores a guest's memory size, software and snapshots, and starts it.</summary>
+    /// <exception cref="ArgumentException">There is no such guest.</exception>
+    public Action SaveGuest(int vmid) =>
+        Cluster
+            .Read(cluster => new GuestCheckpoint(
+                cluster,
+                cluster.FindGuest(vmid) ?? throw new ArgumentException("unknown guest", nameof(vmid))
+            ))
+            .Restore;
+
+    /// <summary>Lets pvestatd report now, instead of at its next cycle.</summary>
+    public void ReportStatus()
+    {
+        using var scope = Cluster.Enter();
+        Cluster.Status.Refresh(Cluster.Now);
+    }
+
+    /// <summary>
+    /// Returns the usage of each <c>node/NAME</c>, <c>node/NAME/arc</c>, <c>guest/VMID</c> and <c>storage/ID</c> at a past
+    /// time. The values are the first of: CPU, memory, disk, network in and out, and disk reads and writes.
+    /// </summary>
+    public IReadOnlyList<(string Target, double?[] Values)> ReadUsage(DateTimeOffset at) =>
+        Cluster.Read(cluster => UsageHistory.Read(cluster, at));
+
     /// <summary>Whether the services inside a guest would answer. False if there is no such guest.</summary>
     public bool AreServicesUp(int vmid) =>
         Cluster.Read(cluster => cluster.FindGuest(vmid) is { } guest && GuestServices.AreUp(cluster, guest));

@@ -62,6 +62,12 @@ public sealed record SimulatorOptions
     /// <summary>Lets the times of backup jobs pass without a run, so that a test does not depend on the time of day.</summary>
     public bool SkipScheduledBackups { get; init; }
 
+    /// <summary>
+    /// Fits a power cut into about a minute: nodes boot, guests shut down and HA disarms much faster, guests have no
+    /// start delays, pvestatd reports every second, and the UPS has a small battery.
+    /// </summary>
+    public bool IsQuick { get; init; }
+
     /// <summary>Serves all nodes at the first address.</summary>
     public bool SingleEndpoint { get; init; }
 

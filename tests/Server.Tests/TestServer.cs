@@ -77,6 +77,9 @@ internal sealed class TestServer : IAsyncDisposable
             $"--Web:Root={folder.File("web")}",
             "--Agent:Claude:KeyVariable=", // Never use the developer's own API key.
             "--Investigation:Automatic=false", // Adds events and Proxmox calls at unpredictable times.
+            // The demo as a newly added cluster with every integration. ShowcaseTests covers what a visitor gets.
+            "--Demo:Showcase=false",
+            "--Demo:SmartHome=true",
             // The limits refill in real time, and a test sends simulated minutes of requests in a moment.
             "--RateLimits:PerUser=100000",
             "--RateLimits:UserBurst=100000",

@@ -20,6 +20,7 @@ const expectedPages: Readonly<Record<string, readonly [pageId: string, part?: st
   HostBackups: ['backups', 'Host configuration'],
   Incident: ['incidents'],
   Incidents: ['incidents'],
+  Job: ['job'],
   Manual: ['manual'],
   NotificationSettings: ['settings', 'Notifications'],
   OAuthConsent: ['consent'],

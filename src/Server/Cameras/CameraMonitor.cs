@@ -89,7 +89,7 @@ internal sealed partial class CameraMonitor(
                 else
                 {
                     _status = new();
-                    if (!demo.IsRunning)
+                    if (demo.Home is null)
                     {
                         await changed.WaitAsync(stoppingToken);
                     }
@@ -541,7 +541,8 @@ internal sealed partial class CameraMonitor(
                         detection.Score,
                         detection.Zones.Count > 0 ? detection.Zones[0] : null,
                         detection.Start,
-                        CameraMediaEndpoints.ThumbnailPath(detection.Id)
+                        CameraMediaEndpoints.ThumbnailPath(detection.Id),
+                        Status.IsSimulated
                     ),
                     CamerasJson.Default.CameraPersonEventData
                 ),

@@ -166,7 +166,8 @@ internal sealed record CameraPersonEventData(
     double? Score,
     string? Zone,
     DateTimeOffset At,
-    string Thumbnail
+    string Thumbnail,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Simulated = false
 );
 
 /// <summary>Payload of the <c>camera.face</c> event.</summary>

@@ -49,6 +49,9 @@ internal sealed class StorageOutlookService(MetricHistory history, TimeProvider 
         return new(items);
     }
 
+    /// <summary>Drops the cached history, after its past has changed.</summary>
+    public void Invalidate(LiveCluster cluster) => _series.Remove(cluster);
+
     /// <summary>Returns null if the history cannot be read.</summary>
     public async Task<HistorySeries?> ReadAsync(LiveCluster cluster, string id, CancellationToken cancellationToken)
     {

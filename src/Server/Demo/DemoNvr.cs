@@ -4,7 +4,7 @@ using Jarvis.Simulator.Frigate;
 namespace Jarvis.Server.Demo;
 
 /// <summary>
-/// The demo's cameras: a simulated Frigate on loopback that runs as long as the simulated cluster does.
+/// The demo's cameras: a simulated Frigate on loopback that runs as long as the simulated Home Assistant does.
 /// </summary>
 internal sealed partial class DemoNvr(DemoSimulator simulator, TimeProvider clock, ILogger<DemoNvr> log)
     : IAsyncDisposable
@@ -13,11 +13,11 @@ internal sealed partial class DemoNvr(DemoSimulator simulator, TimeProvider cloc
     private (IAsyncDisposable Host, Uri Address)? _running;
 
     /// <summary>
-    /// Returns the simulated Frigate's address, starting it on first use. Returns null if the demo is not running.
+    /// Returns the simulated Frigate's address, starting it on first use. Returns null if the demo has no smart home.
     /// </summary>
     public async Task<Uri?> GetAddressAsync(CancellationToken cancellationToken)
     {
-        if (!simulator.IsRunning && _running is null)
+        if (simulator.Home is null && _running is null)
         {
             return null;
         }
@@ -25,7 +25,7 @@ internal sealed partial class DemoNvr(DemoSimulator simulator, TimeProvider cloc
         await _gate.WaitAsync(cancellationToken);
         try
         {
-            if (!simulator.IsRunning)
+            if (simulator.Home is null)
             {
                 await StopAsync();
             }

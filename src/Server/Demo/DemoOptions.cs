@@ -16,6 +16,15 @@ public sealed class DemoOptions : IValidatableObject
     /// </summary>
     public string First { get; set; } = "";
 
+    /// <summary>
+    /// Prepares the demo for a visitor: metric history, checked updates, an armed power plan, the Try it panel, and nodes
+    /// and guests that stop and start within seconds. If false, the demo behaves like a newly added real cluster.
+    /// </summary>
+    public bool Showcase { get; set; } = true;
+
+    /// <summary>Adds a simulated Home Assistant and simulated cameras to the demo.</summary>
+    public bool SmartHome { get; set; }
+
     /// <summary>Number of nodes in the fleet scenario.</summary>
     [Range(1, 250)]
     public int? Nodes { get; set; }

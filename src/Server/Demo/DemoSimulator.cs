@@ -48,14 +48,17 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     /// <summary>Whether a cluster is this simulator. A cluster that is only marked as simulated is not.</summary>
     public bool Simulates(string cluster) => cluster == Key && IsRunning;
 
-    /// <summary>The simulated Home Assistant, or null if the demo is not running.</summary>
+    /// <summary>The scenario that is running with <see cref="DemoOptions.Showcase"/>, or null.</summary>
+    public string? ShowcaseScenario { get; private set; }
+
+    /// <summary>The simulated Home Assistant, or null unless the demo is running with <see cref="DemoOptions.SmartHome"/>.</summary>
     public DemoHome? Home { get; private set; }
 
     /// <summary>The simulated Proxmox Backup Server, or null unless the homelab scenario is running.</summary>
     public DemoBackupServer? BackupServer => Volatile.Read(ref _backupServer);
 
-    /// <summary>Whether the demo has a UPS, which only the homelab scenario does.</summary>
-    public bool HasUps { get; private set; }
+    /// <summary>Whether the demo has a UPS. Every showcase does, and the homelab scenario.</summary>
+    public bool HasUps => HasSensors || ShowcaseScenario is not null;
 
     /// <summary>Returns the NUT variables of the simulated UPS, or null if it does not respond.</summary>
     public IReadOnlyDictionary<string, string>? ReadUps() => (_simulator as SimulatorHost)?.ReadUps();
@@ -65,8 +68,8 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     /// <summary>The loopback address on which the simulated nodes receive Wake-on-LAN packets.</summary>
     public IPEndPoint? GetWakeEndpoint() => (_simulator as SimulatorHost)?.WakeEndpoint;
 
-    /// <summary>Whether the demo's nodes have sensors. They do in the scenario that has a UPS.</summary>
-    public bool HasSensors => HasUps;
+    /// <summary>Whether the demo's nodes have sensors. They do in the homelab scenario.</summary>
+    public bool HasSensors { get; private set; }
 
     /// <summary>Returns what the sensor script would print on a simulated node. Empty if the node does not answer.</summary>
     public string ReadSensors(string node, IReadOnlyList<string> parts) =>
@@ -80,6 +83,28 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
 
     /// <summary>The digest of an image's tag in the simulated registry, or null if the demo is not running.</summary>
     public string? GetImageDigest(string image) => IsRunning ? SimulatorHost.GetImageDigest(image) : null;
+
+    /// <inheritdoc cref="SimulatorHost.ReadUsage"/>
+    public IReadOnlyList<(string Target, double?[] Values)> ReadUsage(DateTimeOffset at) =>
+        (_simulator as SimulatorHost)?.ReadUsage(at) ?? [];
+
+    /// <summary>Returns an action that restores the guest as it is now.</summary>
+    public Action SaveGuest(int vmid) => (_simulator as SimulatorHost)?.SaveGuest(vmid) ?? (static () => { });
+
+    /// <summary>Injects a fault, and returns a function that clears it.</summary>
+    public async Task<Func<Task>> AddFaultAsync(
+        string kind,
+        string target,
+        IReadOnlyDictionary<string, string>? parameters = null
+    )
+    {
+        var host = _simulator as SimulatorHost ?? throw new InvalidOperationException("The demo is not running.");
+        var id = await host.AddFaultAsync(kind, target, parameters, CancellationToken.None);
+        return () => host.RemoveFaultAsync(id, CancellationToken.None);
+    }
+
+    /// <inheritdoc cref="SimulatorHost.ReportStatus"/>
+    public void ReportStatus() => (_simulator as SimulatorHost)?.ReportStatus();
 
     public static string GetClusterName(string scenario) => $"{scenario} (simulated)";
 
@@ -101,8 +126,13 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
         var (simulator, address) = await StartSimulatorAsync(demo, folder, cancellationToken);
         _simulator = simulator;
         Admin = address.Admin;
-        HasUps = demo.Scenario == "homelab";
-        (_homeAssistant, Home) = await StartHomeAssistantAsync(cancellationToken);
+        HasSensors = demo.Scenario == "homelab";
+        ShowcaseScenario = demo.Showcase ? demo.Scenario : null;
+        if (demo.SmartHome)
+        {
+            (_homeAssistant, Home) = await StartHomeAssistantAsync(cancellationToken);
+        }
+
         Changed?.Invoke();
         return address;
     }
@@ -111,7 +141,8 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     {
         Admin = null;
         Home = null;
-        HasUps = false;
+        HasSensors = false;
+        ShowcaseScenario = null;
         if (Interlocked.Exchange(ref _backupServer, null) is { } backupServer)
         {
             await backupServer.DisposeAsync();
@@ -150,6 +181,7 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
                 Listen = new(IPAddress.Loopback, 0),
                 DataFolder = folder,
                 WakePort = 0,
+                IsQuick = demo.Showcase,
                 SkipScheduledBackups = demo.SkipScheduledBackups,
                 TransportClock = TransportClock,
             },

@@ -35,6 +35,8 @@ internal sealed class DemoChat(WebApplication server) : IAsyncDisposable
             ["Data:Folder"] = dataFolder,
             ["Server:Port"] = "0",
             ["Demo:Scenario"] = "homelab",
+            ["Demo:Showcase"] = "false",
+            ["Demo:SmartHome"] = "true",
             ["Memory:ModelFolder"] = modelFolder ?? "",
         };
         await using var errors = new StringWriter();

@@ -42,7 +42,12 @@ internal sealed class SimulatedCluster : IAsyncDisposable
         var simulator = new DemoSimulator(clock.Time);
         try
         {
-            var options = new DemoOptions { Scenario = "three-nodes", AdminPort = 0 };
+            var options = new DemoOptions
+            {
+                Scenario = "three-nodes",
+                AdminPort = 0,
+                Showcase = false,
+            };
             return new(clock, simulator, await simulator.StartAsync(options, folder, cancellationToken));
         }
         catch

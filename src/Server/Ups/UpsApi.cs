@@ -176,7 +176,7 @@ internal static class UpsApi
     {
         if (!demo.HasUps)
         {
-            return ApiError.NotFound("UPS_UNKNOWN", "Only the homelab demo has a simulated UPS.").ToProblem();
+            return ApiError.NotFound("UPS_UNKNOWN", "No demo with a simulated UPS is running.").ToProblem();
         }
 
         demo.SetPowerCut(request.Cut);

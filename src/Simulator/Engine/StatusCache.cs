@@ -119,7 +119,9 @@ internal sealed class StatusCache(VirtualCluster cluster)
 
     public void CatchUp(DateTimeOffset until)
     {
-        var cycleStart = FloorToStatusInterval(until);
+        var cycleStart = cluster.IsQuick
+            ? DateTimeOffset.FromUnixTimeSeconds(until.ToUnixTimeSeconds())
+            : FloorToStatusInterval(until);
         if (cycleStart > viewAt)
         {
             Refresh(cycleStart);

@@ -32,6 +32,7 @@ internal sealed class VirtualCluster
         Domain = scenario.Domain;
         Version = scenario.Version;
         Release = PveRelease.Parse(scenario.Version);
+        IsQuick = scenario.IsQuick;
         Vnets = scenario.Vnets;
         Mappings = scenario.Mappings;
         Random = new SeededRandom(Noise.Key(seed, scenario.Name));
@@ -83,6 +84,12 @@ internal sealed class VirtualCluster
 
     /// <summary>The major and minor number of <see cref="Version"/>.</summary>
     public Version Release { get; }
+
+    /// <inheritdoc cref="SimulatorOptions.IsQuick"/>
+    public bool IsQuick { get; }
+
+    /// <summary>The share of their usual time that boots, shutdowns and HA's cycles take.</summary>
+    public double PowerTimeFactor => IsQuick ? 0.1 : 1;
     public IReadOnlyList<string> Vnets { get; }
     public IReadOnlyList<MappingSpec> Mappings { get; }
 

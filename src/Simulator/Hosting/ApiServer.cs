@@ -48,6 +48,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
         var scenario = ScenarioCatalog
             .Load(options.Scenario, options.Nodes ?? 10, options.Guests ?? 200)
             .WithVersion(options.Version);
+        scenario = options.IsQuick ? ScenarioCatalog.WithQuickPower(scenario) : scenario;
         Cluster = new VirtualCluster(
             scaled,
             options.Seed,

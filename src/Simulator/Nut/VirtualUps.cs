@@ -15,6 +15,7 @@ internal sealed class VirtualUps(VirtualCluster cluster)
     private const double LowCharge = 10;
     private const double DefaultRuntimeSeconds = 1_500;
     private const double DefaultRechargeSeconds = 1_800;
+    private const double QuickRuntimeSeconds = 375;
     private const double NetworkWatts = 12;
     private const double IdleNodeWatts = 40;
     private const double GuestWatts = 3;
@@ -37,7 +38,8 @@ internal sealed class VirtualUps(VirtualCluster cluster)
 
     private double Watts => NetworkWatts + cluster.Nodes.Values.Sum(GetWatts);
 
-    private double CapacityJoules => capacityJoules ??= DefaultRuntimeSeconds * Watts;
+    private double CapacityJoules =>
+        capacityJoules ??= (cluster.IsQuick ? QuickRuntimeSeconds : DefaultRuntimeSeconds) * Watts;
 
     /// <summary>The power that a node draws, from the number of its running guests.</summary>
     public double GetWatts(VirtualNode node) =>
@@ -69,7 +71,7 @@ internal sealed class VirtualUps(VirtualCluster cluster)
     {
         capacityJoules = FaultKind.GetNumber(fault, "runtime", CapacityJoules / Watts) * Watts;
         charge = FaultKind.GetNumber(fault, "charge", charge);
-        rechargeSeconds = FaultKind.GetNumber(fault, "recharge", DefaultRechargeSeconds);
+        rechargeSeconds = FaultKind.GetNumber(fault, "recharge", DefaultRechargeSeconds * cluster.PowerTimeFactor);
         if (fault.Parameters.ContainsKey("seconds"))
         {
             cluster.ScheduleAfter(TimeSpan.FromSeconds(FaultKind.GetNumber(fault, "seconds", 0)), () =>

@@ -23,6 +23,10 @@ internal sealed record Scenario
 
     public IReadOnlyList<MappingSpec> Mappings { get; set; } = [];
 
+    /// <inheritdoc cref="SimulatorOptions.IsQuick"/>
+    [JsonIgnore]
+    public bool IsQuick { get; set; }
+
     public Scenario WithVersion(string? version) => version is null ? this : PveRelease.Apply(this, version);
 }
 

@@ -46,6 +46,14 @@ internal static class ScenarioCatalog
                 ],
             };
 
+    /// <summary>Returns the scenario for <see cref="SimulatorOptions.IsQuick"/>. Of a start option, only the order remains.</summary>
+    public static Scenario WithQuickPower(Scenario scenario) =>
+        scenario with
+        {
+            IsQuick = true,
+            Guests = [.. scenario.Guests.Select(guest => guest with { Startup = guest.Startup?.Split(',')[0] })],
+        };
+
     private static Scenario Read(string name)
     {
         using var stream = typeof(ScenarioCatalog).Assembly.GetManifestResourceStream(name + ".json")

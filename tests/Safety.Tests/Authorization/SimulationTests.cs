@@ -85,7 +85,7 @@ public sealed class SimulationTests : IDisposable
         await Rig.SetKeyword();
         Rig.Cluster.SimulatedCluster = null;
 
-        await Rig.AssertRefused("DENY_STATE", "execute_command", arguments, schedule);
+        await Rig.AssertRefused("DENY_STATE", "execute_command", arguments, schedule, new("test", "later"));
     }
 
     [Fact]

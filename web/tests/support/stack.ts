@@ -231,6 +231,9 @@ export class Server {
       Jarvis__Web__Root: join(root, 'web/dist'),
       Jarvis__Memory__ModelFolder: join(root, 'artifacts/models'),
       Jarvis__Demo__SkipScheduledBackups: 'true',
+      // The demo as a newly added cluster with every integration. demo.spec.ts covers what a visitor gets.
+      Jarvis__Demo__Showcase: 'false',
+      Jarvis__Demo__SmartHome: 'true',
       ...settings,
     }
     for (const [i, { key, name, simulator, token }] of clusters.entries()) {

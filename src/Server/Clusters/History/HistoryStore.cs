@@ -89,7 +89,7 @@ internal sealed class HistoryStore : IDisposable
 
             if (chunkExists)
             {
-                Merge(cluster, minuteBuffer.Start, part, values);
+                Merge(cluster, HistoryLevel.All[0], minuteBuffer.Start, part, values);
             }
 
             WriteChunk(cluster, HistoryLevel.All[0], minuteBuffer.Start, part, values, RawQuality);
@@ -97,6 +97,36 @@ internal sealed class HistoryStore : IDisposable
 
         transaction.Commit();
         _clusters[minuteBuffer.Cluster] = cluster;
+    }
+
+    /// <summary>Writes the chunks over the stored values, and marks their time as rolled up.</summary>
+    public void Write(HistoryImport import, long now)
+    {
+        using var transaction = _connection.BeginTransaction(deferred: false);
+        var cluster = GetOrCreateClusterId(import.Cluster);
+        foreach (var (target, slot) in import.Slots)
+        {
+            Execute("INSERT OR REPLACE INTO targets VALUES ($0, $1, $2, $3)", cluster, target, slot, now);
+        }
+
+        foreach (var (level, start, part, values) in import.Chunks)
+        {
+            Merge(cluster, level, start, part, values);
+            WriteChunk(cluster, level, start, part, values, RawQuality);
+        }
+
+        foreach (var level in HistoryLevel.All.Skip(1))
+        {
+            Execute(
+                "INSERT OR REPLACE INTO rolled VALUES ($0, $1, $2)",
+                cluster,
+                level.Number,
+                level.Floor(import.End)
+            );
+        }
+
+        transaction.Commit();
+        _clusters[import.Cluster] = cluster;
     }
 
     /// <summary>
@@ -319,12 +349,13 @@ internal sealed class HistoryStore : IDisposable
         }
     }
 
-    private void Merge(long cluster, long start, int part, ushort[] values)
+    private void Merge(long cluster, HistoryLevel level, long start, int part, ushort[] values)
     {
         if (
             ExecuteScalar(
-                "SELECT data FROM chunks WHERE cluster = $0 AND level = 0 AND start = $1 AND part = $2",
+                "SELECT data FROM chunks WHERE cluster = $0 AND level = $1 AND start = $2 AND part = $3",
                 cluster,
+                level.Number,
                 start,
                 part
             )
@@ -335,7 +366,7 @@ internal sealed class HistoryStore : IDisposable
         }
 
         var stored = new ushort[values.Length];
-        if (!ChunkCodec.TryDecode(data, stored, HistoryLevel.All[0].Points))
+        if (!ChunkCodec.TryDecode(data, stored, level.Points))
         {
             return;
         }

@@ -29,6 +29,7 @@ internal sealed partial class MetricHistory(
     private Queue<MinuteBuffer> _pending = new();
     private readonly HashSet<string> _pendingDeletes = new(StringComparer.Ordinal);
     private readonly TaskCompletionSource _firstOpenAttempt = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private HistoryImport? _pendingImport;
     private HistoryStore? _store;
     private DateTimeOffset _retryAt;
     private long _lastCleanupDay;
@@ -95,6 +96,66 @@ internal sealed partial class MetricHistory(
 
         // A full channel loses nothing, because the writer processes all pending minutes each time it wakes.
         _work.Writer.TryWrite(null);
+    }
+
+    /// <summary>
+    /// Fills a cluster's past from another source, over whatever is stored for the same targets. One import can run at a
+    /// time. Returns false if the file could not be written.
+    /// </summary>
+    public async Task<bool> ImportAsync(
+        string cluster,
+        TimeSpan range,
+        Func<DateTimeOffset, IEnumerable<HistoryPoint>> read,
+        CancellationToken cancellationToken
+    )
+    {
+        await _firstOpenAttempt.Task.WaitAsync(cancellationToken);
+        ClusterHistoryBuffer? buffer;
+        lock (_lock)
+        {
+            if (!_targetsLoaded || _writeError is not null)
+            {
+                return false;
+            }
+
+            if (!_buffers.TryGetValue(cluster, out buffer))
+            {
+                _buffers[cluster] = buffer = new ClusterHistoryBuffer(cluster);
+            }
+        }
+
+        var import = new HistoryImport(cluster, Now);
+        foreach (var level in HistoryLevel.All)
+        {
+            var first = level.Floor(import.End - Math.Min(level.Retention, (long)range.TotalSeconds));
+            for (var start = first; start < level.Floor(import.End); start += level.Span)
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                import.AddSpan(level, start, read, AssignSlot);
+            }
+        }
+
+        lock (_lock)
+        {
+            if (_buffers.GetValueOrDefault(cluster) != buffer)
+            {
+                // The cluster was deleted meanwhile.
+                return false;
+            }
+
+            _pendingImport = import;
+        }
+
+        await FlushAsync(cancellationToken);
+        return _writeError is null;
+
+        int? AssignSlot(string target)
+        {
+            lock (_lock)
+            {
+                return buffer.GetOrAssignSlot(target);
+            }
+        }
     }
 
     /// <summary>
@@ -188,6 +249,7 @@ internal sealed partial class MetricHistory(
             _buffers.Remove(cluster);
             _pending = new(_pending.Where(minuteBuffer => minuteBuffer.Cluster != cluster));
             _pendingDeletes.Add(cluster);
+            _pendingImport = _pendingImport?.Cluster == cluster ? null : _pendingImport;
         }
 
         _work.Writer.TryWrite(null);
@@ -288,6 +350,11 @@ internal sealed partial class MetricHistory(
                         _pending.Dequeue();
                     }
                 }
+            }
+
+            if (Interlocked.Exchange(ref _pendingImport, null) is { } import)
+            {
+                _store!.Write(import, Now);
             }
 
             RunMaintenance();

@@ -133,7 +133,7 @@ internal sealed class ClusterHistoryBuffer(string cluster)
         return (long)Math.Floor(second - phase);
     }
 
-    private int? GetOrAssignSlot(string target)
+    public int? GetOrAssignSlot(string target)
     {
         if (!_slots.TryGetValue(target, out var slot))
         {

@@ -3,6 +3,7 @@ using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Platform.Persistence;
+using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Clusters.Registry;
 
@@ -18,6 +19,7 @@ internal sealed class ClusterActivator(
     TokenFiles tokens,
     LookupService lookupService,
     DemoSimulator demo,
+    IOptions<DemoOptions> demoOptions,
     DataFolder folder,
     TimeProvider clock
 )
@@ -116,7 +118,13 @@ internal sealed class ClusterActivator(
 
     public async Task<ClusterOptions> StartDemoAsync(StoredCluster stored, CancellationToken cancellationToken)
     {
-        var address = await demo.StartAsync(new() { Scenario = stored.Scenario! }, folder.Path, cancellationToken);
+        var options = new DemoOptions
+        {
+            Scenario = stored.Scenario!,
+            Showcase = demoOptions.Value.Showcase,
+            SmartHome = demoOptions.Value.SmartHome,
+        };
+        var address = await demo.StartAsync(options, folder.Path, cancellationToken);
         return new()
         {
             Key = stored.Key,

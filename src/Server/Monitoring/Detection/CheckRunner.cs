@@ -28,6 +28,19 @@ internal sealed class CheckRunner(
 
     public async Task EvaluateThresholdsAsync(ClusterMonitorState state, CancellationToken cancellationToken)
     {
+        await state.ThresholdsLock.WaitAsync(cancellationToken);
+        try
+        {
+            await EvaluateThresholdsUnderLockAsync(state, cancellationToken);
+        }
+        finally
+        {
+            state.ThresholdsLock.Release();
+        }
+    }
+
+    private async Task EvaluateThresholdsUnderLockAsync(ClusterMonitorState state, CancellationToken cancellationToken)
+    {
         await ReadFileSystemsOnceAsync(state, cancellationToken);
         await expectedStates.RefreshAsync(state.Cluster, cancellationToken);
         var context = await contexts.CreateAsync(state, cancellationToken);

@@ -32,6 +32,9 @@ internal sealed class ClusterMonitorState(
     /// <summary>Must be held while using <see cref="FrequentChecks"/>.</summary>
     public SemaphoreSlim FrequentChecksLock { get; } = new(1, 1);
 
+    /// <summary>Must be held while using <see cref="Thresholds"/>.</summary>
+    public SemaphoreSlim ThresholdsLock { get; } = new(1, 1);
+
     public LiveCluster Cluster => cluster;
 
     /// <summary>Whether the cluster has been read and still responds.</summary>

@@ -25,9 +25,6 @@ internal sealed class HealthSource(
 {
     public HealthDetails GetHealth(LiveCluster cluster) => HealthEvaluator.Evaluate(GetInputs(cluster));
 
-    /// <summary>Counts the open problems of all clusters and backup servers, each once.</summary>
-    public int CountAllProblems() => GetAllProblems().Count;
-
     /// <summary>Returns the problems that <see cref="GetHealth"/> counts.</summary>
     public List<Problem> GetProblems(LiveCluster cluster) => HealthEvaluator.FindProblems(GetInputs(cluster));
 

@@ -1,3 +1,4 @@
+using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
 
 namespace Jarvis.Server.Notifications.Routing;
@@ -28,7 +29,7 @@ internal static class NotificationRouter
     {
         var zone = GetTimeZone(settings);
         List<DeliveryPath> paths = [];
-        foreach (var route in settings.Routes.Where(r => Matches(r, notification, tags)))
+        foreach (var route in settings.Routes.Where(r => Matches(r, notification, tags) && IsWanted(r, notification)))
         {
             IReadOnlyList<long> routeChannels =
                 route.Channels.Count == 0 ? channels : [.. route.Channels.Where(channels.Contains)];
@@ -93,6 +94,16 @@ internal static class NotificationRouter
             ? zone
             : TimeZoneInfo.Local;
 
+    /// <summary>The demo reaches a channel only through a route that names its cluster, or with a requested message.</summary>
+    private static bool IsWanted(NotificationRoute route, Notification notification) =>
+        !IsFromDemo(notification)
+        || notification.Kind is NotificationKind.Message
+        || route.Clusters.Contains(DemoSimulator.Key);
+
+    // The key of a device, such as a UPS, begins with an underscore.
+    private static bool IsFromDemo(Notification notification) =>
+        notification is { Simulated: true, Cluster: null or DemoSimulator.Key or ['_', ..] };
+
     private static bool Matches(NotificationRoute route, Notification notification, IReadOnlyList<string> tags) =>
         notification.Kind switch
         {
@@ -102,7 +113,11 @@ internal static class NotificationRouter
             NotificationKind.Visitor => route.Visitors,
             _ => true,
         }
-        && (route.Clusters.Count == 0 || notification.Cluster is null || route.Clusters.Contains(notification.Cluster))
+        && (
+            route.Clusters.Count == 0
+            || notification.Cluster is null
+            || route.Clusters.Contains(IsFromDemo(notification) ? DemoSimulator.Key : notification.Cluster)
+        )
         && (
             route.Tags.Count == 0
             || notification.Kind is not (NotificationKind.Problem or NotificationKind.Visitor)

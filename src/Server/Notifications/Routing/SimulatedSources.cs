@@ -21,6 +21,20 @@ internal sealed class SimulatedSources(LiveClusters clusters, IEnumerable<ISimul
         return isDemoCluster || sources.Any(feature => feature.IsSimulated(source));
     }
 
+    /// <summary>Whether the events about a target are simulated.</summary>
+    public bool IsSimulated(string? cluster, string target) =>
+        IsSimulated(
+            new NewEvent
+            {
+                Type = "",
+                Severity = Severity.Info,
+                Source = Source.Monitor,
+                Summary = "",
+                Cluster = cluster,
+                Target = target,
+            }
+        );
+
     /// <summary>Whether an event without a cluster is about a feature, by its target or else by its type.</summary>
     public static bool IsAbout(NewEvent source, string family) =>
         source.Cluster is null && (source.Target?.Split('/')[0] ?? source.Type.Split('.')[0]) == family;

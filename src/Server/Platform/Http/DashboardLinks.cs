@@ -26,6 +26,8 @@ internal static class DashboardLinks
 
     public static string Approval(string id) => $"/approvals/{Uri.EscapeDataString(id)}";
 
+    public static string Job(string id) => $"/jobs/{Uri.EscapeDataString(id)}";
+
     public static string Conversation(string id) => $"/chat/{Uri.EscapeDataString(id)}";
 
     public static string Camera(string name) => $"{Cameras}/{Uri.EscapeDataString(name)}";

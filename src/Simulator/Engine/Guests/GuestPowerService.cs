@@ -252,7 +252,8 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
         CheckMemory(guest);
         var wait =
             guest.Kind == GuestKind.Qemu ? cluster.Random.NextDuration(1, 3.5) : cluster.Random.NextDuration(.8, 1.8);
-        if (guest.NextMountWaits)
+        wait *= cluster.PowerTimeFactor;
+        if (guest.NextMountWaits && !cluster.IsQuick)
         {
             wait += MultiMountProtectionWait;
             guest.NextMountWaits = false;
@@ -300,6 +301,7 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
             { Os: "windows" } => cluster.Random.Between(12.0, 38.0),
             _ => cluster.Random.Between(4.0, 14.0),
         };
+        shutdownSeconds *= cluster.PowerTimeFactor;
         if (isResponsive && shutdownSeconds < timeout)
         {
             run.After(TimeSpan.FromMilliseconds(Math.Round(shutdownSeconds * 1000)), () =>

@@ -177,7 +177,7 @@ internal sealed class SnapshotService(VirtualCluster cluster)
                 )
             );
 
-    private static void RemoveFromSnapshotTree(VirtualGuest guest, GuestSnapshot removed)
+    public static void RemoveFromSnapshotTree(VirtualGuest guest, GuestSnapshot removed)
     {
         guest.Snapshots.Remove(removed);
         for (var i = 0; i < guest.Snapshots.Count; i++)

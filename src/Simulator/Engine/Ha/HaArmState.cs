@@ -3,8 +3,9 @@ namespace Jarvis.Simulator.Engine.Ha;
 /// <summary>Disarms and arms HA. As in Proxmox, a request is queued, and the manager applies it only with quorum.</summary>
 internal sealed class HaArmState(VirtualCluster cluster)
 {
-    private static readonly TimeSpan CycleInterval = TimeSpan.FromSeconds(10);
     private readonly Queue<string?> requests = new();
+
+    private TimeSpan CycleInterval => TimeSpan.FromSeconds(10) * cluster.PowerTimeFactor;
 
     /// <summary>armed, disarming or disarmed.</summary>
     public string State { get; private set; } = "armed";

@@ -142,7 +142,7 @@ internal sealed class NodeLifecycleService(VirtualCluster cluster)
         }
 
         node.Power = NodePower.Booting;
-        cluster.ScheduleAfter(duration ?? cluster.Random.NextDuration(48, 95), () =>
+        cluster.ScheduleAfter(duration ?? cluster.Random.NextDuration(48, 95) * cluster.PowerTimeFactor, () =>
         {
             if (node.Power != NodePower.Booting)
             {
@@ -252,7 +252,9 @@ internal sealed class NodeLifecycleService(VirtualCluster cluster)
         }
         else
         {
-            cluster.ScheduleAfter(TimeSpan.FromSeconds(10), () => StartAllWhenQuorate(node, bootedAt));
+            cluster.ScheduleAfter(TimeSpan.FromSeconds(10) * cluster.PowerTimeFactor, () =>
+                StartAllWhenQuorate(node, bootedAt)
+            );
         }
     }
 

@@ -30,6 +30,31 @@ public sealed class MetricHistoryTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task An_import_fills_every_level_and_keeps_the_recorded_targets()
+    {
+        await OpenAsync();
+        await RecordSamplesAsync(30, _ => [Point("node/pve1", 7)]);
+        var now = _time.GetUtcNow();
+
+        var isImported = await _history!.ImportAsync(
+            "lab",
+            TimeSpan.FromDays(5),
+            at => [Point("storage/nas", now - at > TimeSpan.FromDays(3) ? 100 : 200)],
+            Cancellation
+        );
+        await OpenAsync();
+
+        Assert.True(isImported);
+        Assert.Equal([200], await ReadDistinctAsync("storage/nas", TimeSpan.FromHours(1)));
+        Assert.Equal([200], await ReadDistinctAsync("storage/nas", TimeSpan.FromDays(1)));
+        Assert.Equal([100, 200], await ReadDistinctAsync("storage/nas", TimeSpan.FromDays(5)));
+        Assert.Equal([7], await ReadDistinctAsync("node/pve1", TimeSpan.FromMinutes(4)));
+
+        async Task<List<double?>> ReadDistinctAsync(string target, TimeSpan range) =>
+            [.. Rounded((await ReadAsync(target, range)).Values[Metric.Memory]).Distinct()];
+    }
+
+    [Fact]
     public async Task A_read_waits_until_a_new_history_has_its_tables()
     {
         _history = NewHistory();

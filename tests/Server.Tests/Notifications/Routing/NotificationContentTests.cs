@@ -88,6 +88,13 @@ public sealed class NotificationContentTests
             TestServices.RemoveMonitor
         );
         await AddWebhookAsync(rig, hook);
+        object[] routes = [new { name = "Everything" }, new { name = "Demo", clusters = (string[])["demo"] }];
+        using var saved = await rig.RequestAsync(
+            HttpMethod.Put,
+            "/api/notifications/settings",
+            new { groupSeconds = 0, routes }
+        );
+        Assert.Equal(HttpStatusCode.OK, saved.StatusCode);
         (string Cluster, string Target, bool Simulated)[] origins =
         [
             ("lab1", "guest/100", false),

@@ -228,6 +228,33 @@ public sealed class RoutingTests
         );
     }
 
+    [Theory]
+    [InlineData(NotificationKind.Problem, "demo")]
+    [InlineData(NotificationKind.Approval, "demo")]
+    [InlineData(NotificationKind.Problem, "_ups")]
+    [InlineData(NotificationKind.Visitor, null)]
+    [InlineData(NotificationKind.Digest, null)]
+    public void The_demo_reaches_only_routes_that_name_it(NotificationKind kind, string? cluster)
+    {
+        var notification = Warning with { Kind = kind, Cluster = cluster, Simulated = true };
+
+        Assert.Empty(GetPathKeys(notification));
+        Assert.Empty(GetPathKeys(notification, new NotificationRoute { Name = "Lab", Clusters = ["lab"] }));
+        Assert.Equal(
+            ["1", "2"],
+            GetPathKeys(notification, new NotificationRoute { Name = "Demo", Clusters = ["demo"] })
+        );
+    }
+
+    [Fact]
+    public void A_requested_message_about_the_demo_and_a_real_cluster_with_its_key_need_no_route()
+    {
+        var inDemo = Warning with { Cluster = "demo" };
+
+        Assert.Equal(["1", "2"], GetPathKeys(inDemo with { Kind = NotificationKind.Message, Simulated = true }));
+        Assert.Equal(["1", "2"], GetPathKeys(inDemo));
+    }
+
     private static DateTimeOffset ParseTime(string text) =>
         DateTimeOffset.Parse(text, System.Globalization.CultureInfo.InvariantCulture);
 

@@ -53,6 +53,11 @@ it('shows a visitor with a thumbnail and adds the name later', async () => {
   expect(screen.queryByText('An unknown person is at the camera Front door.')).toBeNull()
 })
 
+it('marks a visitor of the demo as simulated', async () => {
+  act(() => addEvents([buildEvent('camera.person', 'Anna is at the door.', { ...visitor, simulated: true })]))
+  expect(await screen.findByText('[Simulated] Anna is at the door.', { selector: 'b' })).toBeTruthy()
+})
+
 it('ignores old events', () => {
   act(() =>
     addEvents([buildEvent('camera.person', 'A person was detected earlier.', visitor, Date.now() - 600_000)]),

@@ -19,6 +19,7 @@ interface Visitor {
   readonly title: string
   readonly known: boolean
   readonly thumbnail: string
+  readonly simulated?: boolean
 }
 
 function Thumbnail({ path }: { readonly path: string }) {
@@ -26,7 +27,8 @@ function Thumbnail({ path }: { readonly path: string }) {
   return url === null ? null : <img className="tray-image" src={url} alt="" />
 }
 
-function show(id: string, text: string, { camera, known, thumbnail }: Visitor): void {
+function show(id: string, summary: string, { camera, known, thumbnail, simulated }: Visitor): void {
+  const text = simulated ? `[Simulated] ${summary}` : summary
   showNotice({
     id,
     title: text,

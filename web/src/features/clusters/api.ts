@@ -62,7 +62,7 @@ export const getClusterRemoval = (key: string): Promise<ClusterRemoval> =>
 export const deleteCluster = (key: string, alsoDelete: readonly string[] = []): Promise<void> =>
   api.delete('/api/clusters/{key}', { path: { key }, query: { alsoDelete } })
 
-const DEMO_KEY = 'demo'
+export const DEMO_KEY = 'demo'
 
 /** The demo can also be started by the configuration, under its reserved key. */
 export const isDemo = ({ key, origin }: Pick<ClusterListing, 'key' | 'origin'>): boolean =>

@@ -36,7 +36,7 @@ export function FixButtons({ problem: { cluster, incidentId, fix }, only }: Prop
 }
 
 /** Plans the proposed fix on the current state and opens the approval dialog. */
-function ReviewFixButton({ incidentId }: { readonly incidentId: string }) {
+export function ReviewFixButton({ incidentId }: { readonly incidentId: string }) {
   const review = useMutation({
     mutationFn: async () => openApprovalDialog(await getApproval((await planFix(incidentId)).approvalId)),
   })

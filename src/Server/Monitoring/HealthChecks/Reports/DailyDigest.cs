@@ -47,11 +47,16 @@ internal sealed class DailyDigest(
             return;
         }
 
+        // Beside a real cluster, the demo is left out.
+        var active = clusters.All.Where(c => !c.Entry.Paused).ToList();
+        var onlyDemo = active.Count > 0 && active.TrueForAll(c => c.Entry.IsDemo);
         var opened = await ReadLastDayAsync("incident.opened");
         var resolved = await ReadLastDayAsync("incident.resolved");
         var escalated = await ReadLastDayAsync("incident.escalated");
-        var open = await outbox.ListOpenThreadsAsync(MaxListed, cancellationToken);
-        var findings = await events.ReadAsync(
+        var open = (await outbox.ListOpenThreadsAsync(MaxListed, cancellationToken))
+            .Where(n => onlyDemo || !n.Simulated)
+            .ToList();
+        var newFindings = await events.ReadAsync(
             new()
             {
                 Type = "finding.new",
@@ -60,6 +65,7 @@ internal sealed class DailyDigest(
             },
             cancellationToken
         );
+        var findings = newFindings.Items.Where(row => IsIncluded(row.Event)).ToList();
         var lines = new List<string>
         {
             string.Create(
@@ -81,25 +87,26 @@ internal sealed class DailyDigest(
             lines.Add($"Open and not acknowledged:\n{string.Join('\n', open.Select(n => n.ListItem))}");
         }
 
-        if (findings.Items.Count > 0)
+        if (findings.Count > 0)
         {
-            lines.Add($"New health check findings:\n{string.Join('\n', findings.Items.Select(FormatItem))}");
+            lines.Add($"New health check findings:\n{string.Join('\n', findings.Select(FormatItem))}");
         }
 
-        var monitored = clusters
-            .All.Where(c => !c.Entry.Paused)
+        var monitored = active
+            .Where(c => onlyDemo || !c.Entry.IsDemo)
             .Select(c => (c.Entry, health.GetHealth(c).State))
             .ToList();
         var states = monitored.ConvertAll(c => c.State);
-        // The demo is always listed, because the counts include it.
         lines.AddRange(
             monitored
                 .Where(c => c.Entry.IsDemo || c.State.Level is not HealthLevel.Healthy)
                 .Select(c => Notification.MarkSimulated($"{c.Entry.Name}: {c.State.Summary}", c.Entry.IsDemo))
         );
-        var isSimulated =
-            monitored.Count > 0 && monitored.TrueForAll(c => c.Entry.IsDemo) && open.All(n => n.Simulated);
-        var summary = $"Daily digest: {GetHeadline(health.CountAllProblems(), states)}";
+        var isSimulated = onlyDemo && open.TrueForAll(n => n.Simulated);
+        var problemCount = health
+            .GetAllProblems()
+            .Count(problem => onlyDemo || !demo.IsSimulated(problem.Cluster, problem.Target));
+        var summary = $"Daily digest: {GetHeadline(problemCount, states)}";
         await events.AppendAsync(
             new()
             {
@@ -121,6 +128,8 @@ internal sealed class DailyDigest(
             cancellationToken
         );
 
+        bool IsIncluded(NewEvent source) => onlyDemo || !demo.IsSimulated(source);
+
         async Task<IReadOnlyList<EventRow>> ReadLastDayAsync(string type)
         {
             List<EventRow> rows = [];
@@ -135,7 +144,7 @@ internal sealed class DailyDigest(
                     Limit = EventQuery.MaxLimit,
                 };
                 var page = await events.ReadAsync(query, cancellationToken);
-                rows.AddRange(page.Items);
+                rows.AddRange(page.Items.Where(row => IsIncluded(row.Event)));
                 before = page.Next;
             } while (before is not null);
 

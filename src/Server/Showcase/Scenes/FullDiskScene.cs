@@ -1,0 +1,81 @@
+using System.Globalization;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Demo;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Showcase.Scenes;
+
+/// <summary>Fills a node's storage with backups of one guest, as a job without retention would.</summary>
+internal sealed class FullDiskScene(DemoSimulator demo, IncidentStore incidents, TimeProvider time)
+    : IncidentScene(incidents, time)
+{
+    private const string StorageName = "local";
+    private const double Usage = 0.97;
+
+    /// <summary>One more than the fix keeps.</summary>
+    private static readonly int[] AgesInDays = [8, 15, 22];
+
+    private int _turn;
+
+    public override string Id => "disk";
+
+    public override string Title => "Fill a disk";
+
+    public override string Summary => "Jarvis finds what can go, and asks first.";
+
+    public override IReadOnlyList<string> Stages => ["Fill", "Detect", "Explain", "Approve the fix", "Verify"];
+
+    public override bool CrossesThreshold => true;
+
+    public override async Task<SceneRun> StartAsync(
+        LiveCluster cluster,
+        SceneTargets targets,
+        CancellationToken cancellationToken
+    )
+    {
+        var guest = PickGuest(cluster, targets.Backups, _turn++);
+        var id = $"{guest.Node}/{StorageName}";
+        if (cluster.Current.Storage(id) is not { Used: { } used, Total: { } total } storage || used >= total * Usage)
+        {
+            throw new WrongStateException($"This scene needs free space on the storage {id}.");
+        }
+
+        var startedAt = Now;
+        await StoreBackupsAsync(guest, AgesInDays, (long)((total * Usage) - used) / AgesInDays.Length);
+        return new(
+            (_, token) =>
+                ReadAsync(
+                    cluster,
+                    storage.Ref,
+                    startedAt,
+                    $"Old backups of {guest.DisplayName} have filled {id}.",
+                    Describe,
+                    token
+                ),
+            () => StoreBackupsAsync(guest, [], bytes: 1)
+        );
+
+        string Describe(Incident _)
+        {
+            var free = cluster.Current.Storage(id) is { } current ? current.Total - current.Used : null;
+            var result = free is { } bytes ? $" {id} has {Sizes.FormatGib(bytes)} free again." : "";
+            return $"Jarvis deleted the oldest backup of {guest.DisplayName} and kept the newest two.{result}";
+        }
+    }
+
+    /// <summary>Replaces the guest's backups on the storage. They stay after the fault is cleared.</summary>
+    private async Task StoreBackupsAsync(GuestView guest, int[] agesInDays, long bytes)
+    {
+        var parameters = new Dictionary<string, string>
+        {
+            ["vmid"] = PlanText.FormatNumber(guest.Vmid),
+            ["ages"] = string.Join(',', agesInDays),
+            ["bytes"] = bytes.ToString(CultureInfo.InvariantCulture),
+        };
+        var clearFault = await demo.AddFaultAsync("backups-stored", StorageName, parameters);
+        await clearFault();
+    }
+}

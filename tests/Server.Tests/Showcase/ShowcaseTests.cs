@@ -1,0 +1,252 @@
+using System.Net;
+using System.Text.Json;
+using Jarvis.Server.Capacity;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Demo;
+using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Platform.Tools;
+using Jarvis.Server.Showcase;
+using Jarvis.Server.Tests.Automation.Power;
+using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Operations;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Jarvis.Server.Tests.Showcase;
+
+/// <summary>The demo as a visitor gets it. No test here sets an approval passphrase.</summary>
+public sealed class ShowcaseTests
+{
+    private const string Scenes = "/api/demo/scenes";
+
+    [Fact]
+    public void Only_tools_that_use_no_host_of_the_demo_are_exempt_from_the_passphrase() =>
+        Assert.Equal(
+            [
+                "delete_final_backup",
+                "delete_guest",
+                "reboot_node",
+                "run_power_plan",
+                "safe_update_guest",
+                "shutdown_cluster",
+                "shutdown_node",
+                "start_cluster",
+            ],
+            ToolFacts
+                .All.Where(tool => tool.Value.Has(ToolTraits.StaysInSimulator))
+                .Select(tool => tool.Key)
+                .Order(StringComparer.Ordinal)
+        );
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Only_calls_that_stay_in_the_embedded_simulator_need_no_passphrase()
+    {
+        // lab1 is a separate simulator that is marked as simulated.
+        await using var rig = await StartAsync("three-nodes", [1], ("Clusters:0:Simulated", "true"));
+        var inDemo = new { tool = "safe_update_guest", args = new { guest = 102, cluster = "demo" } };
+        var inLab = new
+        {
+            tool = "create_snapshot",
+            args = new
+            {
+                guest = 102,
+                name = "before",
+                cluster = "lab1",
+            },
+        };
+
+        Assert.Equal("NEEDS_HUMAN", await PreviewAsync(inDemo.tool, inDemo.args));
+        Assert.Equal(
+            "NEEDS_HUMAN",
+            await PreviewAsync("set_power_plan", new { settings = new { ups = "demo" }, cluster = "demo" })
+        );
+        Assert.Equal(
+            "NEEDS_HUMAN",
+            await PreviewAsync("run_job", new { title = "Update", steps = (object[])[inDemo] })
+        );
+        Assert.Equal("NEEDS_FACTOR", await PreviewAsync(inDemo.tool, new { guest = 102, cluster = "lab1" }));
+        Assert.Equal(
+            "NEEDS_FACTOR",
+            await PreviewAsync("run_job", new { title = "Mixed", steps = (object[])[inDemo, inLab] })
+        );
+        Assert.Equal(
+            "NEEDS_FACTOR",
+            await PreviewAsync(
+                "execute_in_guest",
+                new
+                {
+                    guest = 102,
+                    command = "uptime",
+                    cluster = "demo",
+                }
+            )
+        );
+
+        async Task<string?> PreviewAsync(string tool, object args) =>
+            (await rig.Tools.WithClockAsync(rig.Tools.CallAsync(tool, args, dryRun: true)))
+                .Answer.GetProperty("verdict")
+                .GetString();
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task The_demo_starts_with_forecasts_checked_updates_and_an_armed_plan_but_no_smart_home()
+    {
+        await using var rig = await StartAsync("homelab", []);
+        var cluster = GetCluster(rig);
+
+        var outlook = await rig
+            .Services.GetRequiredService<StorageOutlookService>()
+            .GetAsync(cluster, ToolRig.Cancellation);
+        Assert.DoesNotContain(outlook.Items, storage => storage.Trend is StorageTrend.Unknown);
+        Assert.Contains(outlook.Items, storage => storage.Trend is StorageTrend.Growing);
+        Assert.Equal(23, rig.Services.GetRequiredService<PendingUpdateCache>().List(cluster).Items.Count);
+        var plan = (await rig.SendAsync(HttpMethod.Get, "/api/power", null, HttpStatusCode.OK)).GetProperty("plan");
+        Assert.Equal(("armed", null), (plan.GetProperty("mode").GetString(), plan.GetProperty("refusal").GetString()));
+        Assert.Null(rig.Services.GetRequiredService<DemoSimulator>().Home);
+        Assert.Null(await rig.Services.GetRequiredService<DemoNvr>().GetAddressAsync(ToolRig.Cancellation));
+    }
+
+    [Theory]
+    [InlineData("homelab")]
+    [InlineData("three-nodes")]
+    [InlineData("fleet")]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Every_scene_reaches_its_end_and_a_reset_undoes_it(string scenario)
+    {
+        await using var rig = await StartAsync(
+            scenario,
+            [],
+            ("Demo:Nodes", scenario is "fleet" ? "3" : ""),
+            ("Demo:Guests", scenario is "fleet" ? "20" : "")
+        );
+        var before = Describe();
+
+        // The crash follows the power cut, when the monitor still expects guests to come and go.
+        foreach (var id in (string[])["power", "crash", "update", "disk", "job"])
+        {
+            await PlayAsync(rig, id);
+            await rig.SendAsync(HttpMethod.Delete, $"{Scenes}/{id}", null, HttpStatusCode.NoContent);
+            Assert.Null(await ReadAsync(rig, id));
+        }
+
+        // The job's snapshot and memory would be in the way of a second run.
+        await PlayAsync(rig, "job");
+        await rig.SendAsync(HttpMethod.Delete, $"{Scenes}/job", null, HttpStatusCode.NoContent);
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(40));
+        Assert.Equal(before, Describe());
+        Assert.DoesNotContain(GetCluster(rig).Current.View.Storages, s => s.Name is "local" && s.Used > s.Total / 2);
+
+        List<string> Describe() =>
+            [.. GetCluster(rig).Current.View.Guests.Select(guest => $"{guest.Vmid} {guest.Status} {guest.MaxMemory}")];
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_power_cut_waits_for_the_other_scenes_and_viewers_cannot_play()
+    {
+        await using var rig = await StartAsync("three-nodes", []);
+        var server = rig.Tools.Cluster.Server;
+        await server.AddAccountAsync("vera", Server.Auth.Accounts.Role.Viewer, TestServer.Password);
+        var viewer = await server.SignInAsync("vera");
+
+        await rig.SendAsync(HttpMethod.Post, $"{Scenes}/job", null, HttpStatusCode.NoContent);
+        var refusal = await rig.SendAsync(HttpMethod.Post, $"{Scenes}/power", null, HttpStatusCode.Conflict);
+        await rig.SendAsync(HttpMethod.Post, $"{Scenes}/flood", null, HttpStatusCode.NotFound);
+        using var asViewer = await server.SendAsync(HttpMethod.Post, $"{Scenes}/crash", viewer.Access);
+
+        Assert.Equal(
+            "“Propose a job” is still playing. Finish or reset it first.",
+            refusal.GetProperty("detail").GetString()
+        );
+        Assert.Equal(HttpStatusCode.Forbidden, asViewer.StatusCode);
+    }
+
+    private static LiveCluster GetCluster(PowerRig rig) => rig.Tools.Cluster.Clusters.Find(DemoSimulator.Key)!;
+
+    private static async Task<PowerRig> StartAsync(string scenario, int[] seeds, params (string, string)[] settings)
+    {
+        var cluster = await ClusterRig.StartAsync(
+            seeds,
+            [
+                ("Demo:Scenario", scenario),
+                ("Demo:Showcase", "true"),
+                ("Demo:SmartHome", "false"),
+                ("Auth:AccessMinutes", "60"),
+                ("Safety:PlanSeconds", "40"),
+                // The demo uses its own loopback port. Should that break, the packets must not be broadcast.
+                ("Wake:Nodes:0:Address", "127.0.0.1"),
+                ("Wake:Nodes:0:Port", $"{TestPorts.Next()}"),
+                .. settings,
+            ],
+            sharesClockWithDemo: true
+        );
+        var rig = new PowerRig(new() { Cluster = cluster }, null) { ClusterKey = DemoSimulator.Key };
+        var checks = rig.Services.GetRequiredService<PendingUpdateCache>();
+        await rig.AdvanceUntilAsync(() => Task.FromResult(checks.List(GetCluster(rig)).Items.Count > 0));
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(10));
+        return rig;
+    }
+
+    private static async Task<SceneProgress?> ReadAsync(PowerRig rig, string id)
+    {
+        var list = await rig.SendAsync(HttpMethod.Get, Scenes, null, HttpStatusCode.OK);
+        return list.Deserialize(ShowcaseJson.Default.SceneList)!.Items.Single(scene => scene.Id == id).Progress;
+    }
+
+    /// <summary>Starts a scene and takes each step that it offers, as a visitor would.</summary>
+    private static async Task PlayAsync(PowerRig rig, string id)
+    {
+        await rig.SendAsync(HttpMethod.Post, $"{Scenes}/{id}", null, HttpStatusCode.NoContent);
+        while (true)
+        {
+            SceneProgress? progress = null;
+            await rig.AdvanceUntilAsync(async () =>
+                (progress = await ReadAsync(rig, id))?.State is not SceneState.Playing
+            );
+            if (progress is not { State: SceneState.Waiting })
+            {
+                Assert.True(progress?.State is SceneState.Done, $"{id}: {progress}");
+                return;
+            }
+
+            await TakeStepAsync(rig, progress);
+            await rig.AdvanceUntilAsync(async () => await ReadAsync(rig, id) != progress);
+        }
+    }
+
+    private static async Task TakeStepAsync(PowerRig rig, SceneProgress progress)
+    {
+        if (progress.CanRestorePower)
+        {
+            await rig.SendAsync(HttpMethod.Put, "/api/ups/demo/power", new { cut = false }, HttpStatusCode.NoContent);
+            return;
+        }
+
+        string? approval;
+        if (progress.Call?.Call is { } call)
+        {
+            var arguments = JsonSerializer.Deserialize<Dictionary<string, object>>(call.Arguments)!;
+            arguments["cluster"] = DemoSimulator.Key;
+            var (status, answer) = await rig.Tools.WithClockAsync(rig.Tools.CallAsync(call.Tool, arguments));
+            Assert.True(status is HttpStatusCode.Accepted, $"{status} {answer}");
+            approval = answer.GetProperty("approval").GetProperty("id").GetString();
+        }
+        else
+        {
+            var path = $"/api/incidents/{progress.IncidentToReview}/plan";
+            approval = (await rig.SendAsync(HttpMethod.Post, path, null, HttpStatusCode.OK))
+                .GetProperty("approvalId")
+                .GetString();
+        }
+
+        var decided = await rig.Tools.WithClockAsync(
+            rig.Tools.SendAsync(
+                """{"decision":"approve"}""",
+                path: $"/api/approvals/{approval}/decide",
+                respondAsync: true
+            )
+        );
+        Assert.True(decided.Status is HttpStatusCode.OK or HttpStatusCode.Accepted, $"{decided}");
+    }
+}
