@@ -15,7 +15,7 @@ internal sealed class VirtualUps(VirtualCluster cluster)
     private const double LowCharge = 10;
     private const double DefaultRuntimeSeconds = 1_500;
     private const double DefaultRechargeSeconds = 1_800;
-    private const double QuickRuntimeSeconds = 375;
+    private const double QuickRuntimeSeconds = 370;
     private const double NetworkWatts = 12;
     private const double IdleNodeWatts = 40;
     private const double GuestWatts = 3;

@@ -65,6 +65,6 @@ internal sealed class CrashScene(DemoSimulator demo, IncidentStore incidents, Ti
                 );
 
         string Describe(Incident incident) =>
-            $"{incident.LikelyCause} Jarvis restarted {guest.DisplayName} and verified that it keeps running.".TrimStart();
+            $"{incident.LikelyCause} Jarvis restarted {guest.DisplayName} and verified that it is running.".TrimStart();
     }
 }
