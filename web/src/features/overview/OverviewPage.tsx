@@ -6,6 +6,7 @@ import { ErrorBoundary } from '../../components/status/ErrorBoundary.tsx'
 import type { PageProps } from '../../lib/routing/pageProps.ts'
 import { buildPath } from '../../lib/routing/urlPath.ts'
 import { useHasWholeClusters, useIsScopedUser } from '../auth/store.ts'
+import { DEMO_KEY } from '../clusters/api.ts'
 import { useClusterStatuses } from '../clusters/useClusterStatuses.ts'
 import { BackupCoveragePanel } from './BackupCoveragePanel.tsx'
 import { ClusterMapPanel } from './ClusterMapPanel.tsx'
@@ -17,7 +18,9 @@ import { StoragePanel } from './StoragePanel.tsx'
 import { TopConsumersPanel } from './TopConsumersPanel.tsx'
 import './overview.css'
 
+const PowerNow = lazy(() => import('../power/PowerNow.tsx'))
 const RunningNow = lazy(() => import('./now/RunningNow.tsx'))
+const TryItPanel = lazy(() => import('../demo/TryItPanel.tsx'))
 
 export default function OverviewPage({ cluster }: PageProps) {
   return <Overview key={cluster} scope={cluster} />
@@ -50,8 +53,18 @@ function Overview({ scope }: { readonly scope: string }) {
         )
       }
     >
+      {clusters.some(({ key }) => key === DEMO_KEY) && (
+        <ErrorBoundary name="Try it">
+          <Suspense>
+            <TryItPanel cluster={DEMO_KEY} />
+          </Suspense>
+        </ErrorBoundary>
+      )}
       <ErrorBoundary name="The current activity">
         <Suspense>
+          {clusters.map(({ key }) => (
+            <PowerNow key={key} cluster={key} />
+          ))}
           <RunningNow />
         </Suspense>
       </ErrorBoundary>
