@@ -5,6 +5,7 @@ using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.Options;
 
@@ -42,6 +43,7 @@ internal sealed record HostResolver(
 /// </summary>
 internal sealed class PublicWebClient : IDisposable
 {
+    private const string ServiceClientName = $"{nameof(PublicWebClient)}.Service";
     private const int MaxRedirects = 5;
     private const int MaxPageBytes = 4 * 1024 * 1024;
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(15);
@@ -50,20 +52,40 @@ internal sealed class PublicWebClient : IDisposable
     private readonly HttpClient _http;
 
     public PublicWebClient(IOptions<EgressOptions> options, IHttpClientFactory httpClients, TimeProvider time)
+        : this(options.Value, new(options.Value.Internal), httpClients.CreateClient(nameof(PublicWebClient)), time) { }
+
+    private PublicWebClient(EgressOptions options, UrlPolicy policy, HttpClient http, TimeProvider time)
     {
         _time = time;
-        _policy = new(options.Value.Internal);
-        MaxDownloadBytes = (long)options.Value.MostMib << 20;
-        _http = httpClients.CreateClient(nameof(PublicWebClient));
+        _policy = policy;
+        MaxDownloadBytes = (long)options.MostMib << 20;
+        _http = http;
         _http.DefaultRequestHeaders.UserAgent.Add(new("Jarvis", null));
     }
 
     /// <summary>The maximum size of a download, in bytes.</summary>
     public long MaxDownloadBytes { get; }
 
-    /// <summary>Registers the named HTTP client that this class uses.</summary>
-    public static void AddHttpClient(IServiceCollection services) =>
-        services.AddNamedHttpClient(nameof(PublicWebClient), provider =>
+    /// <summary>Registers the named HTTP clients that this class uses.</summary>
+    public static void AddHttpClient(IServiceCollection services)
+    {
+        AddHttpClient(services, nameof(PublicWebClient));
+        AddHttpClient(services, ServiceClientName);
+    }
+
+    /// <summary>
+    /// Creates a client for a service whose address an administrator entered, which may be on a private network. It has
+    /// its own connections, so the other tools still cannot reach that address.
+    /// </summary>
+    public static PublicWebClient CreateForService(
+        Uri address,
+        EgressOptions options,
+        IHttpClientFactory httpClients,
+        TimeProvider time
+    ) => new(options, new([$"{address.Host}:{address.Port}"]), httpClients.CreateClient(ServiceClientName), time);
+
+    private static void AddHttpClient(IServiceCollection services, string name) =>
+        services.AddNamedHttpClient(name, provider =>
         {
             var hostResolver = provider.GetRequiredService<HostResolver>();
             var policy = new UrlPolicy(provider.GetRequiredService<IOptions<EgressOptions>>().Value.Internal);
@@ -71,7 +93,7 @@ internal sealed class PublicWebClient : IDisposable
             return new()
             {
                 ConnectCallback = (context, cancellationToken) =>
-                    ConnectAsync(hostResolver, policy, context, cancellationToken),
+                    ConnectAsync(hostResolver, name is ServiceClientName ? null : policy, context, cancellationToken),
                 ConnectTimeout = ConnectTimeout,
                 UseProxy = false,
                 UseCookies = false,
@@ -344,7 +366,7 @@ internal sealed class PublicWebClient : IDisposable
 
     private static async ValueTask<Stream> ConnectAsync(
         HostResolver hostResolver,
-        UrlPolicy policy,
+        UrlPolicy? policy,
         SocketsHttpConnectionContext context,
         CancellationToken cancellationToken
     )
@@ -352,16 +374,13 @@ internal sealed class PublicWebClient : IDisposable
         var host = context.DnsEndPoint.Host;
         var port = context.DnsEndPoint.Port;
         var addresses = await hostResolver.Resolve(host, cancellationToken);
-        policy.Judge(host, port, addresses);
-        if (
-            addresses.FirstOrDefault(hostResolver.IsLocal) is { } localAddress
-            && !policy.Judge(new UriBuilder(port == 443 ? Uri.UriSchemeHttps : Uri.UriSchemeHttp, host, port).Uri)
-        )
+        if (policy is null)
         {
-            throw new UrlRefusedException(
-                $"{host} is blocked: it resolves to {localAddress}, which is on this machine or its network and is "
-                    + $"not listed in Egress:Internal."
-            );
+            ValidateServiceAddresses(host, addresses);
+        }
+        else
+        {
+            ValidateAddresses(hostResolver, policy, host, port, addresses);
         }
 
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
@@ -374,6 +393,38 @@ internal sealed class PublicWebClient : IDisposable
         {
             socket.Dispose();
             throw;
+        }
+    }
+
+    private static void ValidateServiceAddresses(string host, IPAddress[] addresses)
+    {
+        var reserved = Array.Find(addresses, a => !UrlPolicy.IsPublic(a) && !ExternalAddress.IsPrivateHost($"{a}"));
+        if (reserved is not null)
+        {
+            throw new UrlRefusedException(
+                $"Cannot access {host}: {reserved} is neither a public address nor one of a private network."
+            );
+        }
+    }
+
+    private static void ValidateAddresses(
+        HostResolver hostResolver,
+        UrlPolicy policy,
+        string host,
+        int port,
+        IPAddress[] addresses
+    )
+    {
+        policy.Judge(host, port, addresses);
+        if (
+            addresses.FirstOrDefault(hostResolver.IsLocal) is { } localAddress
+            && !policy.Judge(new UriBuilder(port == 443 ? Uri.UriSchemeHttps : Uri.UriSchemeHttp, host, port).Uri)
+        )
+        {
+            throw new UrlRefusedException(
+                $"{host} is blocked: it resolves to {localAddress}, which is on this machine or its network and is "
+                    + $"not listed in Egress:Internal."
+            );
         }
     }
 }

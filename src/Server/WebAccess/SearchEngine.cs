@@ -21,6 +21,9 @@ internal sealed class SearchEngine(SearchEngineKind kind, Uri address, ApiKeySou
 
     public ApiKeySource Key => key;
 
+    /// <summary>An administrator entered the engine in the dashboard, so it may be on a private network.</summary>
+    public bool IsEntered { get; init; }
+
     /// <summary>False before the first request.</summary>
     public bool IsWorking => _isWorking;
 

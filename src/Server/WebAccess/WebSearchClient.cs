@@ -3,11 +3,17 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
+using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.WebAccess;
 
 /// <summary>Searches the web with a search engine. The query is sent to no other host.</summary>
-internal sealed class WebSearchClient(PublicWebClient web)
+internal sealed class WebSearchClient(
+    PublicWebClient web,
+    IOptions<EgressOptions> options,
+    IHttpClientFactory httpClients,
+    TimeProvider time
+)
 {
     private const int MaxTitleLength = 200;
     private const int MaxSnippetLength = 400;
@@ -60,9 +66,15 @@ internal sealed class WebSearchClient(PublicWebClient web)
     )
     {
         var address = engine.Address;
+        using var serviceClient =
+            engine.IsEntered && !web.IsListed(address)
+                ? PublicWebClient.CreateForService(address, options.Value, httpClients, time)
+                : null;
+        var client = serviceClient ?? web;
         if (engine.Kind is SearchEngineKind.SearXng)
         {
             return await ReadAsync(
+                client,
                 $"{address.OriginalString.TrimEnd('/')}/search?format=json&q={query}",
                 null,
                 static root => root.GetProperty("results").EnumerateArray(),
@@ -78,6 +90,7 @@ internal sealed class WebSearchClient(PublicWebClient web)
         }
 
         return await ReadAsync(
+            client,
             $"{address.OriginalString}?text_decorations=false&q={query}",
             key,
             GetBraveResults,
@@ -87,7 +100,8 @@ internal sealed class WebSearchClient(PublicWebClient web)
         );
     }
 
-    private async Task<IReadOnlyList<WebSearchResult>> ReadAsync(
+    private static async Task<IReadOnlyList<WebSearchResult>> ReadAsync(
+        PublicWebClient client,
         string address,
         string? key,
         Func<JsonElement, IEnumerable<JsonElement>> getResults,
@@ -96,7 +110,7 @@ internal sealed class WebSearchClient(PublicWebClient web)
         CancellationToken cancellationToken
     )
     {
-        using var response = await web.GetWithoutRedirectsAsync(UrlPolicy.Read(address), key, cancellationToken);
+        using var response = await client.GetWithoutRedirectsAsync(UrlPolicy.Read(address), key, cancellationToken);
         await using var content = await PublicWebClient.ReadBodyAsync(response, cancellationToken);
         try
         {

@@ -154,7 +154,7 @@ internal sealed class WebSearchSettingsService(
                 )
                 : new IntegrationTestResult($"Found {Plural.Format(count, "result")} for “{TestQuery}”.");
         }
-        catch (UrlRefusedException) when (!web.IsListed(address))
+        catch (UrlRefusedException) when (!engine.IsEntered && !web.IsListed(address))
         {
             reason =
                 $"The egress rules block {address.Authority}: they allow only public hosts on ports 80 and 443. "

@@ -10,7 +10,7 @@ namespace Jarvis.Server.WebAccess;
 /// <summary>A search engine that was set up in the dashboard.</summary>
 internal sealed record WebSearchSettings(SearchEngineKind Engine, Uri Address, string? Key)
 {
-    public SearchEngine CreateEngine() => new(Engine, Address, ApiKeySource.FromValue(Key));
+    public SearchEngine CreateEngine() => new(Engine, Address, ApiKeySource.FromValue(Key)) { IsEntered = true };
 }
 
 /// <summary>Holds the search engine in use. One from the configuration takes precedence over the saved one.</summary>

@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json;
+using Jarvis.Safety;
 using Jarvis.Server.Search;
+using Jarvis.Server.WebAccess;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using static System.Net.Http.HttpMethod;
@@ -43,16 +45,41 @@ public sealed class WebSearchSettingsTests
     }
 
     [Fact]
+    public async Task An_engine_on_the_local_network_needs_no_configuration_and_stays_closed_to_other_tools()
+    {
+        await using var web = await FakeWebServer.StartAsync();
+        var pageRequests = 0;
+        web.SetDnsRecords("unlisted.test", ["127.0.0.1"]);
+        web.Handlers["/search"] = http => http.Response.WriteAsync(Results, http.RequestAborted);
+        web.Handlers["/page"] = http =>
+            http.Response.WriteAsync($"{Interlocked.Increment(ref pageRequests)}", http.RequestAborted);
+        await using var server = await TestServer.StartAsync(web.Settings, configure: web.ConfigureServices);
+        var admin = await AdminSession.SignInAsync(server);
+        var address = $"http://{web.Host.Replace("files", "unlisted", StringComparison.Ordinal)}";
+
+        await admin.SendAsync(Put, Settings, new { engine = "searXng", address });
+
+        var call = new { tool = "web_search", args = new { query = "zfs" } };
+        var found = await admin.SendAsync(Post, "/api/tools/execute", call);
+        Assert.Contains("https://jarvis.example/zfs", found.ToString(), StringComparison.Ordinal);
+        var client = server.Services.GetRequiredService<PublicWebClient>();
+        await Assert.ThrowsAsync<UrlRefusedException>(() =>
+            client.GetAsync(new($"{address}/page"), null, TestContext.Current.CancellationToken)
+        );
+        Assert.Equal(0, pageRequests);
+    }
+
+    [Fact]
     public async Task A_failed_test_names_its_cause_and_saves_nothing()
     {
         await using var web = await FakeWebServer.StartAsync();
-        var unlistedRequests = 0;
-        web.SetDnsRecords("unlisted.test", ["127.0.0.1"]);
-        web.Handlers["/unlisted/search"] = _ => Task.FromResult(Interlocked.Increment(ref unlistedRequests));
-        web.Handlers["/no-json/search"] = http => Task.FromResult(http.Response.StatusCode = 403);
+        web.Handlers["/no-json/search"] = http =>
+        {
+            http.Response.StatusCode = 403;
+            return Task.CompletedTask;
+        };
         await using var server = await TestServer.StartAsync(web.Settings, configure: web.ConfigureServices);
         var admin = await AdminSession.SignInAsync(server);
-        var unlisted = web.Host.Replace("files", "unlisted", StringComparison.Ordinal);
 
         await AssertRefusedAsync(web.Url("/no-json"), UnprocessableEntity, "Enable the json format");
         await AssertRefusedAsync(
@@ -60,15 +87,9 @@ public sealed class WebSearchSettingsTests
             UnprocessableEntity,
             "HTTP 404 for /wrong/search. Check the address."
         );
-        await AssertRefusedAsync(
-            $"http://{unlisted}/unlisted",
-            UnprocessableEntity,
-            $"Add {unlisted} to Egress:Internal"
-        );
         await AssertRefusedAsync(web.Url("/?q=a"), BadRequest, "must not contain a query");
         await AssertRefusedAsync("", BadRequest, "must begin with");
 
-        Assert.Equal(0, unlistedRequests);
         await admin.SendAsync(Post, Test, expected: Conflict);
 
         async Task AssertRefusedAsync(string address, HttpStatusCode status, string cause) =>

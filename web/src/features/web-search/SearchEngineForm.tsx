@@ -63,7 +63,7 @@ export function SearchEngineForm({ saved, onDone, onCancel }: Props) {
           {...LITERAL_INPUT}
           key="address"
           label="Address"
-          hint="An instance on your own network must be listed in Egress:Internal in the configuration."
+          hint="SearXNG needs the json format in its settings.yml."
           placeholder="https://searx.example"
           inputMode="url"
           maxLength={300}
