@@ -9,6 +9,7 @@ using Jarvis.Server.Showcase;
 using Jarvis.Server.Tests.Automation.Power;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Operations;
+using Jarvis.Server.Watchers;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Showcase;
@@ -139,6 +140,18 @@ public sealed class ShowcaseTests
 
         List<string> Describe() =>
             [.. GetCluster(rig).Current.View.Guests.Select(guest => $"{guest.Vmid} {guest.Status} {guest.MaxMemory}")];
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_power_cut_in_the_demo_announces_no_absence_to_the_watchers()
+    {
+        await using var rig = await StartAsync("three-nodes", []);
+
+        await rig.SendAsync(HttpMethod.Post, $"{Scenes}/power", null, HttpStatusCode.NoContent);
+        await rig.AdvanceUntilAsync(() => Task.FromResult(GetCluster(rig).Current.View.Header.BlindSince is not null));
+
+        Assert.Null(rig.Services.GetRequiredService<PlannedAbsence>().Current);
     }
 
     [Fact]

@@ -13,6 +13,12 @@ internal sealed class ShutdownAbsence(PlannedAbsence absence)
 
     public async Task AnnounceAsync(PowerSession session, CancellationToken cancellationToken)
     {
+        // Jarvis keeps running while the demo is off, so the watchers must keep watching.
+        if (session.Cluster.Entry.IsDemo)
+        {
+            return;
+        }
+
         var sequence = session.Sequence;
         var isWholeCluster = sequence.AffectsAll(session.Cluster);
         if (!isWholeCluster && !sequence.Nodes.Any(node => node.RunsJarvis))
