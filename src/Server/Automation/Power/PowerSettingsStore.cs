@@ -45,6 +45,10 @@ internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IAccountData
     public StoredPowerPlan? FindCachedPlan(string cluster) =>
         Volatile.Read(ref _cache)?.GetValueOrDefault(cluster)?.Plan;
 
+    /// <summary>Returns null without a power cut, and until the settings have been read.</summary>
+    public PowerOutage? FindCachedOutage(string cluster) =>
+        Volatile.Read(ref _cache)?.GetValueOrDefault(cluster)?.Outage;
+
     /// <summary>Applies a change, which can be evaluated twice. Writes nothing if the settings stay the same.</summary>
     public async Task<PowerSettings> UpdateAsync(string cluster, Func<PowerSettings, PowerSettings> change)
     {

@@ -129,6 +129,10 @@ public sealed class PowerPlanTests
             StringComparison.Ordinal
         );
 
+        var problems = await rig.SendAsync(HttpMethod.Get, "/api/problems", null, HttpStatusCode.OK);
+        Assert.Contains("Shut down the nodes", $"{problems}", StringComparison.Ordinal);
+        Assert.DoesNotContain("The power plan is armed", $"{problems}", StringComparison.Ordinal);
+
         await killSwitch.SetAsync(false, admin, ToolRig.Cancellation);
         await rig.WaitForStateAsync(PowerSequenceState.Off);
         SimulatedState.AssertShutDownInOrder(rig.Simulator);

@@ -38,6 +38,7 @@ const buildSequence = (change: Partial<PowerSequence>) =>
       servedStorages: [],
     })),
     startProblems: [],
+    shutdownProblems: [],
     ...change,
   }) as PowerSequence
 
@@ -98,6 +99,7 @@ it('shows the stages of a shutdown, and names the only node', async () => {
 it.each<[Partial<PowerSequence>, string]>([
   [{ step: 'suspendHa', guestStage: null }, 'running waiting waiting waiting'],
   [{ guestStage: 3 }, 'done done running waiting'],
+  [{ guestStage: 3, shutdownProblems: ['It did not stop.'] }, 'done failed running waiting'],
   [{ isRunning: false }, 'done failed waiting waiting'],
   [{ state: 'off', step: 'powerOff', isRunning: false }, 'done done done done'],
   [{ state: 'starting', step: 'startGuests', guestStage: 3 }, 'done running waiting waiting'],

@@ -121,6 +121,9 @@ function ClusterBanner({ cluster, upses, isCurrent }: BannerProps) {
               : cutTitle}
           </h2>
           {next && <p>{next}</p>}
+          {sequence && !isStart(sequence) && sequence.shutdownProblems.length > 0 && (
+            <p className="text-warn">{sequence.shutdownProblems.at(-1)}</p>
+          )}
         </div>
         {ups && (
           <BatteryGauge

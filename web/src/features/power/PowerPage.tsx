@@ -61,7 +61,10 @@ function ClusterPower({ scope, cluster }: { readonly scope: string; readonly clu
   const overview = overviewQuery.data
   const sequences = overview?.sequences ?? []
   const isReachable = header.observedAt !== null && header.blindSince === null
-  const isIdle = overview !== undefined && !sequences.some(({ isRunning }) => isRunning)
+  // Just after a shutdown, the cluster still counts as reachable.
+  const isIdle =
+    overview !== undefined &&
+    !sequences.some(({ isRunning, state, node }) => isRunning || (state === 'off' && node === null))
   const showsSetup = useHasRole('operator') && isReachable && isIdle
   const readinessQuery = usePowerReadiness(key, overview?.plan?.createdAt, showsSetup)
   const readiness = showsSetup ? readinessQuery.data : undefined

@@ -63,6 +63,7 @@ function getShutdownTimeline(sequence: PowerSequence, cluster: Cluster): Timelin
     ...stages.map((guests) => ({
       title: `Stop ${nameGuests(guests)}`,
       note: describeCount(countByStatus(guests, cluster, 'stopped'), guests, 'stopped'),
+      hasFailed: sequence.shutdownProblems.length > 0 && countByStatus(guests, cluster, 'running') > 0,
     })),
     ...(isEarlyStop ? [] : [powerOff]),
   ]

@@ -8,7 +8,10 @@ internal sealed class PowerPlanSource(PowerSettingsStore store) : IPowerPlanSour
     public bool IsArmedFor(UpsStatus ups)
     {
         var plan = ups.Cluster is null ? null : store.FindCachedPlan(ups.Cluster);
-        if (plan is not { Mode: PowerPlanMode.Armed, DisabledReason: null })
+        if (
+            plan is not { Mode: PowerPlanMode.Armed, DisabledReason: null }
+            || store.FindCachedOutage(ups.Cluster!)?.ReportedRefusal is not null
+        )
         {
             return false;
         }
