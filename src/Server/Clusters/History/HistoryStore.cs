@@ -99,7 +99,7 @@ internal sealed class HistoryStore : IDisposable
         _clusters[minuteBuffer.Cluster] = cluster;
     }
 
-    /// <summary>Writes the chunks over the stored values, and marks their time as rolled up.</summary>
+    /// <summary>Writes the chunks into the gaps of the stored values, and marks their time as rolled up.</summary>
     public void Write(HistoryImport import, long now)
     {
         using var transaction = _connection.BeginTransaction(deferred: false);
@@ -111,7 +111,7 @@ internal sealed class HistoryStore : IDisposable
 
         foreach (var (level, start, part, values) in import.Chunks)
         {
-            Merge(cluster, level, start, part, values);
+            Merge(cluster, level, start, part, values, keepStored: true);
             WriteChunk(cluster, level, start, part, values, RawQuality);
         }
 
@@ -349,7 +349,7 @@ internal sealed class HistoryStore : IDisposable
         }
     }
 
-    private void Merge(long cluster, HistoryLevel level, long start, int part, ushort[] values)
+    private void Merge(long cluster, HistoryLevel level, long start, int part, ushort[] values, bool keepStored = false)
     {
         if (
             ExecuteScalar(
@@ -373,7 +373,7 @@ internal sealed class HistoryStore : IDisposable
 
         for (var i = 0; i < values.Length; i++)
         {
-            if (values[i] == MetricEncoding.Unknown)
+            if (values[i] == MetricEncoding.Unknown || (keepStored && stored[i] != MetricEncoding.Unknown))
             {
                 values[i] = stored[i];
             }

@@ -99,7 +99,7 @@ internal sealed partial class MetricHistory(
     }
 
     /// <summary>
-    /// Fills a cluster's past from another source, over whatever is stored for the same targets. One import can run at a
+    /// Fills the gaps in a cluster's past from another source, and keeps what is stored. One import can run at a
     /// time. Returns false if the file could not be written.
     /// </summary>
     public async Task<bool> ImportAsync(

@@ -30,16 +30,17 @@ public sealed class MetricHistoryTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task An_import_fills_every_level_and_keeps_the_recorded_targets()
+    public async Task An_import_fills_every_level_and_keeps_the_recorded_values()
     {
         await OpenAsync();
         await RecordSamplesAsync(30, _ => [Point("node/pve1", 7)]);
+        await OpenAsync();
         var now = _time.GetUtcNow();
 
         var isImported = await _history!.ImportAsync(
             "lab",
             TimeSpan.FromDays(5),
-            at => [Point("storage/nas", now - at > TimeSpan.FromDays(3) ? 100 : 200)],
+            at => [Point("storage/nas", now - at > TimeSpan.FromDays(3) ? 100 : 200), Point("node/pve1", 9)],
             Cancellation
         );
         await OpenAsync();
