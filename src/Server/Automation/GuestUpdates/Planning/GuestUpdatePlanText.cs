@@ -70,7 +70,10 @@ internal static class GuestUpdatePlanText
     {
         if (!request.Rollback)
         {
-            yield return "Automatic rollback is off. A manual rollback discards everything written since the snapshot.";
+            yield return new(
+                "Automatic rollback is off. A manual rollback discards everything written since the snapshot.",
+                WarningSeverity.DataLoss
+            );
             yield break;
         }
 
@@ -175,7 +178,7 @@ internal static class GuestUpdatePlanText
             yield return new(
                 $"A rollback of {name} also discards the new data of all its containers: "
                     + $"{NameList.Format(names, MaxListedNames)}.",
-                CanRollBack(request, candidate) ? WarningSeverity.DataLoss : WarningSeverity.Warning
+                WarningSeverity.DataLoss
             );
         }
 
