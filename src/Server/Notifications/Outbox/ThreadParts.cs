@@ -62,7 +62,7 @@ internal static class ThreadParts
         // A handed-back part says "No longer critical", which is not true of the problem while another part is.
         if (!lead.IsHandedBack || lead.Severity == severity)
         {
-            lines.Insert(0, lead.Text);
+            lines.Add(lead.Text);
         }
 
         return lead with

@@ -107,17 +107,25 @@ public sealed class ProblemScenarioTests
     {
         await using var phone = await FakeWebhookServer.StartAsync();
         await using var rig = await RemediationRig.StartAsync(level: 2, settings: [("Auth:AccessMinutes", "60")]);
+        await using var hook = await FakeWebhookServer.StartAsync();
         await AddPhoneAsync(rig, phone);
+        await AddWebhookAsync(rig, hook);
 
         await rig.FaultAsync("disk-fill", "local-lvm", ("to-percent", "97"), ("node", "pve1"));
         await rig.WaitForIncidentAsync("storage/pve1/local-lvm", i => i.Blocked is not null, step: 5);
         await rig.AdvanceAsync(TimeSpan.FromSeconds(30), 3);
 
-        var lines = $"{phone.Requests[^1].Body!["message"]}".Split('\n');
+        var lines = $"{hook.Requests[^1].Body!["text"]}".Split('\n');
         var advice = Assert.Single(lines, line =>
             line.Contains("extend the thin pool", StringComparison.OrdinalIgnoreCase)
         );
         Assert.StartsWith("What to do: Reclaim space", advice, StringComparison.Ordinal);
+
+        // The push has the reason, the advice, the cluster and the link.
+        var push = $"{phone.Requests[^1].Body!["message"]}".Split('\n');
+        Assert.Equal(4, push.Length);
+        Assert.StartsWith("What to do: Reclaim space", push[1], StringComparison.Ordinal);
+        Assert.All(push, line => Assert.InRange(line.Length, 1, 120));
     }
 
     [Fact]

@@ -68,7 +68,7 @@ public sealed class NotificationFactoryTests
     [Fact]
     public void A_state_that_the_summary_names_is_not_repeated() =>
         Assert.EndsWith(
-            "The kernel killed web.\nmemory: 97% (threshold 90%)",
+            "The kernel killed web.\n\nmemory: 97% (threshold 90%)",
             Create("incident.diagnosed", "web (101): updated.", "diagnosing").Text,
             StringComparison.Ordinal
         );
