@@ -27,7 +27,9 @@ export function ClusterReport({ report }: Props) {
   return (
     <Panel title={report.name} className="report-cluster">
       <div className="report-body">
-        <p className="report-health">{report.health}</p>
+        <p className="report-health">
+          <span className="dim">Now:</span> {report.health}
+        </p>
         <ReportFigures report={report} />
         <div className="report-columns">
           <DayChart title="Backup tasks" days={days} series={BACKUP_SERIES} />

@@ -58,7 +58,7 @@ export default function UpsSettings() {
         <QueryBoundary subject="the UPS connections" query={connections}>
           {({ items }) =>
             items.length === 0 ? (
-              <EmptyState title="No UPS connected" action={addButton('btn btn-strong')}>
+              <EmptyState title="No NUT server connected" action={addButton('btn btn-strong')}>
                 Jarvis reads a UPS through Network UPS Tools (NUT), and notices a power cut within seconds.
               </EmptyState>
             ) : (

@@ -3,7 +3,7 @@ import { Stat, StatRow } from '../../../components/layout/Stat.tsx'
 import { formatCount, formatPercent, safeRatio } from '../../../lib/format.ts'
 import { scopedPath } from '../../../lib/routing/paths.ts'
 import { getTotals } from '../ClusterTotals.tsx'
-import type { PanelProps } from '../panelProps.ts'
+import { isSingleNode, type PanelProps } from '../panelProps.ts'
 import { rankStorages } from '../rankings.ts'
 import { useFigureTrends } from './useFigureTrends.ts'
 
@@ -18,6 +18,7 @@ export function KeyFigures({ scope, clusters }: PanelProps) {
     clusters.filter(({ live }) => live === 'live'),
     Number.POSITIVE_INFINITY,
   ).find(({ item }) => item.status === 'available' && !item.missing)
+  const storage = fullest?.item
   const trends = useFigureTrends(clusters, fullest)
   const nodesPath = scopedPath(scope, 'nodes')
   return (
@@ -48,10 +49,13 @@ export function KeyFigures({ scope, clusters }: PanelProps) {
       />
       <Stat
         label="Fullest storage"
-        value={formatPercent(safeRatio(fullest?.item.used ?? null, fullest?.item.total ?? null))}
-        note={fullest?.item.name}
+        value={formatPercent(safeRatio(storage?.used ?? null, storage?.total ?? null))}
+        note={
+          storage &&
+          (storage.shared || isSingleNode(clusters) ? storage.name : `${storage.name} on ${storage.node}`)
+        }
         to={scopedPath(scope, 'storage')}
-        trend={getTrend('Storage usage', trends.storage, 4)}
+        trend={getTrend('Storage usage', [...trends.storage, storage?.used ?? null], 3)}
       />
     </StatRow>
   )
