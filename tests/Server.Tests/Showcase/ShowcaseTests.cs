@@ -149,7 +149,7 @@ public sealed class ShowcaseTests
         await using var rig = await StartAsync("three-nodes", []);
 
         await rig.SendAsync(HttpMethod.Post, $"{Scenes}/power", null, HttpStatusCode.NoContent);
-        await rig.AdvanceUntilAsync(() => Task.FromResult(GetCluster(rig).Current.View.Header.BlindSince is not null));
+        await rig.AdvanceUntilAsync(async () => await ReadAsync(rig, "power") is { CanRestorePower: true });
 
         Assert.Null(rig.Services.GetRequiredService<PlannedAbsence>().Current);
     }
