@@ -19,11 +19,14 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
     private const int MaxCacheEntries = 128;
     private static readonly TimeSpan BudgetRetryDelay = TimeSpan.FromSeconds(10);
 
-    private readonly Dictionary<(LiveCluster Cluster, string Query), (Task Response, Freshness Age)> _cache = [];
+    private readonly Dictionary<
+        (LiveCluster Cluster, string Query, Type Result),
+        (Task Response, Freshness Age)
+    > _cache = [];
     private readonly Lock _lock = new();
 
     /// <param name="cluster">The cluster to query.</param>
-    /// <param name="cacheKey">Identifies the query in the cache.</param>
+    /// <param name="cacheKey">Identifies the query among those with the same result type.</param>
     /// <param name="maxAge">The maximum age of a cached result.</param>
     /// <param name="calls">The number of API calls that the query makes.</param>
     /// <param name="query">
@@ -95,7 +98,7 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
         lock (_lock)
         {
             if (
-                _cache.TryGetValue((cluster, cacheKey), out var cached)
+                _cache.TryGetValue((cluster, cacheKey, typeof(T)), out var cached)
                 && (
                     !cached.Response.IsCompleted
                     || cached.Response.IsCompletedSuccessfully && cached.Age.IsWithin(maxAge)
@@ -130,7 +133,7 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
                     () => FetchAsync(connection, selectSlots(connection), query),
                     CancellationToken.None
                 );
-                _cache[(cluster, cacheKey)] = (pending, Freshness.FromNow(clock));
+                _cache[(cluster, cacheKey, typeof(T))] = (pending, Freshness.FromNow(clock));
             }
         }
 

@@ -14,6 +14,31 @@ public sealed class LookupTests(SharedServers shared) : IClassFixture<SharedServ
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task Two_features_can_use_one_cache_key_for_different_results()
+    {
+        await using var rig = await ClusterRig.StartAsync(1);
+        var lookups = rig.Server.Services.GetRequiredService<LookupService>();
+
+        Assert.Equal("text", await QueryAsync("text"));
+        Assert.Equal(new Version(8, 4), await QueryAsync(new Version(8, 4)));
+        Assert.Equal("text", await QueryAsync("not cached"));
+
+        async Task<T?> QueryAsync<T>(T value)
+            where T : class
+        {
+            var result = await lookups.QueryAsync(
+                rig.Clusters.Only!,
+                "key",
+                TimeSpan.FromMinutes(1),
+                0,
+                _ => Task.FromResult(value),
+                Cancellation
+            );
+            return result.Value;
+        }
+    }
+
+    [Fact]
     public async Task Guest_config_masks_secrets_and_snapshots_are_cached()
     {
         await using var rig = await ClusterRig.StartAsync(1);
