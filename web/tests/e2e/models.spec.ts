@@ -31,6 +31,8 @@ const startServer = (settings: Record<string, string>) =>
   Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], {
     ...clock.settings,
     ...withoutEncoder,
+    // The mock answers an investigation with 404, after which the chat would skip that model for a while.
+    Jarvis__Investigation__Automatic: 'false',
     ...settings,
   })
 const getGuestStatuses = async () =>
