@@ -61,6 +61,7 @@ test('adds a backup server, lists its snapshots, runs a job, shows its outage an
   // The demo cluster does not list the problems of a real backup server.
   await page.goto(`${server.url}/problems`)
   const problem = page.getByRole('listitem').filter({ hasText: 'Backup server vault cannot be monitored' })
+  await problem.getByText('Details').click()
   await problem.locator('a[href="/backups/servers"]').click()
   await expect(page.getByRole('region', { name: 'Problems' })).toContainText('cannot be monitored')
   await expect(page.getByText('Status unknown')).toBeVisible()

@@ -90,7 +90,7 @@ test('searches, reads, downloads, uploads and deletes files on a node', async ({
   expect(readFileSync(join(folder, 'new.bin')).equals(content)).toBe(true)
 
   await page.getByRole('button', { name: 'Delete new.bin' }).click()
-  await approve(page, 'Delete file', `Delete ${folder}/new.bin on pve1.`)
+  await approve(page, 'Delete file', `Delete ${folder}/new.bin on pve1?`)
   await expect(page.getByRole('link', { name: 'new.bin' })).toHaveCount(0)
   expect(readdirSync(folder).sort()).toEqual(['.hidden', 'below', 'größe 1.bin', 'long.log'])
   expect(pageErrors).toEqual([])

@@ -37,10 +37,10 @@ test('lists, searches, edits, deletes, restores and exports memories', async ({ 
   await expect(list.getByRole('listitem')).toHaveCount(1)
   await page.getByRole('button', { name: 'Edit' }).click()
   await page.getByLabel('Memory text').fill('The password of nas is hunter2')
-  await page.getByRole('button', { name: 'Save' }).click()
+  await page.getByRole('button', { name: 'Save', exact: true }).click()
   await expect(list).toContainText('so it was not saved')
   await page.getByLabel('Memory text').fill('The nas is in the attic, no longer in the cellar')
-  await page.getByRole('button', { name: 'Save' }).click()
+  await page.getByRole('button', { name: 'Save', exact: true }).click()
   await expect(list).toContainText('in the attic')
 
   await page.getByRole('button', { name: /^Delete “/ }).click()

@@ -43,7 +43,7 @@ export function Menu({ label, trigger, className, items }: Props) {
       </BaseMenu.Trigger>
       <BaseMenu.Portal container={landmark}>
         <BaseMenu.Positioner className="floating" align="end" sideOffset={4} collisionPadding={12}>
-          <BaseMenu.Popup className="dropdown">
+          <BaseMenu.Popup className="dropdown" tabIndex={0}>
             <MenuEntries items={items} />
           </BaseMenu.Popup>
         </BaseMenu.Positioner>
