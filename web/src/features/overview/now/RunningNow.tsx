@@ -25,7 +25,7 @@ const STAGE_STATES: Readonly<Record<JobStepState, StageState>> = {
   unknown: 'failed',
 }
 
-/** The jobs and changes that are running, whoever started them. Renders nothing if there are none. */
+/** The jobs and changes that are running, for all users. Renders nothing if there are none. */
 export default function RunningNow() {
   const hasOwnRun = useToolRunStore(({ runs }) =>
     [...runs.values()].some(({ outcome }) => outcome === 'running'),
