@@ -48,6 +48,7 @@ internal sealed class JobStarter(KernelContext context)
                 ApprovedBy = approver,
                 ApprovedBySecondPerson = standing?.ApprovedBySecondPerson
                     ?? (approval.Consent is Consent.Approval && (approval.TwoPersons || approver != caller.Person)),
+                IsSimulated = approval is { Tier: Tier.Orange, Consent: Consent.Approval, KeywordRequired: false },
                 StartedAt = context.Clock.Now,
                 AliveAt = context.Clock.Now,
                 Steps = [.. call.Steps.Zip(approval.Plan.Steps!, Record)],

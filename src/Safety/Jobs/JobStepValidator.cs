@@ -69,6 +69,11 @@ internal sealed class JobStepValidator(KernelContext context, CallAuthorizer aut
             return new(VerdictCode.DenyRole, "The two-person rule now applies to a target.");
         }
 
+        if (job.IsSimulated && !SimulationRules.Covers(call, context.Host))
+        {
+            return new(VerdictCode.DenyState, "The job was approved for a simulated cluster.");
+        }
+
         return context.Clock.Now - job.StartedAt > JobLimits.MaxDuration
             ? new(VerdictCode.DenyExpired, $"The job has run for more than {JobLimits.MaxDuration.TotalHours} hours.")
             : null;

@@ -16,6 +16,9 @@ internal sealed record StoredJob
     public required Consent Consent { get; init; }
     public required string ApprovedBy { get; init; }
     public required bool ApprovedBySecondPerson { get; init; }
+
+    /// <summary>Whether the approval needed no passphrase only because <see cref="SimulationRules"/> covered the job.</summary>
+    public bool IsSimulated { get; init; }
     public required DateTimeOffset StartedAt { get; init; }
 
     /// <summary>When the server was last seen working on the job.</summary>

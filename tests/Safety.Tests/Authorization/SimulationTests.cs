@@ -74,6 +74,24 @@ public sealed class SimulationTests : IDisposable
     }
 
     [Fact]
+    public async Task A_simulated_job_runs_without_the_passphrase()
+    {
+        Assert.IsType<ToolOutcome.Completed>(await _jobs.Run(CommandStep, CommandStep));
+        Assert.Equal(["run uptime on pve2", "run uptime on pve2"], Rig.Cluster.Effects);
+    }
+
+    [Fact]
+    public async Task A_running_job_stops_once_its_cluster_is_no_longer_simulated()
+    {
+        await Rig.SetKeyword();
+        _jobs.After(1, () => Rig.Cluster.SimulatedCluster = null);
+
+        var outcome = await _jobs.Run(CommandStep, CommandStep);
+
+        _jobs.AssertStopped(outcome, "approved for a simulated cluster", "run uptime on pve2");
+    }
+
+    [Fact]
     public async Task A_schedule_approved_without_the_passphrase_never_runs_on_a_real_cluster()
     {
         var request = SchedulingTools.Request("execute_command", Command);
