@@ -94,6 +94,16 @@ public sealed partial class DocumentTests
     }
 
     [Fact]
+    public void The_guide_has_at_most_27000_words()
+    {
+        var words = Repository
+            .Files("docs/guide", ".md")
+            .Sum(page => Whitespace.Split(Repository.Text(page).Trim()).Length);
+
+        Assert.InRange(words, 1, 27_000);
+    }
+
+    [Fact]
     public void Every_path_in_backticks_exists() =>
         Expect.None(
             from document in Documents
