@@ -19,6 +19,7 @@ format:
 	dotnet tool restore
 	dotnet csharpier format .
 	cd web && npx biome check --write
+	cd models && ../web/node_modules/.bin/biome check --write
 
 # Builds the release files in artifacts/dist. STAGES selects stages: make dist STAGES='deb-amd64 checksums'.
 dist:

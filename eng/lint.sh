@@ -7,6 +7,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit 1
 status=0
 { dotnet tool restore -v quiet && dotnet csharpier check .; } || status=1
 npm --prefix web run --silent check || status=1
+(cd models && ../web/node_modules/.bin/biome check) || status=1
 
 mapfile -t scripts < <(find . \( -name node_modules -o -name artifacts -o -name .git \) -prune -o -name '*.sh' -print)
 shellcheck --external-sources jarvis .ci/run packaging/debian/{postinst,prerm,postrm} "${scripts[@]}" || status=1

@@ -24,14 +24,7 @@ internal static class VoiceBench
 
     public static readonly Dictionary<string, string> Settings = new()
     {
-        ["Jarvis__Voice__ModelFolder"] = Path.Combine(
-            Rig.Root,
-            "models",
-            "node_modules",
-            "@ricky0123",
-            "vad-web",
-            "dist"
-        ),
+        ["Jarvis__Voice__ModelFolder"] = Path.Combine(Rig.Root, "artifacts", "models"),
     };
 
     public static IEnumerable<Scenario> Scenarios =>

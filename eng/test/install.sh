@@ -3,7 +3,7 @@
 
 list_missing_debian_packages() {
   local package
-  local needed=(chromium curl iproute2 shellcheck procps openssh-server mosquitto mosquitto-clients sudo sqlite3
+  local needed=(chromium curl gnupg gpgv iproute2 shellcheck procps openssh-server mosquitto mosquitto-clients sudo sqlite3
     libpocketsphinx3 pocketsphinx-en-us espeak-ng flite libopus0)
   # Starts faster than the full browser, but older Debian releases do not have it.
   if apt-cache show chromium-headless-shell >/dev/null 2>&1; then needed+=(chromium-headless-shell); fi
@@ -44,7 +44,7 @@ npm_install() {
 }
 
 install_npm_packages() {
-  npm_install web && npm_install models && npm_install eng/openapi || return 1
+  npm_install web && npm_install eng/openapi || return 1
   if includes_full_level; then npm_install tests/McpHost && npm_install tests/Tokenizer; fi
 }
 

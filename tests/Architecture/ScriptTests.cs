@@ -240,7 +240,7 @@ public sealed class ScriptTests
                 await WriteAsync(root, script, Repository.Text(script));
             }
 
-            foreach (var folder in (string[])["web", "models", "eng/openapi"])
+            foreach (var folder in (string[])["web", "eng/openapi"])
             {
                 await WriteAsync(root, $"{folder}/package.json", "");
                 await WriteAsync(root, $"{folder}/package-lock.json", "");

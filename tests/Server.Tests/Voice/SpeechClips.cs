@@ -6,8 +6,7 @@ namespace Jarvis.Server.Tests.Voice;
 /// <summary>Creates test speech with the voices of flite and espeak-ng.</summary>
 internal static class SpeechClips
 {
-    public static string ModelFolder { get; } =
-        Path.Combine(TestEncoderModel.FindRepositoryRoot(), "models/node_modules/@ricky0123/vad-web/dist");
+    public static string ModelFolder => TestEncoderModel.Folder;
 
     /// <summary>Returns microphone audio of the text, with silence before and after.</summary>
     public static Task<short[]> SynthesizeAsync(

@@ -18,7 +18,9 @@ export interface NewServer {
 /** Skips the stage `web`: test.sh has built the dashboard, and other tests are serving it. */
 async function buildPackage(): Promise<string> {
   const arch = process.arch === 'arm64' ? 'arm64' : 'amd64'
-  await run(join(root, 'packaging/dist.sh'), [`publish-${arch}`, `deb-${arch}`]).catch((error) => {
+  // A release's compression takes minutes.
+  const env = { ...process.env, DEB_COMPRESSION: '0' }
+  await run(join(root, 'packaging/dist.sh'), [`publish-${arch}`, `deb-${arch}`], { env }).catch((error) => {
     throw new Error(`Cannot build the package:\n${error.stdout}\n${error.stderr}`)
   })
   const version = /<Version>([^<]+)</.exec(readFileSync(join(root, 'Directory.Build.props'), 'utf8'))?.[1]

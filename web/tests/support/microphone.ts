@@ -25,10 +25,7 @@ export const withMicrophone = {
 
 /** The folder of the voice activity detection model. */
 export const voiceModelSettings = {
-  Jarvis__Voice__ModelFolder: resolve(
-    import.meta.dirname,
-    '../../../models/node_modules/@ricky0123/vad-web/dist',
-  ),
+  Jarvis__Voice__ModelFolder: resolve(import.meta.dirname, '../../../artifacts/models'),
 }
 
 const WAV_HEADER_BYTES = 44

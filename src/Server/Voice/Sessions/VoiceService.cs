@@ -142,7 +142,7 @@ internal sealed partial class VoiceService : IDisposable
                 "Silero",
                 "detects voice activity for the always-on microphone",
                 false,
-                _vadModel.Value is null ? "npm ci --prefix models # in a checkout; otherwise reinstall Jarvis" : null
+                _vadModel.Value is null ? "./run.sh # in a checkout; otherwise reinstall Jarvis" : null
             ),
             new(
                 "Opus",

@@ -175,8 +175,7 @@ internal sealed class VoiceSession : IAsyncDisposable
         if (mode is VoiceMode.Wake && _activity is null)
         {
             throw new VoiceUnavailableException(
-                "An always-on microphone needs Silero VAD. Reinstall Jarvis (in a checkout: "
-                    + "npm ci --prefix models), or set Voice:ModelFolder."
+                "An always-on microphone needs Silero VAD. Reinstall Jarvis, or set Voice:ModelFolder."
             );
         }
 
