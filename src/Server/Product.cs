@@ -50,6 +50,7 @@ using Jarvis.Server.Platform.Realtime;
 using Jarvis.Server.Search;
 using Jarvis.Server.Setup;
 using Jarvis.Server.Showcase;
+using Jarvis.Server.StartPages;
 using Jarvis.Server.Ups;
 using Jarvis.Server.Voice;
 using Jarvis.Server.Voice.Hubs;
@@ -137,6 +138,7 @@ internal static class Product
         app.MapAppsApi();
         app.MapSuggestedChecksApi();
         app.MapUpsApi();
+        app.MapStatusApi();
         app.MapInvestigationApi();
         app.MapStorageOutlookApi();
         app.MapHaApi();
@@ -195,6 +197,7 @@ internal static class Product
         builder.AddMonitoring();
         builder.AddApps();
         builder.AddUps();
+        builder.AddStatusSummary();
         builder.AddDiagnosis();
         builder.AddCapacity();
         builder.AddBackups();

@@ -18,7 +18,7 @@ internal static class DependencyRules
         ["Apps", "Ups", "Watchers"],
         ["Backups", "Capacity"],
         ["Gate"],
-        ["Automation", "Setup"],
+        ["Automation", "Setup", "StartPages"],
         ["Investigation"],
         ["Assistant"],
         ["Evaluation", "Mcp", "Messaging", "Showcase", "Voice"],

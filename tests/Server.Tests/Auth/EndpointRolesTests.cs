@@ -49,7 +49,7 @@ public sealed partial class EndpointRolesTests
         );
 
         var endpoints = GetProtectedEndpoints(server);
-        Assert.Equal(6, endpoints.Count(e => e.AllowsApiKeys));
+        Assert.Equal(7, endpoints.Count(e => e.AllowsApiKeys));
         Assert.True(endpoints.Count > 15);
         foreach (var endpoint in endpoints)
         {

@@ -37,6 +37,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world, Measurem
         return
         [
             .. await CheckCountsAsync(problems),
+            .. await StatusSummaryCheck.RunAsync(world, problems, _texts),
             .. await CheckMessagesAsync(problems, messages),
             .. CheckSeverities(messages),
             .. await CheckLinksAsync(problems, messages),

@@ -20,6 +20,8 @@ internal sealed class HealthScan(
     TimeProvider time
 )
 {
+    public const string UpdatesKind = "updates";
+
     /// <summary>
     /// A snapshot is meant for the days after a change. Data that is overwritten later takes up space twice.
     /// </summary>
@@ -110,10 +112,10 @@ internal sealed class HealthScan(
                 { } updates
             )
             {
-                Checked.Add(("updates", node.Ref));
+                Checked.Add((UpdatesKind, node.Ref));
                 if (ScanRules.DescribeUpdates(updates) is [_, ..] evidence)
                 {
-                    AddFinding("updates", node.Ref, $"Updates are available for {node.Name}.", evidence);
+                    AddFinding(UpdatesKind, node.Ref, $"Updates are available for {node.Name}.", evidence);
                 }
             }
 

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.State;
@@ -31,6 +32,7 @@ internal sealed class HealthScanWorker(
 {
     public static Projection<Finding> Projection { get; } = new("finding", MonitoringJson.Default.Finding);
     private readonly SemaphoreSlim _scanLock = new(1, 1);
+    private readonly ConditionalWeakTable<LiveCluster, HashSet<(string Kind, string Target)>> _lastChecked = [];
 
     /// <summary>True for a user's request, false for the schedule.</summary>
     private readonly Channel<bool> _requests = Channel.CreateBounded<bool>(
@@ -41,6 +43,10 @@ internal sealed class HealthScanWorker(
     public DateTimeOffset? LastCompletedAt { get; private set; }
 
     public EventSourcedStore<Finding> Findings { get; } = new(Projection, db, events);
+
+    /// <summary>Whether the cluster's last health check since the server started could run this check.</summary>
+    public bool WasChecked(LiveCluster cluster, string kind, string target) =>
+        _lastChecked.TryGetValue(cluster, out var checks) && checks.Contains((kind, target));
 
     /// <summary>Accepts or dismisses a finding. Returns null if no open finding has this ID.</summary>
     /// <exception cref="EventStoreUnavailableException">The decision could not be stored.</exception>
@@ -220,6 +226,7 @@ internal sealed class HealthScanWorker(
             await ResolveAsync(previous, cancellationToken);
         }
 
+        _lastChecked.AddOrUpdate(cluster, scan.Checked);
         if (!writesReport)
         {
             return true;

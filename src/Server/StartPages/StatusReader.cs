@@ -1,0 +1,118 @@
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Alerts;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Gate;
+using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Monitoring.Problems;
+using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Ups;
+
+namespace Jarvis.Server.StartPages;
+
+/// <summary>Collects what monitoring has already evaluated, within the caller's scope. Makes no call to Proxmox.</summary>
+internal sealed class StatusReader(
+    LiveClusters clusters,
+    HealthSource health,
+    ProblemService problems,
+    MonitoredBackups backups,
+    HealthScanWorker healthScans,
+    PendingUpdateCache guestUpdates,
+    IUpsStatusSource upses,
+    SafetyKernel kernel,
+    FixApprovals fixes
+)
+{
+    private const int MaxApprovals = 500;
+
+    /// <param name="selected">One cluster, or null for all.</param>
+    /// <param name="seesApprovals">Whether the caller's role may list approval requests.</param>
+    /// <param name="cancellationToken">Cancels the read.</param>
+    public async Task<StatusInputs> ReadAsync(
+        LiveCluster? selected,
+        bool seesApprovals,
+        CancellationToken cancellationToken
+    )
+    {
+        IReadOnlyList<LiveCluster> included = selected is null ? clusters.All : [selected];
+
+        // Read before the problems, so that "finished" is never combined with the problems of an earlier moment.
+        var states = included.Select(ReadCluster).ToList();
+        return new(states, await problems.ListOpenAsync(selected, cancellationToken))
+        {
+            MayLackProblems = problems.Error is not null,
+            PendingApprovals = seesApprovals ? CountApprovals() : null,
+            Upses = await ListUpsesAsync(selected, cancellationToken),
+        };
+    }
+
+    private ClusterStatusInputs ReadCluster(LiveCluster cluster) =>
+        new(cluster.Current.View, health.GetHealth(cluster).State)
+        {
+            IsCurrent = !cluster.Entry.Paused && TargetResolver.GetReadProblem(cluster) is null,
+            Backups = backups
+                .GetVerdicts(cluster)
+                .ToDictionary(verdict => verdict.Guest.Vmid, verdict => verdict.Coverage.Protection),
+            NodeUpdates = ReadNodeUpdates(cluster),
+            GuestUpdates = guestUpdates
+                .List(cluster)
+                .Items.Where(check => check.Total is not null)
+                .ToDictionary(check => check.Vmid, check => check.Total > 0),
+        };
+
+    private Dictionary<string, bool> ReadNodeUpdates(LiveCluster cluster)
+    {
+        Dictionary<string, bool> hasUpdates = new(StringComparer.Ordinal);
+        if (!cluster.CanSeeAll())
+        {
+            return hasUpdates;
+        }
+
+        var findings = healthScans
+            .Findings.Open.Where(finding => finding.Cluster == cluster.Key && finding.Kind is HealthScan.UpdatesKind)
+            .ToLookup(finding => finding.Target, StringComparer.Ordinal);
+        foreach (var node in cluster.Current.View.Nodes)
+        {
+            // A health check never closes a dismissed finding, so that one says nothing about the node.
+            var finding = findings[node.Ref].FirstOrDefault();
+            var isKnown = finding is null
+                ? healthScans.WasChecked(cluster, HealthScan.UpdatesKind, node.Ref)
+                : finding.State is not FindingState.Dismissed;
+            if (isKnown)
+            {
+                hasUpdates[node.Name] = finding is not null;
+            }
+        }
+
+        return hasUpdates;
+    }
+
+    private int? CountApprovals()
+    {
+        try
+        {
+            return kernel
+                    .Approvals.List(openOnly: true, MaxApprovals)
+                    .Count(approval => approval.State is ApprovalState.Requested) + fixes.List().Count();
+        }
+        catch (StoreUnavailableException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>A UPS that is assigned to no cluster is listed with each. A caller with a scope sees none.</summary>
+    private async Task<IReadOnlyList<UpsStatus>> ListUpsesAsync(
+        LiveCluster? selected,
+        CancellationToken cancellationToken
+    )
+    {
+        if (AmbientScope.Current is not null)
+        {
+            return [];
+        }
+
+        await upses.LoadAsync(cancellationToken);
+        return [.. upses.All.Where(ups => selected is null || ups.Cluster is null || ups.Cluster == selected.Key)];
+    }
+}
