@@ -70,9 +70,20 @@ internal sealed class ChannelHttpClient(IHttpClientFactory httpClients) : IDispo
         return await SendAsync(request, secrets, cancellationToken);
     }
 
+    public Task<(string Response, JsonNode? Json)> SendAsync(
+        HttpRequestMessage request,
+        IReadOnlyList<string> secrets,
+        CancellationToken cancellationToken
+    ) => SendAsync(request, secrets, static _ => null, cancellationToken);
+
+    /// <summary>
+    /// <paramref name="describeFailure"/> returns the error for a status code that has its own meaning in the service,
+    /// and otherwise null.
+    /// </summary>
     public async Task<(string Response, JsonNode? Json)> SendAsync(
         HttpRequestMessage request,
         IReadOnlyList<string> secrets,
+        Func<HttpStatusCode, string?> describeFailure,
         CancellationToken cancellationToken
     )
     {
@@ -86,6 +97,11 @@ internal sealed class ChannelHttpClient(IHttpClientFactory httpClients) : IDispo
         try
         {
             using var response = await Client.SendAsync(request, cancellationToken);
+            if (describeFailure(response.StatusCode) is { } failure)
+            {
+                throw new ChannelException(failure);
+            }
+
             // Ignore the declared charset, because some servers declare an unknown one.
             var text = Encoding.UTF8.GetString(await response.Content.ReadAsByteArrayAsync(cancellationToken));
             var json = TryParseJson(text);

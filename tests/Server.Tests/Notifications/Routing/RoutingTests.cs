@@ -166,7 +166,7 @@ public sealed class RoutingTests
         await rig.SendAsync(HttpMethod.Put, "/settings", new { groupSeconds = 1 }, HttpStatusCode.Forbidden, olga);
         await rig.SendAsync(HttpMethod.Post, "/channels/1/test", status: HttpStatusCode.Forbidden, bearer: olga);
         Assert.Equal(
-            "The channel kind must be one of: discord, email, gotify, mqtt, slack, telegram, push, webhook, ntfy.",
+            "The channel kind must be one of: apprise, discord, email, gotify, mqtt, slack, telegram, push, webhook, ntfy.",
             await GetValidationErrorAsync("pigeon", new { })
         );
         Assert.Contains(

@@ -153,6 +153,7 @@ export const sections: readonly SettingsSection[] = [
       'Slack',
       'ntfy',
       'Gotify',
+      'Apprise',
       'Webhook',
       'MQTT',
       'Browser push',
