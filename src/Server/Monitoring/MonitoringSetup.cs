@@ -3,6 +3,7 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Patrol;
 using Jarvis.Server.Monitoring.Problems;
@@ -78,6 +79,12 @@ internal static class MonitoringSetup
             .AddWorker<HealthScanWorker>()
             .AddWorker<FirstHealthScanWorker>()
             .AddWorker<FindingRecheckWorker>()
+            .AddSingleton(s => new AptPackageReader(
+                "/",
+                AppContext.BaseDirectory,
+                s.GetRequiredService<TimeProvider>()
+            ))
+            .AddWorker<InstalledUpdateWorker>()
             .AddClusterData<FindingCleanup>();
         foreach (var step in ServerTypes.GetSubclasses<IHealthScanStep>())
         {

@@ -63,7 +63,7 @@ internal sealed class FailingWatcherMonitor(
             }
         }
 
-        var selected = SilentWatcherMonitor.SelectCluster(clusters);
+        var selected = clusters.Primary;
         return selected?.Key == cluster && failing.Count > 0 ? [CreateCondition(selected, failing)] : [];
     }
 

@@ -24,7 +24,7 @@ internal sealed class MissingWatcherScan(WatcherStore store, Heartbeat heartbeat
         }
 
         scan.Checked.Add((Kind, ResourceRef.Cluster));
-        if (!isWatched && !scan.Cluster.Entry.IsDemo && scan.Cluster == SilentWatcherMonitor.SelectCluster(clusters))
+        if (!isWatched && !scan.Cluster.Entry.IsDemo && scan.Cluster == clusters.Primary)
         {
             scan.AddFinding(
                 Kind,

@@ -28,10 +28,6 @@ internal sealed class SilentWatcherMonitor(
 
     protected override bool IsConfigured => store.List().Count > 0;
 
-    /// <summary>Alerts and findings belong to a cluster. Those about Jarvis's watchers are listed with only one.</summary>
-    public static LiveCluster? SelectCluster(LiveClusters clusters) =>
-        clusters.All.Where(cluster => !cluster.Entry.Paused).MinBy(cluster => cluster.Entry.IsDemo);
-
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         store.Changed += Wake;
@@ -59,7 +55,7 @@ internal sealed class SilentWatcherMonitor(
     )
     {
         var silent = store.List().Where(watcher => watcher.SilentSince is not null).ToList();
-        var selected = SelectCluster(clusters);
+        var selected = clusters.Primary;
         return Task.FromResult<IReadOnlyList<AlertCondition>?>(
             selected?.Key == cluster && silent.Count > 0 ? [CreateCondition(selected, silent)] : []
         );

@@ -6,7 +6,7 @@ namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
 
 public sealed class AuditCheckTests
 {
-    /// <summary>The kinds that <see cref="ScanRulesTests"/> and the tests of backups and watchers cover.</summary>
+    /// <summary>The kinds that <see cref="ScanRulesTests"/> and the tests of backups, watchers and updates cover.</summary>
     private static readonly string[] UsageKinds =
     [
         "no-backup",
@@ -20,6 +20,8 @@ public sealed class AuditCheckTests
         "oversized",
         "starved",
         "no-watcher",
+        "jarvis-update",
+        "jarvis-update-unknown",
     ];
 
     public static TheoryData<string, string, string> Firing =>

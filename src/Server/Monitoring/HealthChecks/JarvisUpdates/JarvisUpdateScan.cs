@@ -1,0 +1,60 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
+
+/// <summary>Recommends an update of Jarvis itself, and reports when apt's lists cannot show whether there is one.</summary>
+internal sealed class JarvisUpdateScan(AptPackageReader apt, LiveClusters clusters) : IHealthScanStep
+{
+    public const string UpdateKind = "jarvis-update";
+    public const string UnknownKind = "jarvis-update-unknown";
+    private static readonly TimeSpan MaxListAge = TimeSpan.FromDays(7);
+
+    public async Task RunAsync(HealthScan scan, CancellationToken cancellationToken)
+    {
+        scan.Checked.Add((UnknownKind, ResourceRef.Cluster));
+        AptPackage? package;
+        try
+        {
+            package = scan.Cluster == clusters.Primary ? await apt.ReadAsync(cancellationToken) : null;
+        }
+        catch (IOException e)
+        {
+            // An earlier finding of an update stays as it is.
+            AddUnknown(scan, e.Message);
+            return;
+        }
+
+        scan.Checked.Add((UpdateKind, ResourceRef.Cluster));
+        if (package is null)
+        {
+            return;
+        }
+
+        if (package.Update is not null)
+        {
+            scan.AddFinding(
+                UpdateKind,
+                ResourceRef.Cluster,
+                $"Jarvis {package.Update} is available.",
+                [new("installed", package.Installed), new("available", package.Update)]
+            );
+        }
+        else if (package.RefreshedAt is not { } refreshedAt)
+        {
+            AddUnknown(scan, "apt has never reached its repository.");
+        }
+        else if (scan.StartedAt - refreshedAt > MaxListAge)
+        {
+            AddUnknown(scan, $"apt has not reached its repository for over {Plural.Format(MaxListAge.Days, "day")}.");
+        }
+    }
+
+    private static void AddUnknown(HealthScan scan, string reason) =>
+        scan.AddFinding(
+            UnknownKind,
+            ResourceRef.Cluster,
+            $"Jarvis cannot check for its own updates: {reason}",
+            [new("newest version", "unknown")]
+        );
+}
