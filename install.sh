@@ -8,10 +8,14 @@ usage() {
 Usage: install.sh [OPTION]...
 
 On a Proxmox VE node, installs Jarvis in a new unprivileged container and connects the cluster.
-On Debian, installs only the package. Run it again with a newer package to upgrade.
+On Debian, installs only the package. Run it again to upgrade.
 
-  --package FILE|URL       jarvis_VERSION_ARCH.deb (default: the only one in the current directory)
-  --sha256 HEX             the package's checksum (default: from SHA256SUMS beside the package)
+  --package FILE|URL       jarvis_VERSION_ARCH.deb (default: the only one in the current directory, or else the
+                           newest in the repository)
+  --sha256 HEX             trust this checksum of the package, instead of SHA256SUMS and its signature
+  --key FILE               the publisher's public key (default: the one that a signed release's install.sh carries)
+  --repository URL         the apt repository to add (default: the one that a signed release's install.sh carries)
+  --no-repository          do not add the repository to apt
   --dry-run                verify the package and show the plan, but change nothing
   -y, --yes                do not ask for confirmation
   -h, --help               show this help
@@ -25,7 +29,7 @@ On Proxmox VE:
   --storage NAME           storage for the root disk (default: the one with the most free space)
   --template-storage NAME  storage for the Debian template (default: the one with the most free space)
   --disk GIB               default: 8
-  --memory MIB             default: 2048
+  --memory MIB             default: 1024
   --cores N                default: 2
   --bridge NAME            default: vmbr0
   --vlan ID                default: none
@@ -37,9 +41,14 @@ TEXT
 set_defaults() {
   readonly API_USER=jarvis@pve CONFIG_FILE=/etc/jarvis/jarvis.json TOKEN_FILE=/etc/jarvis/cluster.token
   readonly COMMAND_TIMEOUT=1800 MAX_PACKAGE_BYTES=1073741824 MAX_CHECKSUM_BYTES=1048576 WAIT_SECONDS=60
+  readonly APT_SOURCE=/etc/apt/sources.list.d/jarvis.sources APT_KEYRING=/etc/apt/keyrings/jarvis-keyring.gpg
+  readonly APT_SCHEDULE=/etc/apt/apt.conf.d/10jarvis-update-lists
+  # packaging/sign.sh fills in this line for a signed release. The key is in Base64.
+  release_key='' release_url=''
+  key_file='' keyring='' repository='' with_repository=true repository_change='' repository_failed=false
   package='' checksum='' dry_run=false assume_yes=false with_ssh=''
   mode=monitor token_name=jarvis ctid='' ct_hostname=jarvis storage='' template_storage=''
-  disk=8 memory=2048 cores=2 bridge=vmbr0 vlan='' ip=dhcp gateway=''
+  disk=8 memory=1024 cores=2 bridge=vmbr0 vlan='' ip=dhcp gateway=''
   container_options=() undo_commands=() work_dir='' installed_version='' failure_hint=''
   in_container=false container_created=false interruptible=true exit_reason=''
 }
@@ -69,7 +78,7 @@ parse_options() {
     option=$1
     shift
     if [[ $option == --*=* ]]; then
-      [[ ! ${option%%=*} =~ ^--(yes|dry-run|ssh|no-ssh)$ ]] || usage_error "${option%%=*} takes no value."
+      [[ ! ${option%%=*} =~ ^--(yes|dry-run|ssh|no-ssh|no-repository)$ ]] || usage_error "${option%%=*} takes no value."
       set -- "${option#*=}" "$@"
       option=${option%%=*}
     fi
@@ -80,6 +89,9 @@ parse_options() {
       --dry-run) dry_run=true && continue ;;
       --ssh) with_ssh=true && container_options+=("$option") && continue ;;
       --no-ssh) with_ssh=false && continue ;;
+      --no-repository) with_repository=false && continue ;;
+      --repository) repository=$value ;;
+      --key) key_file=$value ;;
       --package) package=$value ;;
       --sha256) checksum=${value,,} ;;
       --mode) mode=$value ;;
@@ -99,7 +111,7 @@ parse_options() {
     esac
     [[ -n $value && $value != -* ]] || usage_error "$option needs a value."
     shift
-    [[ $option == --package || $option == --sha256 ]] || container_options+=("$option")
+    [[ $option =~ ^--(package|sha256|key|repository)$ ]] || container_options+=("$option")
   done
 }
 
@@ -120,6 +132,10 @@ validate_options() {
   local octet='(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])' label='[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?'
   local address="($octet\\.){3}$octet" name='[A-Za-z][A-Za-z0-9._-]{1,63}'
   require_format --sha256 "$checksum" '[0-9a-f]{64}' "64 hexadecimal digits"
+  # The message does not quote the URL, which may contain a password.
+  [[ -z $repository || $repository =~ ^https?://[][A-Za-z0-9.:-]+(/[A-Za-z0-9._~%+/-]*)?$ ]] ||
+    usage_error "--repository must be an https:// or http:// address without credentials or a query."
+  [[ -z $repository || -n $key_file$release_key ]] || usage_error "--repository needs the publisher's key. Add --key FILE."
   require_format --mode "$mode" 'monitor|manage' "monitor or manage"
   require_format --token-name "$token_name" "$name" "a letter followed by letters, digits, dots, dashes or underscores"
   require_format --hostname "$ct_hostname" "($label\\.)*$label" "a DNS name"
@@ -300,16 +316,84 @@ find_checksum() {
   done < <(tr '\t' ' ' <"$list" | tr -cd '\n -~') | sort -u
 }
 
+# Sets $keyring to a file with the publisher's key in binary form, if there is a key.
+prepare_keyring() {
+  [[ -n $key_file$release_key ]] || return 0
+  keyring=$work_dir/keyring.gpg
+  if [[ -z $key_file ]]; then
+    base64 --decode <<<"$release_key" >"$keyring"
+  elif [[ ! -f $key_file ]]; then
+    usage_error "Cannot read the key file $key_file."
+  elif grep -q -e '-----BEGIN PGP' -- "$key_file"; then
+    tr -d '\r' <"$key_file" | grep -E '^[A-Za-z0-9+/]+=*$' | base64 --decode >"$keyring" 2>/dev/null || : >"$keyring"
+  else
+    cp -- "$key_file" "$keyring"
+  fi
+  # The first byte is the type of the packet. A secret key must not end up in apt's keyring, which every user can read.
+  [[ $(od -An -tx1 -N1 "$keyring") =~ 98|99|c6 ]] || usage_error "${key_file:-The key in install.sh} is not an OpenPGP public key."
+}
+
+# verify_signature LIST: checks the downloaded SHA256SUMS with apt's verifier: gpgv, or sqv from Debian 13 on.
+verify_signature() {
+  local list=$1 files=("$work_dir/SHA256SUMS.asc" "$work_dir/SHA256SUMS") report signer='' valid=false
+  fetch "$list.asc" "${files[0]}" "$MAX_CHECKSUM_BYTES" ||
+    fail "Cannot read the signature $list.asc, so the package cannot be verified. It belongs beside SHA256SUMS."
+  if command -v gpgv >/dev/null; then
+    # gpgv also succeeds for an expired or revoked key, but then reports no GOODSIG.
+    report=$(run gpgv --homedir "$work_dir" --keyring "$keyring" --status-fd 1 "${files[@]}" 2>/dev/null) &&
+      [[ $'\n'$report == *$'\n[GNUPG:] GOODSIG '* ]] && valid=true
+  else
+    command -v sqv >/dev/null || fail "Cannot find gpgv or sqv to verify the signature. Run: apt-get install gpgv"
+    report=$(run sqv --keyring "$keyring" "${files[@]}" 2>&1) && valid=true
+  fi
+  if ! $valid; then
+    case $report in
+      *NO_PUBKEY* | *"Missing key"*) fail "$list is signed with another key than the publisher's. Do not install these files." ;;
+      *EXPKEYSIG* | *REVKEYSIG* | *[Ee]xpired* | *revoked*)
+        fail "The key that signed $list has expired or was revoked. Get the current install.sh from the publisher."
+        ;;
+      *) fail "The signature of $list is not valid, so one of the two files was changed or damaged. Download both again." ;;
+    esac
+  fi
+  signer=$(grep -oE '\b[0-9A-F]{40}\b' <<<"$report" | tail -n 1) || true
+  echo "Verified the signature of SHA256SUMS (key $signer)."
+}
+
+# fetch_checksums LIST ADVICE: copies SHA256SUMS to the work folder, and verifies that copy if there is a key.
+fetch_checksums() {
+  fetch "$1" "$work_dir/SHA256SUMS" "$MAX_CHECKSUM_BYTES" || fail "Cannot read $1. $2"
+  if [[ -n $keyring ]]; then
+    verify_signature "$1"
+  else
+    echo "No signature was checked, because this install.sh is not from a signed release. --key FILE supplies a key."
+  fi
+}
+
+# Sets $package to the one in the current directory or, if there is none, to the newest in the repository.
+choose_package() {
+  local candidates=(jarvis_*_"$architecture".deb) name
+  if [[ ${#candidates[@]} == 1 && -f ${candidates[0]} ]]; then
+    package=${candidates[0]}
+    return
+  fi
+  [[ ${#candidates[@]} == 1 && -n $repository_url ]] ||
+    usage_error "The current directory does not have exactly one jarvis_VERSION_$architecture.deb. Use --package."
+  require_commands curl
+  fetch_checksums "$repository_url/SHA256SUMS" "Check the network, or download the files and use --package."
+  name=$(grep -oE "jarvis_[0-9A-Za-z.+~-]+_$architecture\\.deb\$" "$work_dir/SHA256SUMS" | sort -t _ -k 2,2V | tail -n 1) ||
+    fail "$repository_url has no package for $architecture."
+  package=$repository_url/$name
+  echo "Downloading $package"
+}
+
 # Copies the package to $package_file and verifies that copy.
 prepare_package() {
-  local candidates location list actual package_architecture
+  local location list actual package_architecture
   architecture=$(run dpkg --print-architecture) || fail "Cannot read this machine's architecture from dpkg."
-  if [[ -z $package ]]; then
-    candidates=(jarvis_*_"$architecture".deb)
-    [[ ${#candidates[@]} == 1 && -f ${candidates[0]} ]] ||
-      usage_error "The current directory does not have exactly one jarvis_VERSION_$architecture.deb. Use --package."
-    package=${candidates[0]}
-  fi
+  repository_url=${repository:-$release_url}
+  repository_url=${repository_url%/}
+  prepare_keyring
+  [[ -n $package ]] || choose_package
 
   location=$package
   if [[ $package == *://* ]]; then
@@ -318,7 +402,7 @@ prepare_package() {
     [[ ! $location =~ ^[^/]*//[^/]*@ ]] ||
       usage_error "The --package URL must not contain credentials. Download the package and pass the file."
     [[ $location =~ ^https?:// ]] || usage_error "The --package URL must start with https:// or http://."
-    [[ -n $checksum || $location =~ ^(https://|http://(127\.0\.0\.1|localhost)(:[0-9]+)?/) ]] ||
+    [[ -n $checksum$keyring || $location =~ ^(https://|http://(127\.0\.0\.1|localhost)(:[0-9]+)?/) ]] ||
       usage_error "A checksum from an http:// URL can be forged along with the package. Use https:// or --sha256."
   fi
 
@@ -326,8 +410,7 @@ prepare_package() {
   fetch "$package" "$package_file" "$MAX_PACKAGE_BYTES" || fail "Cannot read the package $location."
   if [[ -z $checksum ]]; then
     list=${location%"${location##*/}"}SHA256SUMS
-    fetch "$list" "$work_dir/SHA256SUMS" "$MAX_CHECKSUM_BYTES" ||
-      fail "Cannot read $list. Put SHA256SUMS beside the package, or use --sha256."
+    [[ -f $work_dir/SHA256SUMS ]] || fetch_checksums "$list" "Put SHA256SUMS beside the package, or use --sha256."
     location=${location//%2[Bb]/+}
     location=${location//%7[Ee]/\~}
     checksum=$(find_checksum "${location##*/}" "$work_dir/SHA256SUMS")
@@ -374,6 +457,52 @@ install_package() {
   if $in_container; then
     on_target rm -f "$file" || warn "Cannot delete $file in container $ctid. It is no longer needed."
   fi
+}
+
+# The apt repository
+
+print_apt_source() { printf 'Types: deb\nURIs: %s/\nSuites: /\nSigned-By: %s\n' "$repository_url" "$APT_KEYRING"; }
+
+# target_has PATH: the file has the content of standard input.
+target_has() { [[ $(on_target dd "if=$1" status=none 2>/dev/null | sha256sum) == "$(sha256sum)" ]]; }
+
+# plan_repository [new]: sets $repository_change to "source", "key" or nothing. Only --repository replaces an existing
+# source, which the user may have edited or disabled. "new" is for a container that does not exist yet.
+plan_repository() {
+  { $with_repository && [[ -n $repository_url ]]; } || return 0
+  if [[ ${1:-} == new ]] || ! on_target test -e "$APT_SOURCE"; then
+    repository_change=source
+  elif [[ -n $repository ]] && ! print_apt_source | target_has "$APT_SOURCE"; then
+    repository_change=source
+  elif ! target_has "$APT_KEYRING" <"$keyring"; then
+    repository_change=key
+  fi
+}
+
+describe_repository() {
+  case $repository_change in
+    source) echo "  - Add the apt repository $repository_url for updates, and let apt refresh its package lists daily." ;;
+    key) echo "  - Replace the key of Jarvis's apt repository." ;;
+  esac
+}
+
+write_apt_file() { on_target install -D --mode 0644 /dev/null "$1" && pipe_to_target dd "of=$1" conv=fsync status=none; }
+
+write_repository() {
+  write_apt_file "$APT_KEYRING" <"$keyring" || return 1
+  [[ $repository_change == source ]] || return 0
+  # Without this setting, apt-daily.timer does nothing. It installs no updates.
+  write_apt_file "$APT_SCHEDULE" <<<'APT::Periodic::Update-Package-Lists "1";' && print_apt_source | write_apt_file "$APT_SOURCE"
+}
+
+# Jarvis works without the repository, so a failure here does not undo the installation.
+add_repository() {
+  [[ -n $repository_change ]] || return 0
+  step "Adding the apt repository"
+  write_repository && on_target apt-get update --error-on=any --no-list-cleanup -o "Dir::Etc::SourceList=$APT_SOURCE" \
+    -o Dir::Etc::SourceParts=- && return 0
+  repository_failed=true
+  warn "apt cannot use Jarvis's repository, so it finds no updates. The cause is above. Check $APT_SOURCE, then run apt-get update."
 }
 
 # The service
@@ -436,9 +565,17 @@ upgrade() {
     fail "Jarvis $installed_version is installed $place. The older $version may not be able to open its data," \
       "so install.sh does not downgrade. To go back, see docs/guide/recovery.md."
   fi
+  plan_repository
   if [[ $version == "$installed_version" && $installed_status == installed ]] &&
     on_target systemctl is-active --quiet jarvis.service; then
-    echo "Jarvis $version is already installed $place. Nothing was changed."
+    if [[ -z $repository_change ]]; then
+      echo "Jarvis $version is already installed $place. Nothing was changed."
+    else
+      printf 'Jarvis %s is already installed %s.\n\nPlan:\n' "$version" "$place"
+      describe_repository
+      confirm
+      add_repository
+    fi
     if read_setup_link; then
       print_setup_link
     fi
@@ -452,6 +589,7 @@ upgrade() {
     echo "  - Upgrade Jarvis $place from $installed_version to $version and restart it."
   fi
   echo "  - Keep its data, configuration and API token."
+  describe_repository
   for option in "${container_options[@]}"; do
     [[ $option == --ctid ]] || echo "  - Ignore $option, which applies only to a new installation."
   done
@@ -460,6 +598,7 @@ upgrade() {
   failure_hint="The upgrade $place did not finish, and nothing was removed. Fix the cause and run install.sh again."
   install_package
   start_service start
+  add_repository
   step "Jarvis $version is running $place"
   print_setup_link_if_any
 }
@@ -486,6 +625,8 @@ install_on_debian() {
   fi
   printf '\nPlan:\n'
   echo "  - Install Jarvis $version and its dependencies on this machine, and start jarvis.service."
+  plan_repository
+  describe_repository
   if on_target test -e /etc/systemd/system/jarvis.service; then
     # The package moves this unit to /etc/jarvis, which a purge would delete.
     has_data=true
@@ -509,6 +650,7 @@ install_on_debian() {
   start_service start
   undo_commands=()
   failure_hint="Jarvis is installed. Run install.sh again to print the set-up link."
+  add_repository
   step "Installed Jarvis $version"
   if $has_data; then
     print_setup_link_if_any
@@ -677,6 +819,7 @@ print_plan() {
   echo "  - Create the unprivileged container $ctid ($ct_hostname): $cores cores, $memory MiB of memory, $disk GiB on $storage,"
   echo "    network $network, nesting on, start at boot."
   echo "  - Install Jarvis $version in the container."
+  describe_repository
   if $user_exists; then
     echo "  - Create the API token $token_id for the existing user $API_USER."
   else
@@ -878,6 +1021,7 @@ install_on_proxmox() {
   plan_container
   plan_access
   plan_connection
+  plan_repository new
   print_plan
   confirm
   offer_ssh
@@ -886,6 +1030,7 @@ install_on_proxmox() {
   create_container
   allow_ping
   install_package
+  add_repository
   create_token
   connect_cluster
   start_service restart
@@ -940,6 +1085,8 @@ main() {
   else
     install_on_debian
   fi
+  failure_hint=''
+  ! $repository_failed || exit 3
 }
 
 { main "$@"; }

@@ -12,12 +12,14 @@ Usage: packaging/dist.sh [STAGE...]
 Without a stage, builds everything. A stage uses what the stages above it built last.
 ARCH is amd64 or arm64.
 
-  web            install the models and build the dashboard
+  web            build the dashboard
   publish-ARCH   compile the self-contained program, with its SBOM and licence notices
   tar-ARCH       jarvis-VERSION-linux-x64.tar.gz or jarvis-VERSION-linux-arm64.tar.gz
   deb-ARCH       jarvis_VERSION_ARCH.deb
   image          jarvis-VERSION-amd64.oci.tar (needs root and an amd64 machine)
   checksums      add install.sh and the Compose files, and write SHA256SUMS
+
+With SIGNING_KEY, checksums also signs the release and adds the apt repository. See packaging/sign.sh --help.
 USAGE
 }
 
@@ -36,14 +38,11 @@ program_folder() {
 }
 
 build_web() {
-  local folder
   command -v npm >/dev/null || fail "Node and npm are not installed: https://nodejs.org/"
   step "Building the dashboard"
-  for folder in web models; do
-    if [[ ! $folder/node_modules/.package-lock.json -nt $folder/package-lock.json ]]; then
-      npm ci --prefix "$folder" --prefer-offline --no-audit --no-fund --loglevel=error
-    fi
-  done
+  if [[ ! web/node_modules/.package-lock.json -nt web/package-lock.json ]]; then
+    npm ci --prefix web --prefer-offline --no-audit --no-fund --loglevel=error
+  fi
   npm --prefix web run --silent build -- --logLevel warn
 }
 
@@ -70,6 +69,8 @@ publish() {
   mv "$staging/Jarvis.Server" "$staging/jarvis"
   # Not used at run time. The LTTng trace provider would add a dependency on liblttng-ust.
   rm -f "$staging"/{Jarvis.Simulator,Jarvis.Simulator.{deps,runtimeconfig}.json,web.config,libcoreclrtraceptprovider.so}
+  # The debugger's interface and the alternative garbage collectors.
+  rm -f "$staging"/{libmscordbi.so,libclrgc.so,libclrgcexp.so}
   rm -f "$staging"/{*.xml,*.staticwebassets.endpoints.json,packages.lock.json}
   "$strip" --strip-unneeded "$staging/libe_sqlite3.so"
   cp LICENSE "$staging/"
@@ -138,19 +139,17 @@ build_deb() {
     cat "$source/control"
   } >"$tree/DEBIAN/control"
   (cd "$tree" && find usr -type f -print0 | sort -z | xargs -0 md5sum >DEBIAN/md5sums)
-  dpkg-deb --root-owner-group -Zxz -z1 --build "$tree" "$work/$name" >/dev/null
+  dpkg-deb --root-owner-group -Zxz -z"${DEB_COMPRESSION:-9}" --build "$tree" "$work/$name" >/dev/null
   mv "$work/$name" "$dist/"
   rm -rf "$tree"
 }
 
 write_checksums() {
   step "Writing SHA256SUMS"
-  if [[ -f install.sh ]]; then install -m 755 install.sh "$dist/"; fi
   # The released file names the released image and has no source code to build from.
   sed -e '/^ *build:/d' -e "s/image: jarvis:.*/image: jarvis:$version/" compose.yaml >"$dist/compose.yaml"
   sed "s/image: jarvis:.*/image: jarvis:$version/" packaging/compose.watcher.yaml >"$dist/compose.watcher.yaml"
-  (cd "$dist" && find . -maxdepth 1 -type f ! -name SHA256SUMS -printf '%P\0' | sort -z | xargs -0 sha256sum >"$work/SHA256SUMS")
-  mv "$work/SHA256SUMS" "$dist/"
+  packaging/sign.sh "$dist"
 }
 
 stages=("$@")
@@ -162,6 +161,7 @@ for stage in "${stages[@]}"; do
   esac
 done
 [[ $version =~ ^[0-9]+\.[0-9]+\.[0-9]+$ ]] || fail "the version in Directory.Build.props must be X.Y.Z, not '$version'"
+packaging/sign.sh --check
 if ((${#stages[@]} == 0)); then
   stages=(web {publish,tar,deb}-amd64 {publish,tar,deb}-arm64 image checksums)
   rm -rf "$dist"

@@ -12,6 +12,7 @@ Without a check, runs all of them. Needs root or sudo, and an amd64 machine.
 
   files      checksums, the architecture of each archive and package, and lintian
   deb        install, set up the demo, run an action, upgrade, remove, reinstall, purge
+  repository sign with a throwaway key; install and upgrade with install.sh and apt; refuse changed files
   examples   run the examples of docs/guide/jarvis-backup.md and docs/guide/integrations.md on the package
   adoption   install over installations that were made by hand
   tar        run the demo from the archive
@@ -34,6 +35,8 @@ source "$repo/packaging/verify/server.sh"
 source "$repo/packaging/verify/checks.sh"
 # shellcheck source=packaging/verify/watcher.sh
 source "$repo/packaging/verify/watcher.sh"
+# shellcheck source=packaging/verify/repository.sh
+source "$repo/packaging/verify/repository.sh"
 
 # A fresh root with the package's dependencies, but not its recommendations. Only this step uses the network.
 prepare_root() {
@@ -88,13 +91,13 @@ fi
 
 checks=("$@")
 if ((${#checks[@]} == 0)); then
-  checks=(files deb examples adoption tar image watcher)
+  checks=(files deb repository examples adoption tar image watcher)
   if [[ " ${ARCHITECTURES:-amd64 arm64} " == *" arm64 "* ]]; then checks+=(arm64); fi
 fi
 for check in "${checks[@]}"; do
   case $check in
     -h | --help) usage && exit 0 ;;
-    files | deb | examples | adoption | tar | image | watcher | arm64) ;;
+    files | deb | repository | examples | adoption | tar | image | watcher | arm64) ;;
     *) usage >&2 && fail "unknown check '$check'" 2 ;;
   esac
 done
@@ -104,7 +107,7 @@ if ((EUID != 0)); then
   exit
 fi
 
-need_packages curl file iproute2 jq lintian socat umoci
+need_packages curl file gnupg iproute2 jq lintian python3 socat umoci
 prepare_root
 if [[ " ${checks[*]} " == *" examples "* ]]; then prepare_prometheus; fi
 if [[ " ${checks[*]} " == *" arm64 "* ]]; then prepare_arm64_libraries; fi

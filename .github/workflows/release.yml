@@ -54,11 +54,35 @@ jobs:
     permissions:
       contents: write
     steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
       - uses: actions/download-artifact@v4
         with:
           name: dist
+          path: artifacts/dist
       - run: sha256sum --check SHA256SUMS
+        working-directory: artifacts/dist
+      - name: Install the verifier of Debian 13
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends sqv
+      # Only this job sees the key, because the build runs the code of many dependencies.
+      - name: Sign the release and add the apt repository
+        env:
+          SECRET_KEY: ${{ secrets.RELEASE_SIGNING_KEY }}
+          RELEASE_URL: ${{ vars.RELEASE_URL || format('{0}/{1}/releases/latest/download', github.server_url, github.repository) }}
+        run: |
+          if [[ -z $SECRET_KEY ]]; then
+            echo "::warning::This release is unsigned and has no apt repository, because the secret RELEASE_SIGNING_KEY is not set."
+            exit 0
+          fi
+          GNUPGHOME=$(mktemp -d)
+          export GNUPGHOME
+          trap 'gpgconf --kill gpg-agent; rm -rf "$GNUPGHOME"' EXIT
+          gpg --batch --quiet --import <<<"$SECRET_KEY"
+          fingerprint=$(gpg --with-colons --list-secret-keys | awk -F: '$1 == "fpr" && !seen++ { print $10 }')
+          SIGNING_KEY=${fingerprint:?The secret holds no secret key} packaging/sign.sh artifacts/dist
       - name: Publish the release
+        working-directory: artifacts/dist
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}

@@ -38,6 +38,7 @@ public sealed class InstallScriptTests
             "pct create 105 local:vztmpl/debian-13-standard_13.6-1_amd64.tar.zst --hostname jarvis --unprivileged 1 ",
             node.Read("calls")
         );
+        AssertContains("--cores 2 --memory 1024 ", node.Read("calls"));
         AssertContains("--rootfs local-lvm:8 --net0 name=eth0,bridge=vmbr0,ip=dhcp --onboot 1", node.Read("calls"));
         Assert.Equal("1.0.0", node.Read($"{Container}/fs/version"));
         Assert.False(File.Exists(node.GetPath("state/host/version")));

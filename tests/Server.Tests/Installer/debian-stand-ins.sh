@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # stand-in.sh sets the variables.
 # Debian's commands, on the host or in a container. $root is that machine's file system.
-# A package is a text file with the fields of a control file.
+# A package is a text file with the fields of a control file, or a real one without compression.
 
 fake_id() { if [[ -e $SANDBOX/not-root ]]; then echo 1000; else echo 0; fi; }
 
@@ -16,7 +16,7 @@ fake_rm() { rm -f "$root$2"; }
 
 fake_sha256sum() { sha256sum "$root$1"; }
 
-fake_dd() { cat >"$root${1#of=}"; }
+fake_dd() { if [[ $1 == if=* ]]; then cat "$root${1#if=}"; else cat >"$root${1#of=}"; fi; }
 
 fake_sysctl() {
   [[ "$1 $2" == "--quiet --load" ]] || violation "Bad arguments."
@@ -24,6 +24,11 @@ fake_sysctl() {
 }
 
 fake_install() {
+  if [[ $* == "-D --mode 0644 /dev/null /etc/apt/"* ]]; then
+    mkdir -p "$root${5%/*}"
+    : >"$root$5"
+    return
+  fi
   [[ $* =~ ^--owner\ (root|jarvis)\ --group\ jarvis\ --mode\ 0[0-7]{3}\ /dev/null\ /etc/jarvis/ ]] || violation "Bad arguments."
   [[ -f $root/version ]] || refuse "install: invalid group 'jarvis'"
   : >"$root$8"
@@ -56,7 +61,7 @@ fake_dpkg() {
   esac
 }
 
-read_field() { [[ $(<"$1") =~ $2:\ ([^[:space:]]+) ]] && echo "${BASH_REMATCH[1]}"; }
+read_field() { [[ $(tr -d '\0' <"$1") =~ $2:\ ([^[:space:]]+) ]] && echo "${BASH_REMATCH[1]}"; }
 
 fake_dpkg-deb() { read_field "$2" "$3"; }
 

@@ -9,20 +9,23 @@ here=$(cd "${BASH_SOURCE[0]%/*}" && pwd)
 installer=$here/../../../install.sh
 folder=$1 machine=$2 launch=$3
 shift 3
+# A signed release has its own installer.
+[[ ! -f $folder/downloads/install.sh ]] || installer=$folder/downloads/install.sh
 
 if [[ ! -d $folder/bin ]]; then
   mkdir -p "$folder"/{bin,tmp,downloads,state/guests,state/host}
   touch "$folder"/state/{users,tokens,roles,acl,templates} "$folder"/{calls,violations}
-  mapfile -t tools < <(type -P bash cat cp grep mkdir mktemp mv perl rm setsid sha256sum sort stty tail timeout tr)
+  mapfile -t tools < <(type -P base64 bash cat cp gpgv grep mkdir mktemp mv od perl rm setsid sha256sum sort stty tail timeout tr)
   ln -s "${tools[@]}" "$folder/bin"
-  stand_ins=(apt-get curl dpkg dpkg-deb dpkg-query id ip journalctl sleep systemctl test)
+  stand_ins=(apt-get curl dd dpkg dpkg-deb dpkg-query id install ip journalctl sleep systemctl test)
   [[ $machine == debian ]] || stand_ins+=(pct pveam pvesh pvesm pveum pveversion)
   for name in "${stand_ins[@]}"; do
     ln -s "$here/stand-in.sh" "$folder/bin/$name"
   done
 fi
 
-cd "$folder/downloads"
+# The file empty-directory starts the installer where no package is.
+if [[ -e $folder/empty-directory ]]; then cd "$folder/tmp"; else cd "$folder/downloads"; fi
 # A test run in the background inherits an ignored SIGINT, which a script cannot trap.
 sandbox=(env -i --default-signal "PATH=$folder/bin" "TMPDIR=$folder/tmp" "SANDBOX=$folder" "STAND_INS=$here" "PVE_MAJOR=$machine")
 # shellcheck disable=SC2016 # The inner shell expands these.
