@@ -55,6 +55,7 @@ internal sealed class AppRestarter(
                     .Select(text => new PlanWarning(text) { Cause = CauseCode.Dependents }),
                 $"The app will be unavailable briefly. Jarvis runs this as root: {string.Join(' ', command)}",
             ],
+            Undo = UndoTexts.Restart,
             Binds = [target.Item.Id],
         };
     }

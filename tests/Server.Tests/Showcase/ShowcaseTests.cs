@@ -3,6 +3,10 @@ using System.Text.Json;
 using Jarvis.Server.Capacity;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks.Reports;
+using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Showcase;
@@ -152,6 +156,112 @@ public sealed class ShowcaseTests
         await rig.AdvanceUntilAsync(async () => await ReadAsync(rig, "power") is { CanRestorePower: true });
 
         Assert.Null(rig.Services.GetRequiredService<PlannedAbsence>().Current);
+        Assert.NotNull(GetCluster(rig).Current.View.Header.UnreachableSince);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_crash_right_after_a_cluster_start_is_reported_when_the_grace_period_ends()
+    {
+        await using var rig = await StartAsync("three-nodes", []);
+        var alerts = rig.Services.GetRequiredService<AlertStore>();
+        await PlayAsync(rig, "power");
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(25));
+
+        await rig.Services.GetRequiredService<DemoSimulator>().AddFaultAsync("guest-crash", "102");
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(40));
+
+        Assert.DoesNotContain(alerts.Active, alert => alert.Kind is AlertKinds.GuestCrashed);
+        await rig.AdvanceUntilAsync(() =>
+            Task.FromResult(alerts.Active.Any(alert => alert is { Kind: AlertKinds.GuestCrashed, Target: "guest/102" }))
+        );
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task The_full_disk_names_its_cause_and_the_fix_that_it_waits_for_and_then_runs_its_own()
+    {
+        await using var rig = await StartAsync("three-nodes", []);
+        var incidents = rig.Services.GetRequiredService<IncidentStore>();
+        var demo = rig.Services.GetRequiredService<DemoSimulator>();
+        await demo.AddFaultAsync("disk-fill", "nfs", new Dictionary<string, string> { ["to-percent"] = "97" });
+        await rig.SendAsync(HttpMethod.Post, $"{Scenes}/disk", null, HttpStatusCode.NoContent);
+        await rig.AdvanceUntilAsync(async () =>
+            incidents.Open.Count(i => i.LikelyCause is not null) == 2
+            && await ReadAsync(rig, "disk") is { State: SceneState.Waiting }
+        );
+        var proposed = (await ReadAsync(rig, "disk"))!;
+        var other = incidents.Open.Single(i => i.Target is "storage/nfs");
+        Assert.Matches(
+            @"^Backups of \w+ \(\d+\) take the most space on storage local, which is 97% full\.",
+            proposed.Message
+        );
+        Assert.StartsWith(
+            "Files or snapshots that Proxmox does not list take",
+            other.LikelyCause,
+            StringComparison.Ordinal
+        );
+
+        RemediationAttempt attempt = new(
+            rig.Services.GetRequiredService<TimeProvider>().GetUtcNow(),
+            "reclaim-storage",
+            null,
+            null
+        );
+        await ChangeAsync(other.Id, i => i with { State = IncidentState.Verifying, Attempts = [attempt] });
+        await ChangeAsync(proposed.IncidentToReview!, i =>
+            i with
+            {
+                State = IncidentState.Diagnosing,
+                Blocked = "Blocked.",
+            }
+        );
+        Assert.EndsWith(
+            $"waits until the fix for {other.Name} has finished…",
+            (await ReadAsync(rig, "disk"))!.Message,
+            StringComparison.Ordinal
+        );
+
+        await ChangeAsync(other.Id, _ => other);
+        await ChangeAsync(proposed.IncidentToReview!, i => i with { State = IncidentState.Proposed, Blocked = null });
+        await TakeStepAsync(rig, proposed);
+        Assert.Null((await ReadAsync(rig, "disk"))!.IncidentToReview);
+
+        Task ChangeAsync(string id, Func<Incident, Incident?> change) =>
+            incidents.ChangeAsync(id, "incident.changed", "Changed by the test.", change, null, ToolRig.Cancellation);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task The_daily_digest_leaves_the_demo_out_beside_a_real_cluster(bool hasRealCluster)
+    {
+        await using var rig = await StartAsync("three-nodes", hasRealCluster ? [1] : []);
+        var events = rig.Services.GetRequiredService<EventLog>();
+        await events.AppendAsync(
+            new()
+            {
+                Type = "finding.new",
+                Severity = Severity.Warning,
+                Source = Source.Monitor,
+                Cluster = DemoSimulator.Key,
+                Summary = "A finding in the demo.",
+            },
+            ToolRig.Cancellation
+        );
+
+        var now = rig.Services.GetRequiredService<TimeProvider>().GetUtcNow();
+        await rig
+            .Services.GetRequiredService<DailyDigest>()
+            .CreateIfDueAsync(TimeOnly.FromDateTime(now.UtcDateTime), TimeZoneInfo.Utc, ToolRig.Cancellation);
+
+        var digests = await events.ReadAsync(new() { Type = "digest.ready", From = now }, ToolRig.Cancellation);
+        var digest = Assert.Single(digests.Items).Event.Data!.Value;
+        var text = digest.GetProperty("text").GetString()!;
+        Assert.Equal(!hasRealCluster, digest.GetProperty("simulated").GetBoolean());
+        Assert.Equal(!hasRealCluster, text.Contains("A finding in the demo.", StringComparison.Ordinal));
+        Assert.Equal(!hasRealCluster, text.Contains("simulated", StringComparison.OrdinalIgnoreCase));
     }
 
     [Fact]

@@ -24,7 +24,7 @@ export const toolTitles: Readonly<Record<string, string>> = {
   rollback_snapshot: "Roll back to snapshot",
   rolling_update: "Run rolling update",
   run_pbs_job: "Run backup server job",
-  safe_update_guest: "Install guest updates",
+  safe_update_guest: "Update guests",
   set_power_plan: "Set up power plan",
   shutdown_cluster: "Shut down cluster",
   shutdown_container: "Shut down container",
@@ -37,4 +37,6 @@ export const toolTitles: Readonly<Record<string, string>> = {
   update_backup_job: "Change backup job",
   update_disk: "Change disk options",
   update_guest: "Change guest settings",
+  upgrade_container: "Update container",
+  upgrade_node: "Update node",
 };

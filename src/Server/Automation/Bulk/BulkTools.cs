@@ -294,7 +294,7 @@ internal sealed class BulkTools(
                 .. action is BulkAction.Restart && containers.Count > 0
                     ? (PlanWarning[])
                         [
-                            PlanWarning.DataLoss(
+                            new PlanWarning(
                                 $"Proxmox kills containers that have not shut down after {Durations.FormatSeconds(ShutdownTimeout)}, and "
                                     + $"their unsaved data is lost: {FormatGuestList(containers, g => PlanText.FormatNumber(g.Vmid))}."
                             ),
@@ -325,6 +325,7 @@ internal sealed class BulkTools(
             {
                 BulkAction.Start => "shut them down",
                 BulkAction.Shutdown or BulkAction.Stop => "start them",
+                BulkAction.Restart => UndoTexts.Restart,
                 BulkAction.Snapshot => "delete the snapshots",
                 BulkAction.Backup => "delete the backups",
                 _ => null,

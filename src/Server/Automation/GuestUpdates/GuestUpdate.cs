@@ -49,6 +49,9 @@ public sealed record GuestUpdate : IRunRecord
     public string? Gap { get; init; }
     public string? Message { get; init; }
 
+    /// <summary>Whether the guest worked again after its rollback. Not stored.</summary>
+    internal bool HasRecovered { get; init; }
+
     internal bool IsUnfinished() => State is GuestUpdateState.Pending or GuestUpdateState.Running;
 
     internal bool NeedsAttention() =>

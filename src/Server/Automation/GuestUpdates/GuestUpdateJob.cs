@@ -39,7 +39,7 @@ internal sealed class GuestUpdateJob
     /// <summary>The guest's configuration at the time of its backup.</summary>
     public GuestConfig? BackedUpConfig { get; set; }
 
-    /// <summary>What has been changed, as phrases such as "upgraded 2 packages".</summary>
+    /// <summary>What has been changed, as phrases such as "updated 2 packages".</summary>
     public List<string> Changes { get; } = [];
 
     /// <summary>The names of the containers that have received a new image.</summary>

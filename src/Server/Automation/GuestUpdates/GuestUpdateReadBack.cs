@@ -6,8 +6,18 @@ namespace Jarvis.Server.Automation.GuestUpdates;
 /// <summary>Reports the verification of each guest's update as the run's read-back.</summary>
 internal static class GuestUpdateReadBack
 {
-    public static void Report(ToolRun run, IEnumerable<GuestUpdate> updates)
+    public static void Report(ToolRun run, IReadOnlyList<GuestUpdate> updates)
     {
+        // The dashboard shows the read-back of a rollback in place of the report, so it must not hide a worse result.
+        if (updates.Any(update => update.State is GuestUpdateState.RolledBack))
+        {
+            foreach (var failed in updates.Where(u => u.State is GuestUpdateState.Failed or GuestUpdateState.Blocked))
+            {
+                var guest = ResourceRef.FormatGuest(failed.Name, failed.Vmid);
+                run.Report(Verification.Contradicted($"the update of {guest} failed without a rollback"));
+            }
+        }
+
         foreach (var verification in updates.Select(ToVerification).OfType<Verification>())
         {
             run.Report(verification);
@@ -31,7 +41,7 @@ internal static class GuestUpdateReadBack
                 $"{guest} has no service check and could not be compared"
             ),
             GuestUpdateState.RolledBack => Verification.Contradicted(
-                $"something in {guest} stopped working after the update"
+                $"the update broke {guest}, which was rolled back{(update.HasRecovered ? "" : " and needs a check")}"
             ),
             _ => null,
         };

@@ -100,7 +100,10 @@ internal static class GuestUpdateResults
             $"After the update: {cause}",
             $"After the rollback: {recovery.Describe("The service checks pass again.")}",
             recovery.Status is ServiceCheckStatus.Passing ? null : "Check the guest."
-        );
+        ) with
+        {
+            HasRecovered = recovery.Status is ServiceCheckStatus.Passing,
+        };
 
     public static GuestUpdate FromError(GuestUpdateJob job, Exception error)
     {

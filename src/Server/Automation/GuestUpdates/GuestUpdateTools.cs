@@ -54,7 +54,7 @@ internal sealed class GuestUpdateTools(
         "update the app {name} in {guest}"
     )]
     [ReadBack("each guest's services, containers, ports and service checks", MayChangeNothing = true)]
-    [Title("Install guest updates")]
+    [Title("Update guests")]
     [Phrase("install updates in {guests}")]
     [Traits(
         ToolTraits.PublicPlan

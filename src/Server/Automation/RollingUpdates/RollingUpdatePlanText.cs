@@ -133,7 +133,7 @@ internal static class RollingUpdatePlanText
         {
             null => "",
             0 => "install any new updates, ",
-            var count => $"upgrade {Plural.Format(count.Value, "package")}, ",
+            var count => $"update {Plural.Format(count.Value, "package")}, ",
         };
         yield return new(name, null, upgrade + reboot);
         foreach (var migration in plan.Migrations)

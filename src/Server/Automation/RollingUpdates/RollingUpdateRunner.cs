@@ -176,7 +176,7 @@ internal sealed class RollingUpdateRunner(
         {
             RollingUpdateStep.Check => "Check quorum, Ceph and packages",
             RollingUpdateStep.Drain => "Migrate guests away",
-            RollingUpdateStep.Upgrade => "Upgrade packages",
+            RollingUpdateStep.Upgrade => "Update packages",
             RollingUpdateStep.Reboot => "Reboot",
             _ => "Bring guests back",
         };

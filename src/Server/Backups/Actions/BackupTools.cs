@@ -540,7 +540,7 @@ internal sealed class BackupTools(
         {
             Summary = $"Delete {DescribeBackup(liveCluster, backup)}.",
             Subject = GetSubject(liveCluster, backup),
-            Changes = [new(volume.Value, Sizes.FormatGib(backup.Bytes), null)],
+            Changes = [new(volume.Value, Sizes.FormatGib(backup.Bytes), null) { IsDetail = true }],
             WarningDetails = [PlanWarning.DataLoss("A deleted backup cannot be recovered.")],
         };
     }

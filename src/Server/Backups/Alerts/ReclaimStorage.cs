@@ -14,7 +14,7 @@ using Jarvis.Server.Platform.Formatting;
 namespace Jarvis.Server.Backups.Alerts;
 
 /// <summary>Proposes deleting a backup that newer ones have superseded, and lists other uses of space.</summary>
-internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots) : Runbook
+internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots, LiveClusters clusters) : Runbook
 {
     /// <summary>This many of each guest's newest backups are never proposed for deletion.</summary>
     private const int BackupsToKeep = 2;
@@ -22,6 +22,9 @@ internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots) : Runboo
     private const double TargetUsage = 0.92;
     private const int MaxListed = 8;
     private const int MaxNamed = 3;
+
+    /// <summary>Deleting a smaller ISO image or template would not help a full storage.</summary>
+    private const long MinMediaBytes = 100L << 20;
 
     public override string Name => "reclaim-storage";
 
@@ -75,14 +78,19 @@ internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots) : Runboo
             .. StorageEvidence.Describe(usage),
             .. surplus
                 .Take(MaxListed)
-                .Select(v => new Evidence("old backup", $"{v.Name}, {Sizes.FormatGib(v.Bytes)}", null, v.At)),
+                .Select(v => new Evidence(
+                    "old backup",
+                    $"{DescribeOwner(context, v)}, {Sizes.FormatGib(v.Bytes)}",
+                    null,
+                    v.At
+                )),
         ];
         var needed = await undoSnapshots.ListUndoSnapshotsAsync(context.Snapshot.View.Key, cancellationToken);
         ProposedCall[] alternatives =
         [
             .. CreateSnapshotDeletions(context, usage, needed).Take(MaxListed),
             .. usage
-                .Items.Where(use => use.Kind is StorageUseKind.InstallMedia)
+                .Items.Where(use => use.Kind is StorageUseKind.InstallMedia && use.SizeBytes >= MinMediaBytes)
                 // The tool deletes no imported images.
                 .Where(use => !use.Name!.Contains(":import/", StringComparison.Ordinal))
                 .Take(MaxListed / 2)
@@ -122,8 +130,8 @@ internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots) : Runboo
 
         return new RemediationPlan.Call(
             arguments,
-            $"Delete the backup {largest.Name} ({Sizes.FormatGib(largest.Bytes)}, {Timestamps.FormatDate(largest.At)}) and keep the "
-                + $"guest's newer backups"
+            $"Delete the backup of {DescribeOwner(context, largest)} from {Timestamps.FormatDate(largest.At)} "
+                + $"({Sizes.FormatGib(largest.Bytes)}), and keep its newer backups"
         )
         {
             Evidence = evidence,
@@ -133,6 +141,15 @@ internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots) : Runboo
 
     public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
         new(context.Storage is { Used: { } used, Total: > 0 and var total } && used < total * TargetUsage);
+
+    /// <summary>The guest that has the backup's VMID now is not named if the backup is of an earlier one.</summary>
+    private string DescribeOwner(RunbookContext context, Backup backup)
+    {
+        var formerGuests = clusters.Find(context.Snapshot.View.Key)?.FormerGuests;
+        var isFormer = formerGuests?.OwnsBackup(backup.Vmid, backup.At?.ToUnixTimeSeconds(), backup.Name) is true;
+        var guest = isFormer ? null : context.Snapshot.Guest(backup.Vmid ?? 0);
+        return guest?.DisplayName ?? FormattableString.Invariant($"guest {backup.Vmid}");
+    }
 
     private static async Task<(IReadOnlyList<Backup>? Backups, string? Error)> ListBackupsAsync(
         RunbookContext context,

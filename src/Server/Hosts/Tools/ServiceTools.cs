@@ -171,6 +171,7 @@ internal sealed class ServiceTools(NodeShellService shellService, ApiServiceRest
             Summary = $"Restart {service} on {current.Node}.",
             Changes = [new(service.Value, current.ActiveState, "restarted")],
             WarningDetails = ["The service will be unavailable briefly."],
+            Undo = UndoTexts.Restart,
         };
     }
 
@@ -201,7 +202,7 @@ internal sealed class ServiceTools(NodeShellService shellService, ApiServiceRest
         {
             ServiceAction.Start => (current.ActiveState, "active", "stop the service"),
             ServiceAction.Stop => (current.ActiveState, "inactive", "start the service"),
-            ServiceAction.Restart => (current.ActiveState, "restarted", null),
+            ServiceAction.Restart => (current.ActiveState, "restarted", UndoTexts.Restart),
             ServiceAction.Enable => (current.UnitState, "enabled", "disable it"),
             _ => (current.UnitState, "disabled", "enable it"),
         };

@@ -123,6 +123,18 @@ internal sealed class DiagnosisService(
             facts = facts with { Guests = [.. facts.Guests.Select(other => other.Vmid == own.Vmid ? tested : other)] };
         }
 
+        if (
+            fault.Subject is FaultSubject.Space
+            && facts.Storages.FirstOrDefault(s =>
+                s.Name == fault.StorageName && (s.Node is null || s.Node == focus.Node)
+            )
+                is { Available: true } full
+        )
+        {
+            var listed = await new StorageContentQuery(reader).ReadAsync(full, cancellationToken);
+            facts = facts with { Storages = [.. facts.Storages.Select(other => other == full ? listed : other)] };
+        }
+
         var reboots = focus.Node is null
             ? []
             : await ownRecords.ReadRebootRequestsAsync(reader, focus.Node, until, cancellationToken);

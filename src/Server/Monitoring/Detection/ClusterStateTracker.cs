@@ -338,7 +338,15 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
             return DowntimeExplanation.None;
         }
 
-        if (context.FindMaintenance(guest.Ref, guest.Node) is { } window)
+        // A completed start does not explain the stop of a guest that has run since. The alert waits for the grace period.
+        var hasRun =
+            detector.State
+            is TrackedGuestState.Running
+                or TrackedGuestState.Investigating
+                or TrackedGuestState.Interrupted
+                or TrackedGuestState.Halted;
+        var findWindow = hasRun ? context.FindOngoingMaintenance : context.FindMaintenance;
+        if (findWindow(guest.Ref, guest.Node) is { } window)
         {
             return new(DowntimeReason.Requested, window);
         }

@@ -24,6 +24,9 @@ internal sealed record EvaluationContext(
     /// <summary>Given a target and its node, whether a shutdown by Jarvis covers it.</summary>
     public Func<string, string?, bool> IsShutDown { get; init; } = static (_, _) => false;
 
+    /// <summary>Like <see cref="FindMaintenance"/>, but without the grace period after a completed start.</summary>
+    public Func<string, string?, string?> FindOngoingMaintenance { get; init; } = FindMaintenance;
+
     /// <summary>Whether Jarvis still tries to read the sensors of the given node.</summary>
     public Func<string, bool> ReadsSensors { get; init; } = static _ => false;
 

@@ -24,12 +24,10 @@ internal sealed class EvaluationContextFactory(
         var downtime = state.Cluster.PlannedDowntime;
         var rebooting = downtime.RebootingNodes;
         var shutDown = downtime.GetCoverage(state.Cluster.Current, now);
-        return new(time.GetElapsedTime(_startedAt), now, (target, node) =>
-            windows.FirstOrDefault(w => w.Covers(key, target, node, now))?.Description
-            ?? FindReboot(rebooting, target, node)
-            ?? (shutDown.Covers(target, node) ? "a shutdown by Jarvis" : null)
-        )
+        var ongoing = downtime with { Shutdowns = [.. downtime.Shutdowns.Where(shutdown => shutdown.IsOpen)] };
+        return new(time.GetElapsedTime(_startedAt), now, CreateLookup(shutDown))
         {
+            FindOngoingMaintenance = CreateLookup(ongoing.GetCoverage(state.Cluster.Current, now)),
             HasServiceCheck = vmid =>
                 checks.Any(c => c.Definition.Vmid == vmid && c.Definition.Cluster == key && c.Settings.Enabled),
             RebootingNodes = rebooting,
@@ -37,6 +35,12 @@ internal sealed class EvaluationContextFactory(
             IsShutDown = shutDown.Covers,
             ReadsSensors = node => state.Cluster.Temperatures.IsPolled(node, now),
         };
+
+        Func<string, string?, string?> CreateLookup(ShutdownCoverage coverage) =>
+            (target, node) =>
+                windows.FirstOrDefault(w => w.Covers(key, target, node, now))?.Description
+                ?? FindReboot(rebooting, target, node)
+                ?? (coverage.Covers(target, node) ? "a shutdown by Jarvis" : null);
     }
 
     /// <summary>

@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -59,6 +60,7 @@ internal static class ProblemsApi
 
     private static async Task<Results<Ok<ProblemPage>, ProblemHttpResult>> ListAsync(
         ProblemService problems,
+        FixProposalService proposals,
         LiveClusters clusters,
         [MaxLength(64)] string? cluster,
         [MaxLength(300)] string? target,
@@ -85,7 +87,9 @@ internal static class ProblemsApi
             ? await problems.ListResolvedAsync(selected, cancellationToken)
             : await problems.ListOpenAsync(selected, cancellationToken);
         var items = all.Where(p => target is null || p.Affected.Any(IsTarget)).ToList();
-        return TypedResults.Ok(new ProblemPage([.. items.Take(MaxListed)], items.Count, problems.Error));
+        return TypedResults.Ok(
+            new ProblemPage([.. items.Take(MaxListed).Select(proposals.ApplyApproval)], items.Count, problems.Error)
+        );
 
         // A VMID can occur in several clusters.
         bool IsTarget(AffectedResource resource) =>
@@ -96,8 +100,12 @@ internal static class ProblemsApi
     private static async Task<Results<Ok<ProblemHistory>, ProblemHttpResult>> GetAsync(
         string id,
         ProblemService problems,
+        FixProposalService proposals,
         CancellationToken cancellationToken
-    ) => await problems.FindAsync(id, cancellationToken) is { } history ? TypedResults.Ok(history) : NotFound();
+    ) =>
+        await problems.FindAsync(id, cancellationToken) is { } history
+            ? TypedResults.Ok(history with { Problem = proposals.ApplyApproval(history.Problem) })
+            : NotFound();
 
     private static async Task<Results<Ok<DependencyReport>, ProblemHttpResult>> GetDependentsAsync(
         string id,

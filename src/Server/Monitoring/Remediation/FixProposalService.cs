@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Http;
@@ -27,7 +28,7 @@ internal sealed class FixProposalService(
             return ApiError.NotFound("INCIDENT_UNKNOWN", "The incident does not exist or has been resolved.");
         }
 
-        if (incident.State is IncidentState.Acting or IncidentState.Verifying)
+        if (incident.State is IncidentState.Acting or IncidentState.Verifying || invoker.IsApproved(incident))
         {
             return ApiError.Conflict("INCIDENT_BUSY", "A fix for this incident is already in progress.");
         }
@@ -86,6 +87,16 @@ internal sealed class FixProposalService(
             cancellationToken
         );
         return approval;
+    }
+
+    /// <summary>Shows a proposed fix as running from the moment of its approval.</summary>
+    public Problem ApplyApproval(Problem problem)
+    {
+        var isApproved =
+            problem.Fix.State is ProblemFixState.Proposed
+            && incidents.Open.Any(incident => incident.Id == problem.IncidentId && invoker.IsApproved(incident));
+        var running = problem.Fix with { State = ProblemFixState.Running, Note = null };
+        return isApproved ? problem with { Fix = running } : problem;
     }
 
     /// <summary>Rejects a proposed fix that the gate cannot be asked about, and leaves the incident to an operator.</summary>

@@ -48,6 +48,15 @@ internal static class Guardrails
         ?? CheckConcurrentFix(context)
         ?? CheckAutonomy(context);
 
+    /// <summary>Returns another incident whose fix is running or being verified.</summary>
+    public static Incident? FindConcurrentFix(Incident incident, IEnumerable<Incident> recent, DateTimeOffset now) =>
+        recent.FirstOrDefault(other =>
+            other.Id != incident.Id
+            && other.State is (IncidentState.Acting or IncidentState.Verifying)
+            && other.Attempts is [.., var last]
+            && (now - last.At).Duration() < StaleAttemptAge
+        );
+
     private static GuardrailViolation? CheckKillSwitch(GuardrailContext context) =>
         context switch
         {
@@ -150,13 +159,7 @@ internal static class Guardrails
     }
 
     private static GuardrailViolation? CheckConcurrentFix(GuardrailContext context) =>
-        context.RecentIncidents.FirstOrDefault(i =>
-            i.Id != context.Incident.Id
-            && i.State is (IncidentState.Acting or IncidentState.Verifying)
-            && i.Attempts is [.., var last]
-            && IsWithin(context, last, StaleAttemptAge)
-        )
-            is { } other
+        FindConcurrentFix(context.Incident, context.RecentIncidents, context.Now) is { } other
             ? new(GuardrailKind.BlastRadius, $"A fix for {other.Name} is in progress. Only one fix runs at a time.")
             : null;
 

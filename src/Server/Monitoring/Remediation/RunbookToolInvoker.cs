@@ -112,6 +112,20 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
     /// <exception cref="StoreUnavailableException">Approvals cannot be read.</exception>
     public Approval? FindApproval(string id) => kernel.Approvals.Find(id);
 
+    /// <summary>Whether a user has approved the incident's fix. The incident records that some seconds later.</summary>
+    public bool IsApproved(Incident incident)
+    {
+        try
+        {
+            var approval = incident.Approval is { } id ? FindApproval(id) : null;
+            return approval is { State: ApprovalState.Approved } or { Run: not null };
+        }
+        catch (StoreUnavailableException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>
     /// Creates the gate's caller for a runbook. A standing policy allows its calls from the required autonomy level up;
     /// below that, each call needs approval.

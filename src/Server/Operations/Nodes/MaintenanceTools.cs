@@ -84,7 +84,7 @@ internal sealed class MaintenanceTools(
             ("Migrate guests away", async () =>
                 new(migratingGuests.Count == 0 ? "No guest could be migrated." : await DrainAsync())
             ),
-            ("Upgrade packages", async () =>
+            ("Update packages", async () =>
                 upgrade
                     ? await UpgradeAsync(liveCluster, node.Value, options, restart, run, cancellationToken)
                     : new("Not requested.")
@@ -291,7 +291,7 @@ internal sealed class MaintenanceTools(
             {
                 yield return packages.Steps.Count == 0
                     ? "install any new updates"
-                    : $"upgrade {Plural.Format(packages.Steps.Count, "package")}";
+                    : $"update {Plural.Format(packages.Steps.Count, "package")}";
             }
 
             if (restart)

@@ -358,6 +358,7 @@ internal sealed class RebootTools(
                 ]
                 : [],
             Duration = "a few minutes",
+            Undo = UndoTexts.Restart,
         };
     }
 

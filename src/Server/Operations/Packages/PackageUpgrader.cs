@@ -37,7 +37,7 @@ public sealed record UpgradeReport(
     internal string Describe(bool willReboot)
     {
         var count = Packages.Count + NotShown;
-        var summary = count == 0 ? "There were no updates to install." : $"Upgraded {Plural.Format(count, "package")}.";
+        var summary = count == 0 ? "There were no updates to install." : $"Updated {Plural.Format(count, "package")}.";
         var keptBack = KeptBack.Count > 0 ? $" Kept back: {string.Join(", ", KeptBack)}." : "";
         return string.Join(' ', [summary + keptBack, .. Notes, .. willReboot ? [] : RestartNotes]);
     }
@@ -125,7 +125,7 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
         return new()
         {
             Summary =
-                $"Upgrade {(pending.Steps.Count == 1 ? "1 package" : $"{pending.Steps.Count} packages")} on "
+                $"Update {(pending.Steps.Count == 1 ? "1 package" : $"{pending.Steps.Count} packages")} on "
                 + $"{host.DisplayName}{(pending.SecurityCount > 0 ? $", including {pending.SecurityCount} for security" : "")}.",
             Changes = GetChanges(pending),
             WarningDetails = GetWarnings(pending, options, host.IsContainer),
@@ -254,7 +254,7 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
                 : new([], await OutdatedServices.FindAsync(host, cancellationToken), null);
             if (restarts.Error is not null)
             {
-                throw new ShellFailedException($"Upgraded the packages of {host.DisplayName}. {restarts.Error}");
+                throw new ShellFailedException($"Updated the packages of {host.DisplayName}. {restarts.Error}");
             }
         }
 

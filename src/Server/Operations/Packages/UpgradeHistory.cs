@@ -17,8 +17,8 @@ internal sealed class UpgradeHistory(EventLog events)
                 Severity = succeeded ? Severity.Info : Severity.Warning,
                 Source = Source.System,
                 Summary = succeeded
-                    ? $"Upgraded {packages} on {host.TargetName}."
-                    : $"The upgrade of {packages} on {host.TargetName} failed or was not confirmed.",
+                    ? $"Updated {packages} on {host.TargetName}."
+                    : $"The update of {packages} on {host.TargetName} failed or was not confirmed.",
                 Cluster = host.Shell.Cluster.Key,
                 Target = host.Target,
                 Correlation = run.AuditId,

@@ -129,6 +129,7 @@ internal sealed class UpgradeTools(
         "apply the security fixes to {node}"
     )]
     [ReadBack("the remaining updates, and after a reboot the node's boot time", MayChangeNothing = true)]
+    [Title("Update node")]
     [Phrase("install updates on {node}[{reboot_if_needed=true}, with a reboot if needed]")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes)]
     [OfferedTo(Audiences.SmallChat)]
@@ -159,7 +160,7 @@ internal sealed class UpgradeTools(
             }
             catch (InvalidOperationException e)
             {
-                throw new TaskFailedException($"Upgraded the packages on {node}, and it needs a reboot. {e.Message}");
+                throw new TaskFailedException($"Updated the packages on {node}, and it needs a reboot. {e.Message}");
             }
 
             report = report with { Kernel = report.NewestKernel, NeedsRestart = false, RestartNotes = [] };
@@ -186,6 +187,7 @@ internal sealed class UpgradeTools(
         "patch the LXC {guest}"
     )]
     [ReadBack("the remaining updates", MayChangeNothing = true)]
+    [Title("Update container")]
     [Phrase("install updates in {guest}")]
     [Traits(ToolTraits.PublicPlan)]
     public async Task<UpgradeReport> UpgradeContainerAsync(

@@ -3,6 +3,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 using GuestStatus = Jarvis.Proxmox.Wire.GuestStatus;
 
 namespace Jarvis.Server.Operations.Power;
@@ -39,7 +40,7 @@ internal sealed record PowerTransition(string Verb, string From, string To, Plan
         };
 
     public static PowerTransition Restart { get; } =
-        new("Reboot", Running, Running, "The guest will be unavailable briefly.", null);
+        new("Reboot", Running, Running, "The guest will be unavailable briefly.", UndoTexts.Restart);
 
     public static PowerTransition Suspend { get; } =
         new("Pause", Running, Paused, "The VM will stay paused in memory until it is resumed.", "resume the VM");
@@ -50,7 +51,7 @@ internal sealed record PowerTransition(string Verb, string From, string To, Plan
     public static PowerTransition RestartContainer(TimeSpan timeout) =>
         Restart with
         {
-            Warning = PlanWarning.DataLoss(
+            Warning = new PlanWarning(
                 $"The container will be unavailable briefly. If it has not shut down after "
                     + $"{Durations.FormatSeconds(timeout)}, Proxmox kills it and unsaved data is lost."
             ),

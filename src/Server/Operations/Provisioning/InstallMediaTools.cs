@@ -79,7 +79,7 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
         return new()
         {
             Summary = $"Delete {file} from {storage}.",
-            Changes = [new(volume.VolId, Sizes.FormatGib(volume.Size), null)],
+            Changes = [new(volume.VolId, Sizes.FormatGib(volume.Size), null) { IsDetail = true }],
             WarningDetails = volume.Content is "iso"
                 ? ["A VM with this ISO in its CD drive will not start until the ISO is detached."]
                 : [],

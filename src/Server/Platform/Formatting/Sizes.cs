@@ -8,10 +8,14 @@ internal static class Sizes
     private const double GibiByte = 1L << 30;
     private const int MibPerGib = 1024;
 
+    /// <summary>Formats a size in GiB, or in a smaller unit if it would be rounded to zero.</summary>
     public static string FormatGib(double? bytes) =>
-        bytes is { } value
-            ? string.Create(CultureInfo.InvariantCulture, $"{value / GibiByte:0.#} GiB")
-            : "an unknown size";
+        bytes switch
+        {
+            null => "an unknown size",
+            > 0 and < GibiByte / 20 => Format(bytes),
+            _ => string.Create(CultureInfo.InvariantCulture, $"{bytes / GibiByte:0.#} GiB"),
+        };
 
     /// <summary>Formats a size in the unit that suits it, from KiB to TiB.</summary>
     public static string Format(double? bytes) =>

@@ -2,13 +2,18 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Operations;
 
 namespace Jarvis.Server.Showcase.Scenes;
 
 /// <summary>Kills a container's process.</summary>
-internal sealed class CrashScene(DemoSimulator demo, IncidentStore incidents, TimeProvider time)
-    : IncidentScene(incidents, time)
+internal sealed class CrashScene(
+    DemoSimulator demo,
+    IncidentStore incidents,
+    RunbookToolInvoker invoker,
+    TimeProvider time
+) : IncidentScene(incidents, invoker, time)
 {
     /// <summary>The monitor takes an earlier stop for a part of the start, and waits minutes for the guest.</summary>
     private static readonly TimeSpan MinUptime = TimeSpan.FromSeconds(60);

@@ -3,14 +3,19 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Showcase.Scenes;
 
 /// <summary>Fills a node's storage with backups of one guest, as a job without retention would.</summary>
-internal sealed class FullDiskScene(DemoSimulator demo, IncidentStore incidents, TimeProvider time)
-    : IncidentScene(incidents, time)
+internal sealed class FullDiskScene(
+    DemoSimulator demo,
+    IncidentStore incidents,
+    RunbookToolInvoker invoker,
+    TimeProvider time
+) : IncidentScene(incidents, invoker, time)
 {
     private const string StorageName = "local";
     private const double Usage = 0.97;

@@ -1,11 +1,12 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Showcase.Scenes;
 
 /// <summary>A scene whose fault opens an incident. Its stages are the fault, detection, explanation, fix and verification.</summary>
-internal abstract class IncidentScene(IncidentStore incidents, TimeProvider time) : Scene
+internal abstract class IncidentScene(IncidentStore incidents, RunbookToolInvoker invoker, TimeProvider time) : Scene
 {
     private const int DetectStage = 1;
     private const int ExplainStage = 2;
@@ -47,12 +48,28 @@ internal abstract class IncidentScene(IncidentStore incidents, TimeProvider time
         }
 
         var finding = incident.LikelyCause ?? incident.Summary;
+        if (
+            incident is { State: IncidentState.Diagnosing, Blocked: not null }
+            && Guardrails.FindConcurrentFix(incident, recent, Now) is { } other
+        )
+        {
+            var wait = $"Jarvis runs one fix at a time, so this one waits until the fix for {other.Name} has finished…";
+            return new(SceneState.Playing, FixStage, $"{finding} {wait}")
+            {
+                Link = new("View that fix", DashboardLinks.Incident(other.Id)),
+            };
+        }
+
         var isFixed = incident.Attempts.Any(attempt => attempt.Outcome is RemediationAttempt.Completed);
         var progress = incident switch
         {
             { IsOpen: false } when isFixed => Finish(describeResult(incident)),
             { IsOpen: false } => new(SceneState.Stopped, FixStage, "The problem ended before Jarvis applied a fix."),
-            { State: IncidentState.Acting } => new(SceneState.Playing, FixStage, $"{finding} Applying the fix…"),
+            _ when incident.State is IncidentState.Acting || invoker.IsApproved(incident) => new(
+                SceneState.Playing,
+                FixStage,
+                $"{finding} Applying the fix…"
+            ),
             { State: IncidentState.Verifying } => new(
                 SceneState.Playing,
                 VerifyStage,

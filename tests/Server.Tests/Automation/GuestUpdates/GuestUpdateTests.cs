@@ -105,6 +105,10 @@ public sealed class GuestUpdateTests
 
         Assert.Equal("failed", outcome.GetProperty("outcome").GetString());
         Assert.StartsWith("ci (104): Rolled back", outcome.GetProperty("why").GetString(), StringComparison.Ordinal);
+        Assert.Equal(
+            "the update broke ci (104), which was rolled back",
+            outcome.GetProperty("verification").GetProperty("detail").GetString()
+        );
         var (good, bad) = (await WaitForEndAsync(rig, 102), await WaitForEndAsync(rig, 104));
         Assert.Equal((GuestUpdateState.Updated, true), (good.State, good.Rebooted));
         Assert.Equal(GuestUpdateState.RolledBack, bad.State);

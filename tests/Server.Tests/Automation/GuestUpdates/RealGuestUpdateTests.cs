@@ -169,7 +169,7 @@ public sealed class RealGuestUpdateTests
         AssertResult(
             await UpdateAsync(rig.Tools, new { guest = Vmid }),
             GuestUpdateState.NotVerified,
-            "Upgraded 1 package"
+            "Updated 1 package"
         );
 
         Assert.Equal("alpha-2-1.noarch\n", await guest.RunAsync("rpm -q alpha"));

@@ -14,9 +14,9 @@ namespace Jarvis.Server.Tests.Automation.GuestUpdates;
 public sealed class VerifiedUpdateTests
 {
     [Theory]
-    [InlineData("debian", "Upgraded 2 packages and rebooted.")]
-    [InlineData("alpine", "Upgraded 1 package and rebooted.")]
-    [InlineData("fedora", "Upgraded 2 packages and rebooted.")]
+    [InlineData("debian", "Updated 2 packages and rebooted.")]
+    [InlineData("alpine", "Updated 1 package and rebooted.")]
+    [InlineData("fedora", "Updated 2 packages and rebooted.")]
     public async Task A_bad_upgrade_is_rolled_back_and_a_good_one_is_kept(string os, string expected)
     {
         await using var rig = await StartAsync();
@@ -53,7 +53,7 @@ public sealed class VerifiedUpdateTests
         );
         var update = await UpdateAsync(rig, new { guest = 104, security_only = true });
 
-        AssertResult(update, GuestUpdateState.Updated, "Upgraded 1 package.", "Left out 1 other update.");
+        AssertResult(update, GuestUpdateState.Updated, "Updated 1 package.", "Left out 1 other update.");
     }
 
     [Fact]

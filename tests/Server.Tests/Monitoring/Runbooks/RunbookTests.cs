@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -230,7 +231,13 @@ public sealed class RunbookTests
 
         Assert.Equal("delete_backup", incident.Proposal!.Tool);
         Assert.Contains("vzdump", incident.Proposal.Arguments, StringComparison.Ordinal);
-        Assert.Contains(incident.Evidence, e => e.Label == "old backup");
+        Assert.Matches(
+            @"^Delete the backup of cache \(103\) from [-\d]+ \([.\d]+ [MG]iB\), and keep",
+            incident.Proposal.Description
+        );
+        Assert.Contains(incident.Evidence, e =>
+            e.Label == "old backup" && e.Value.StartsWith("cache (103), ", StringComparison.Ordinal)
+        );
         await rig.ApproveAsync(incident.Id);
         await rig.WaitForIncidentAsync("storage/nfs", i => i.Attempts is [{ Outcome: "done" }]);
         Assert.Single(await rig.GetToolCallersAsync("delete_backup"));
@@ -274,6 +281,20 @@ public sealed class RunbookTests
         );
         Assert.All(files.Offers, o => Assert.Equal("delete_install_media", o.Tool));
         Assert.Contains("Delete ISO images and templates", files.Blocked, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_approved_fix_is_shown_as_running_before_its_incident_records_it()
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 2);
+        await rig.FaultAsync("guest-crash", "102");
+        var incident = await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Proposed);
+
+        await rig.ApproveAsync(incident.Id);
+
+        var problem = (await rig.SendAsync(HttpMethod.Get, $"/api/problems/{incident.Id}")).GetProperty("problem");
+        Assert.Equal("running", problem.GetProperty("fix").GetProperty("state").GetString());
+        await rig.SendAsync(HttpMethod.Post, $"/api/incidents/{incident.Id}/plan", expected: HttpStatusCode.Conflict);
     }
 
     [Fact]

@@ -30,14 +30,14 @@ public sealed class MaintenanceToolsTests
         var (plan, answer) = await rig.ApproveAsync("maintain_node", new { node = "pve1" }, step: ClockStep);
 
         Assert.Equal(
-            "Run maintenance on pve1: migrate 2 guests away, then upgrade 1 package, then reboot, then "
+            "Run maintenance on pve1: migrate 2 guests away, then update 1 package, then reboot, then "
                 + "bring the migrated guests back.",
             plan.GetProperty("summary").GetString()
         );
         Assert.Contains("alpha 1.0 → 1.1", UpgradeToolsTests.GetChanges(plan));
         Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
         Assert.Equal(
-            ["Migrated 2 guests.", "Upgraded 1 package.", "The node was back online", "Migrated 2 guests."],
+            ["Migrated 2 guests.", "Updated 1 package.", "The node was back online", "Migrated 2 guests."],
             GetStepResults(answer)
                 .Select(t =>
                     t.StartsWith("The node was back online", StringComparison.Ordinal) ? "The node was back online" : t
@@ -92,7 +92,7 @@ public sealed class MaintenanceToolsTests
         Assert.Equal("failed", answer.GetProperty("outcome").GetString());
         var reason = answer.GetProperty("why").GetString()!;
         Assert.StartsWith(
-            "Upgrade packages: apt failed to finish upgrading pve1 (100). Output: E: "
+            "Update packages: apt failed to finish upgrading pve1 (100). Output: E: "
                 + "Sub-process dpkg returned an error code (1)",
             reason,
             StringComparison.Ordinal

@@ -15,4 +15,24 @@ public sealed class ContainerRestartTests
         Assert.DoesNotContain("kills", vm, StringComparison.Ordinal);
         Assert.Contains("after 60 s, and their unsaved data is lost: cache (103).", bulk, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public async Task A_job_shows_no_reboot_as_data_loss_or_as_irreversible()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        object[] steps =
+        [
+            new { tool = "restart_container", args = new { guest = 103 } },
+            new { tool = "restart_vm", args = new { guest = 104 } },
+            new { tool = "bulk_guests", args = new { action = "restart", selector = new { node = "pve1" } } },
+        ];
+
+        var plan = await rig.PreviewPlanAsync("run_job", new { title = "Reboot", steps });
+
+        Assert.Equal(
+            [false, false, false],
+            plan.GetProperty("steps").EnumerateArray().Select(step => step.GetProperty("isIrreversible").GetBoolean())
+        );
+        Assert.DoesNotContain("dataLoss", plan.ToString(), StringComparison.Ordinal);
+    }
 }

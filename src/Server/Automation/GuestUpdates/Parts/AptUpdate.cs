@@ -11,7 +11,7 @@ internal sealed class AptUpdate(GuestUpdateJob job, GuestHandle handle, GuestApt
     private const int MaxListedPackages = 10;
     private PendingUpgrade _pending = new([], []);
 
-    public string Progress => "Upgrading packages.";
+    public string Progress => "Updating packages.";
 
     public async Task<bool> PrepareAsync(CancellationToken cancellationToken)
     {
@@ -31,7 +31,7 @@ internal sealed class AptUpdate(GuestUpdateJob job, GuestHandle handle, GuestApt
     public async Task<string?> ApplyAsync(CancellationToken cancellationToken)
     {
         var result = await apt.InstallAsync(host, _pending.Arguments, job.Run, cancellationToken);
-        job.Changes.Add($"upgraded {Plural.Format(_pending.Steps.Count, "package")}");
+        job.Changes.Add($"updated {Plural.Format(_pending.Steps.Count, "package")}");
         return result.Error;
     }
 

@@ -20,7 +20,7 @@ internal sealed class PackageManagerUpdate(
 
     private IReadOnlyList<PackageStep> _steps = [];
 
-    public string Progress => "Upgrading packages.";
+    public string Progress => "Updating packages.";
 
     public async Task<bool> PrepareAsync(CancellationToken cancellationToken)
     {
@@ -40,7 +40,7 @@ internal sealed class PackageManagerUpdate(
     {
         var command = manager.GetUpgradeCommand(job.Request.Options.SecurityOnly);
         var result = await detached.RunAsync(handle, command, limits.Install, cancellationToken);
-        job.Changes.Add($"upgraded {Plural.Format(_steps.Count, "package")}");
+        job.Changes.Add($"updated {Plural.Format(_steps.Count, "package")}");
         return result.DescribeFailure(manager.Name);
     }
 

@@ -29,7 +29,7 @@ internal static class GuestUpdatePlanText
             (request.Packages, request.Options.SecurityOnly) switch
             {
                 (true, true) => "install the security updates",
-                (true, false) => "upgrade all packages",
+                (true, false) => "update all packages",
                 _ => null,
             },
             request.App is null ? null : $"update the app {request.App}",

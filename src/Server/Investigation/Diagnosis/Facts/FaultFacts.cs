@@ -192,6 +192,9 @@ internal sealed record StorageFacts
     public long? FreeBytes { get; init; }
     public bool? Available { get; init; } = true;
 
+    /// <summary>What takes the most space, as a plural subject such as "Backups". Null if it was not read.</summary>
+    public string? LargestUse { get; init; }
+
     /// <summary>Returns the pool below the storage, or null if that is unknown.</summary>
     public PoolLayout? FindPool(StorageLayout? layout) =>
         layout?.FindPool(Type, Type is "zfspool" ? Pool ?? Name : Pool, Path);

@@ -130,16 +130,23 @@ internal static partial class SpaceRules
         }
 
         var usage = GetUsage(fault, storage);
-        var subject =
+        var percent = RuleMatch.FormatPercent(usage);
+        var summary = storage.LargestUse is { } largest
+            ? $"{largest} take the most space on storage {storage.Name}, which is {percent} full."
+            : $"Storage {storage.Name} is nearly full ({percent}).";
+        if (
             usage > (storage.UsedPercent ?? 0) + 1
             && FindPool(fault, storage) is { } pool
             && pool.MetadataPercent > pool.DataPercent
-                ? $"The metadata of the thin pool {pool.Name} of storage {storage.Name}"
-                : $"Storage {storage.Name}";
+        )
+        {
+            summary =
+                $"The metadata of the thin pool {pool.Name} of storage {storage.Name} is nearly full ({percent}).";
+        }
+
         return Describe(fault, storage, [], storage.Type is "lvmthin") with
         {
-            Summary =
-                $"{subject} is nearly full ({RuleMatch.FormatPercent(usage)}).{DescribeReservation(fault, storage)}",
+            Summary = $"{summary}{DescribeReservation(fault, storage)}",
         };
     }
 
@@ -240,6 +247,7 @@ internal static partial class SpaceRules
         if (!isThin)
         {
             var reservation = DescribeReservation(fault, storage);
+            var content = storage?.LargestUse is { } largest ? $" {largest} take the most space." : "";
             var advice = (storage, reservation) switch
             {
                 (null, _) => "Free up space on the storage, or enlarge it.",
@@ -248,7 +256,9 @@ internal static partial class SpaceRules
             };
             return new(
                 Causes.StorageFull,
-                name is null ? "A storage ran out of space." : $"Storage {name} ran out of space.{reservation}",
+                name is null
+                    ? "A storage ran out of space."
+                    : $"Storage {name} ran out of space.{content}{reservation}",
                 fault switch
                 {
                     { Failure: not null } => $"{advice} Then retry the task.",
