@@ -202,6 +202,7 @@ test('edits thresholds and maintenance windows, and runs a health check', async 
   const clickButton = (name: string) => page.getByRole('button', { name, exact: true }).first().click()
   const settings = async () => (await server.api<SettingsPage>('/api/monitor/settings')).settings
   await signIn(page, server.url, '/settings/monitoring')
+  await page.getByText('Show thresholds').click()
   await clickButton('Edit Node memory')
   await page.getByLabel('Warning (%)').fill('120')
   await clickButton('Save')

@@ -28,7 +28,7 @@ test('tells an operator to ask an administrator', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Generate key' })).toHaveCount(0)
 })
 
-test('Upgrade leads to the setup, one pasted command enables all nodes, and another removes the access', async ({
+test('Update leads to the setup, one pasted command enables all nodes, and another removes the access', async ({
   page,
 }) => {
   test.skip(!NodeSandbox.isAvailable, 'creates an account in a copy of /etc, which requires root and sudo')
@@ -40,7 +40,7 @@ test('Upgrade leads to the setup, one pasted command enables all nodes, and anot
   await page
     .getByRole('row')
     .filter({ has: page.getByRole('link', { name: 'pve1', exact: true }) })
-    .getByRole('button', { name: 'Upgrade' })
+    .getByRole('button', { name: 'Update…' })
     .click()
 
   const dialog = page.getByRole('dialog', { name: 'Set up SSH' })

@@ -66,18 +66,18 @@ test('lists node and container updates, and upgrades a container with the passph
   await expect(container).toContainText('1 security')
   await checkAccessibility(page, 'updates of a node')
 
-  await container.getByRole('button', { name: 'Upgrade' }).click()
+  await container.getByRole('button', { name: 'Update…' }).click()
   const dialog = page.getByRole('dialog')
   await expect(dialog).toContainText('openssl')
-  await expect(dialog.getByRole('button', { name: 'Upgrade container' })).toBeDisabled()
+  await expect(dialog.getByRole('button', { name: 'Update container' })).toBeDisabled()
   expect(existsSync(join(folder, 'done'))).toBe(false)
   await dialog.getByLabel('Approval passphrase').fill(passphrase)
-  await dialog.getByRole('button', { name: 'Upgrade container' }).click()
+  await dialog.getByRole('button', { name: 'Update container' }).click()
   await expect(container).toContainText('Up to date')
   expect(existsSync(join(folder, 'done'))).toBe(true)
 
   await page.goto(`${server.url}/c/lab/updates/history`)
-  await expect(page.getByRole('row', { name: /Upgraded 1 package on dns \(101\)/ })).toContainText('Updated')
+  await expect(page.getByRole('row', { name: /Updated 1 package on dns \(101\)/ })).toContainText('Updated')
   expect(pageErrors).toEqual([])
 })
 
@@ -105,8 +105,8 @@ test('says that the updates of a VM are unknown, and checks them', async ({ page
   await page.getByRole('button', { name: 'Check all' }).click()
   await expect(guest('db (102)')).toContainText(/\d+ packages?/, { timeout: 60_000 })
   await page.screenshot({ path: testInfo.outputPath('updates.png') })
-  await guest('ci (104)').getByRole('button', { name: 'Upgrade…' }).click()
-  await expect(page.getByRole('dialog', { name: 'Upgrade ci (104)' })).toContainText('create a snapshot')
+  await guest('ci (104)').getByRole('button', { name: 'Update…' }).click()
+  await expect(page.getByRole('dialog', { name: 'Update ci (104)' })).toContainText('create a snapshot')
   await page.getByRole('button', { name: 'Cancel' }).click()
 
   await page.setViewportSize({ width: 390, height: 844 })

@@ -48,6 +48,7 @@ test('cuts and restores the power of the demo', async ({ page }) => {
 
   await card.getByRole('button', { name: 'Simulate power cut' }).click()
   await expect(card.getByText('On battery', { exact: true })).toBeVisible()
+  await card.getByText('History', { exact: true }).click()
   await expect(card.getByText(/Power cuts: .*not ended/)).toBeVisible()
   await checkAccessibility(page, 'a UPS on battery')
 

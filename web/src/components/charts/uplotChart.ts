@@ -50,6 +50,9 @@ const formatTick = (seconds: number, step: number) => {
   return step >= SECONDS_PER_DAY || time === '00:00' ? formatShortDate(seconds * 1_000) : time
 }
 
+const hasOneSample = (values: ArrayLike<number | null | undefined>) =>
+  Array.from(values).filter((value) => typeof value === 'number').length === 1
+
 function toUplotOptions(
   { series: lines, format, yMax, unit, syncKey, onCursor }: ChartOptions,
   width: number,
@@ -96,7 +99,8 @@ function toUplotOptions(
         label: name,
         stroke: getCssVariable(TONE_TOKENS[tone]),
         width: 1.6,
-        points: { show: false },
+        // A single sample draws no line.
+        points: { show: (plot: uPlot, index: number) => hasOneSample(plot.data[index] ?? []) },
         ...(tone === 'accent'
           ? { fill: `color-mix(in srgb, ${getCssVariable(TONE_TOKENS[tone])} 10%, transparent)` }
           : {}),

@@ -17,10 +17,17 @@ const tones: Readonly<Record<Tier, BadgeTone>> = {
   black: 'neutral',
 }
 
-export function TierBadge({ tier }: { readonly tier: Tier }) {
+interface Props {
+  readonly tier: Tier
+  /** False for a call that the gate does not ask the passphrase for, such as one in the demo. */
+  readonly needsPassphrase?: boolean
+}
+
+export function TierBadge({ tier, needsPassphrase = true }: Props) {
+  const shownTier = tier === 'orange' && !needsPassphrase ? 'red' : tier
   return (
-    <Badge tone={tones[tier]} title={`Safety tier ${tier.toUpperCase()}`}>
-      {tierMeanings[tier]}
+    <Badge tone={tones[shownTier]} title={`Safety tier ${tier.toUpperCase()}`}>
+      {tierMeanings[shownTier]}
     </Badge>
   )
 }

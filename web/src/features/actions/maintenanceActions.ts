@@ -25,7 +25,7 @@ export function getNodeUpdateActions(
     { ...common, label: 'Check', title: `Check ${node} for updates`, tool: 'refresh_updates' },
     ...(hasUpdates
       ? withOptions(
-          { ...common, label: 'Upgrade', title: `Upgrade ${node}`, tool: 'upgrade_node' },
+          { ...common, label: 'Update…', title: `Update ${node}`, tool: 'upgrade_node' },
           { kind: 'upgradeNode', cluster, node },
         )
       : []),
@@ -75,7 +75,7 @@ export function getGuestUpdateActions(
     },
     ...(hasUpdates && !isVm
       ? withOptions(
-          { ...common, label: 'Upgrade', title: `Upgrade ${name} (${vmid})`, tool: 'upgrade_container' },
+          { ...common, label: 'Update…', title: `Update ${name} (${vmid})`, tool: 'upgrade_container' },
           { kind: 'upgradeContainer', cluster, vmid, name },
         )
       : []),

@@ -1,10 +1,11 @@
-import { useMutation } from '@tanstack/react-query'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import { type StageState, Stages } from '../../components/status/Stages.tsx'
 import type { SceneCall, SceneProgress, SceneView } from '../../contract/rest.gen.ts'
 import { runTool } from '../actions/runs/runTool.ts'
+import { powerOverviewQuery } from '../power/api.ts'
 import { ReviewFixButton } from '../problems/FixButtons.tsx'
 import { setDemoPowerCut } from '../ups/api.ts'
 
@@ -49,6 +50,14 @@ interface Props {
 /** The stages of a scene, what is happening now, and the visitor's next step. */
 export function SceneDetail({ cluster, scene, progress, children }: Props) {
   const { message, call, incidentToReview, canRestorePower, link } = progress
+  const client = useQueryClient()
+  // The power banner polls less often than a scene, and would lag behind it.
+  const powerMessage = scene.id === 'power' ? message : null
+  useEffect(() => {
+    if (powerMessage !== null) {
+      void client.invalidateQueries({ queryKey: powerOverviewQuery(cluster).queryKey, exact: true })
+    }
+  }, [client, cluster, powerMessage])
   const stages = scene.stages.map((title, index) => ({ title, state: getStageState(progress, index) }))
   return (
     <div className="scene-detail">

@@ -46,9 +46,7 @@ export default function TryItPanel({ cluster }: { readonly cluster: string }) {
       actions={
         <>
           <span className="try-it-hint">
-            {doneCount === 0
-              ? 'Break something. It is only a simulation.'
-              : `${doneCount} of ${scenes.length} done`}
+            {doneCount === 0 ? 'Break something. It is simulated.' : `${doneCount} of ${scenes.length} done`}
           </span>
           <button
             type="button"

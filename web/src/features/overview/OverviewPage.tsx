@@ -68,7 +68,7 @@ function Overview({ scope }: { readonly scope: string }) {
           <RunningNow />
         </Suspense>
       </ErrorBoundary>
-      <div className="overview">
+      <div className="overview" data-several-clusters={clusters.length > 1}>
         <KeyFigures scope={scope} clusters={clusters} />
         <HealthPanel scope={scope} clusters={clusters} />
         <NodesPanel scope={scope} clusters={clusters} />

@@ -1,4 +1,5 @@
 import { useMutation } from '@tanstack/react-query'
+import { CircleCheck } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
@@ -6,6 +7,7 @@ import { Select } from '../../components/forms/Select.tsx'
 import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import type { Problem } from '../../contract/rest.gen.ts'
+import { showNotice } from '../../lib/noticeStore.ts'
 import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 import { acknowledgeProblem, silenceProblem } from './api.ts'
 import { refreshProblems } from './live.ts'
@@ -14,6 +16,7 @@ import { IgnoreProblemButton } from './recommendations/IgnoreProblemButton.tsx'
 import { hasOwnFinding } from './recommendations/useFindings.ts'
 
 const MAX_REASON_LENGTH = 300
+const NOTICE_DURATION_MS = 6_000
 
 /** Minutes and label. */
 const SILENCE_DURATIONS = [
@@ -63,7 +66,12 @@ export function ProblemControls({ problem }: { readonly problem: Problem }) {
       {hasOwnFinding(problem) && !isScoped && <IgnoreProblemButton problem={problem} />}
       <ErrorMessage error={endSilence.error} />
       {dialog === 'acknowledge' && (
-        <ReasonDialog verb="Acknowledge" send={(reason) => acknowledgeProblem(id, reason)} onClose={close}>
+        <ReasonDialog
+          verb="Acknowledge"
+          result={`Acknowledged “${title}”`}
+          send={(reason) => acknowledgeProblem(id, reason)}
+          onClose={close}
+        >
           <p>
             <b>{title}.</b> Reminders stop, and the problem stays listed until it is resolved.
           </p>
@@ -72,6 +80,7 @@ export function ProblemControls({ problem }: { readonly problem: Problem }) {
       {dialog === 'silence' && (
         <ReasonDialog
           verb="Silence"
+          result={`Silenced “${title}”`}
           send={(reason) => silenceProblem(id, Number(minutes), reason)}
           onClose={close}
         >
@@ -87,14 +96,23 @@ export function ProblemControls({ problem }: { readonly problem: Problem }) {
 
 interface DialogProps {
   readonly verb: string
+  /** The notice that confirms the action. */
+  readonly result: string
   readonly send: (reason: string | null) => Promise<Problem>
   readonly onClose: () => void
   readonly children: ReactNode
 }
 
-function ReasonDialog({ verb, send, onClose, children }: DialogProps) {
+function ReasonDialog({ verb, result, send, onClose, children }: DialogProps) {
   const [reason, setReason] = useState('')
-  const save = useMutation({ mutationFn: () => send(reason.trim() || null), onSuccess: refreshProblems })
+  const save = useMutation({
+    mutationFn: () => send(reason.trim() || null),
+    onSuccess: () => {
+      const icon = <CircleCheck size={16} className="text-ok" />
+      showNotice({ id: 'problem action', title: result, icon, durationMs: NOTICE_DURATION_MS })
+      return refreshProblems()
+    },
+  })
   return (
     <TitledDialog title={`${verb} this problem?`} onClose={onClose}>
       <Form

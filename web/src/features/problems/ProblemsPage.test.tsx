@@ -5,6 +5,7 @@ import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
 import { buildCrashLoop, buildFix, buildProblem, problemsReply } from '../../../tests/support/problems.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import { useClockStore } from '../../lib/clockStore.ts'
+import { useNoticeStore } from '../../lib/noticeStore.ts'
 import { usePathname } from '../../lib/routing/navigation.ts'
 import { useSessionStore } from '../auth/store.ts'
 import { useHealthStore } from '../clusters/healthStore.ts'
@@ -94,6 +95,7 @@ it('silences a problem with a reason, and shows who did it', async () => {
   fireEvent.click(screen.getByRole('button', { name: 'Silence problem' }))
   expect(await screen.findByText(/^Silenced by ada until .*: New PSU$/)).toBeTruthy()
   expect(requests.find(({ method }) => method === 'POST')?.body).toEqual({ minutes: 480, reason: 'New PSU' })
+  expect(useNoticeStore.getState().notices.at(-1)?.title).toBe(`Silenced “${silenced.title}”`)
   expect(await screen.findByRole('button', { name: /^End silence/ })).toBeTruthy()
 })
 

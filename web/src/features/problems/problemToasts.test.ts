@@ -161,3 +161,7 @@ it('does not report the HA guests of an offline node separately', () => {
   const { shown } = derive([offline, fenced('pve1'), fenced('pve2')])
   expect(shown).toMatchObject([{ id: 'node.offline a' }, { count: 1, href: '/c/a/guest/102' }])
 })
+
+it('does not announce a silence or an acknowledgement as a problem', () => {
+  expect(derive([event('alert.changed', 'critical', { source: 'user', actor: 'ada' })]).shown).toEqual([])
+})

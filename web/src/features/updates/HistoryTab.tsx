@@ -17,7 +17,7 @@ import { RollingUpdateHistory } from './rolling/RollingUpdatePanels.tsx'
 const REFRESH_INTERVAL_MS = 10_000
 
 const upgradeColumns: readonly Column<EventView>[] = [
-  { id: 'summary', header: 'Upgrade', rowHeader: true, wrap: true, value: ({ summary }) => summary },
+  { id: 'summary', header: 'Update', rowHeader: true, wrap: true, value: ({ summary }) => summary },
   {
     id: 'result',
     header: 'Result',
@@ -79,12 +79,12 @@ function ClusterHistory({ cluster, name, showName }: Props) {
           items.length > 0 && <GuestUpdateHistory title={`Guest updates${suffix}`} updates={items} />
         }
       </QueryBoundary>
-      <QueryBoundary query={upgrades} subject="upgrades">
+      <QueryBoundary query={upgrades} subject="updates">
         {({ items }) =>
           items.length > 0 && (
-            <Panel title={`Node and container upgrades${suffix}`} flush>
+            <Panel title={`Node and container updates${suffix}`} flush>
               <DataTable
-                label={`Node and container upgrades${suffix}`}
+                label={`Node and container updates${suffix}`}
                 rows={items}
                 columns={upgradeColumns}
                 getRowId={({ id }) => String(id)}

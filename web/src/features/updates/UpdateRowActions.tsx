@@ -30,12 +30,12 @@ export function UpdateRowActions({ row, onUpdate }: Props) {
     <span className="updates-actions">
       {upgrade && (
         <ActionButton cluster={cluster} request={upgrade}>
-          Upgrade…
+          Update…
         </ActionButton>
       )}
       {hasUpdates && needsDialog && (
         <button type="button" className="btn" onClick={() => onUpdate(row)}>
-          Upgrade…
+          Update…
         </button>
       )}
       <LazyMenu label={label}>

@@ -1,6 +1,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { IntegrationRow, type TestResult } from '../../components/IntegrationRow.tsx'
+import { Details } from '../../components/layout/Details.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { RemoveDialog } from '../../components/overlays/RemoveDialog.tsx'
 import { EmptyState } from '../../components/status/EmptyState.tsx'
@@ -71,7 +72,9 @@ export default function UpsSettings() {
       </Panel>
       {statuses.data?.items.map((ups) => (
         <UpsCard key={ups.key} ups={ups} isCurrent={!statuses.isError}>
-          <UpsHistoryCharts ups={ups} />
+          <Details title="History">
+            <UpsHistoryCharts ups={ups} />
+          </Details>
         </UpsCard>
       ))}
       {editing && (

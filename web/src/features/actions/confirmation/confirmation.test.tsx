@@ -17,9 +17,9 @@ vi.mock('../../../hooks/useDebouncedValue.ts', () => ({ useDebouncedValue: (valu
 const EXECUTE = 'POST /api/tools/execute'
 const DECIDE = 'POST /api/approvals/one/decide'
 const WITHDRAW = 'POST /api/approvals/one/withdraw'
-const SUBMIT = 'Install updates'
+const SUBMIT = 'Update node'
 const ok = (body: unknown) => ({ status: 200, body })
-const plan = buildPlan({ tier: 'orange', summary: 'Upgrade 3 packages on pve1.' })
+const plan = buildPlan({ tier: 'orange', summary: 'Update 3 packages on pve1.' })
 const planned = (change: object = {}) => ok({ verdict: 'NEEDS_FACTOR', seen: 'preview', plan, ...change })
 const waiting = (change: Partial<ApprovalView> = {}) => ({
   status: 202,
@@ -41,7 +41,7 @@ async function press(name: string) {
 
 const openForm = async () => openActionDialog({ kind: 'upgradeNode', cluster: 'lab', node: 'pve1' })
 const openConfirmation = () =>
-  runTool({ title: 'Upgrade pve1', tool: 'upgrade_node', args: { node: 'pve1' }, confirmLabel: SUBMIT })
+  runTool({ title: 'Update pve1', tool: 'upgrade_node', args: { node: 'pve1' }, confirmLabel: SUBMIT })
 
 async function open(start: () => Promise<void>, replies: Parameters<typeof mockFetch>[0]) {
   const requests = mockFetch({
@@ -85,15 +85,15 @@ describe.each([
       { decision: 'approve', seen: 'digest', keyword: 'right' },
     ])
     expect(sent(WITHDRAW)).toEqual([])
-    expect(getRuns()).toMatchObject([{ title: 'Upgrade pve1', outcome: 'completed' }])
+    expect(getRuns()).toMatchObject([{ title: 'Update pve1', outcome: 'completed' }])
   })
 
   it('shows a plan that differs from the preview, and asks again', async () => {
-    const other = waiting({ plan: { ...plan, summary: 'Upgrade 9 packages on pve1.' } })
+    const other = waiting({ plan: { ...plan, summary: 'Update 9 packages on pve1.' } })
     const sent = await open(start, { [EXECUTE]: [planned(), other], [DECIDE]: completed })
     await enter('Approval passphrase', 'right')
     await press(SUBMIT)
-    await screen.findByText('Upgrade 9 packages on pve1.')
+    await screen.findByText('Update 9 packages on pve1.')
     expect(screen.getByRole('alert').textContent).toContain('The plan has changed')
     expect(sent(DECIDE)).toEqual([])
 

@@ -68,7 +68,7 @@ export function NodeActionDialog({ dialog: { kind, cluster, node }, onClose }: P
       >
         {isMaintenance && (
           <>
-            <CheckboxInput name="upgrade" label="Install updates" />
+            <CheckboxInput name="upgrade" label="Update packages" />
             <CheckboxInput name="restart" label="Reboot" />
           </>
         )}

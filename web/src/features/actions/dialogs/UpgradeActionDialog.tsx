@@ -15,7 +15,7 @@ interface Props {
 export function UpgradeActionDialog({ dialog, onClose }: Props) {
   const form = useFormModel({})
   const isNode = dialog.kind === 'upgradeNode'
-  const title = `Upgrade ${isNode ? dialog.node : dialog.name}`
+  const title = `Update ${isNode ? dialog.node : dialog.name}`
   const target = isNode
     ? { node: dialog.node, reboot_if_needed: form.flag('reboot_if_needed') }
     : { guest: dialog.vmid }
@@ -25,7 +25,7 @@ export function UpgradeActionDialog({ dialog, onClose }: Props) {
       <ActionForm
         form={form}
         request={{ title, tool: isNode ? 'upgrade_node' : 'upgrade_container', args }}
-        submitLabel="Install updates"
+        submitLabel={isNode ? 'Update node' : 'Update container'}
         onClose={onClose}
       >
         <UpgradeOptions />

@@ -309,13 +309,13 @@ it.each([
   ],
   [
     { kind: 'upgradeNode', cluster: 'lab', node: 'pve1' },
-    'Install updates',
+    'Update node',
     'upgrade_node',
     { node: 'pve1', security_only: false, reboot_if_needed: false },
   ],
   [
     { kind: 'upgradeContainer', cluster: 'lab', vmid: 101, name: 'web' },
-    'Install updates',
+    'Update container',
     'upgrade_container',
     { guest: 101, skip_failed_repositories: false },
   ],

@@ -21,7 +21,6 @@ import {
   getRun,
   getRuns,
   planToolCall,
-  withdrawApproval,
 } from '../api.ts'
 import { readPlannedCall } from '../confirmation/plannedCall.ts'
 import { formatJobTitle, JOB_TOOL, parseArguments, readJob } from '../jobs/jobCall.ts'
@@ -39,6 +38,7 @@ import {
 import { invalidateCluster } from './invalidateCluster.ts'
 import { parseRunReport } from './runReport.ts'
 import { restoreSavedRuns } from './savedRuns.ts'
+import { withdrawOwnRequest } from './withdrawOwnRequest.tsx'
 
 const MIN_POLL_MS = 250
 const MAX_POLL_MS = 1_000
@@ -261,9 +261,6 @@ export async function submitToolCall(
   }
   return null
 }
-
-/** A request that cannot be withdrawn has been decided, or expires soon. */
-export const withdrawOwnRequest = (id: string): void => void withdrawApproval(id).catch(() => null)
 
 /** Approves the request that `submitToolCall` has returned, and follows its run. Throws a refusal. */
 export async function approveOwnRequest(

@@ -1,6 +1,7 @@
 import { Link } from '@tanstack/react-router'
 import { Ban, CircleAlert, CircleCheck, Hourglass, LoaderCircle, TriangleAlert } from 'lucide-react'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
+import { Details } from '../../../components/layout/Details.tsx'
 import { jobPath } from '../../../lib/routing/paths.ts'
 import { buildPath } from '../../../lib/routing/urlPath.ts'
 import { JOB_TOOL } from '../../actions/jobs/jobCall.ts'
@@ -17,7 +18,7 @@ import {
 import { useHasRole } from '../../auth/store.ts'
 import { useGateStore } from '../../safety/store.ts'
 import { isUnconfirmed } from '../../safety/verification.ts'
-import { formatHeadline, formatStatus } from './runText.ts'
+import { formatHeadline, formatStatus, isRolledBack } from './runText.ts'
 import { TrayEntry } from './TrayEntry.tsx'
 
 interface Props {
@@ -32,7 +33,7 @@ function getIcon(run: ToolRun) {
   if (run.isCancelled) {
     return <Ban size={16} role="img" aria-label="cancelled" />
   }
-  if (run.outcome === 'failed' || run.outcome === 'refused') {
+  if ((run.outcome === 'failed' && !isRolledBack(run)) || run.outcome === 'refused') {
     return <CircleAlert size={16} className="text-bad" role="img" aria-label="error" />
   }
   if (run.outcome === 'unknown' || run.hasWarning || isUnconfirmed(run.verification)) {
@@ -182,8 +183,13 @@ export function RunEntry({ run, hidden, isOpen, onShowLog }: Props) {
       }
       onDismiss={isRunFinished(run) ? () => removeToolRuns(({ id }) => id === run.id) : undefined}
     >
-      {(isOpen || hasSnapshot || (isRunFailure(run) && commands.length > 0)) && (
+      {(isOpen || hasSnapshot || isRolledBack(run) || (isRunFailure(run) && commands.length > 0)) && (
         <>
+          {isRolledBack(run) && (
+            <Details>
+              <p>{run.message}</p>
+            </Details>
+          )}
           <CommandSnippet commands={commands} />
           {hasSnapshot && <SnapshotOffer run={run} />}
           {isOpen && <RunDetails run={run} onShowLog={onShowLog} />}

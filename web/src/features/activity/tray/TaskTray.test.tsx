@@ -156,3 +156,37 @@ it.each([
   showRun(change)
   expect(await screen.findByText(text)).toBeTruthy()
 })
+
+it('reports a rollback in one line, with the rest under Details', async () => {
+  const message = 'ci (104): Rolled back to snapshot jarvis-1. After the update: Port 80 is closed.'
+  const detail = 'the update broke ci (104), which was rolled back'
+  showRun({
+    title: 'Update ci (104)',
+    tool: 'safe_update_guest',
+    outcome: 'failed',
+    message,
+    verification: { state: 'notConfirmed', detail },
+  })
+  expect((await screen.findByText('Could not update ci (104)')).parentElement?.textContent).toBe(
+    'Could not update ci (104) The update broke ci (104), which was rolled back.',
+  )
+  expect(screen.getByText(message).closest('details')?.open).toBe(false)
+  expect(screen.getByLabelText('warning')).toBeTruthy()
+})
+
+it('shows the whole error of an update that was not rolled back', async () => {
+  const message = 'ci (104): Something no longer works after the update.'
+  showRun({ title: 'Update ci (104)', tool: 'safe_update_guest', outcome: 'failed', message })
+  expect((await screen.findByText(message)).closest('details')).toBeNull()
+  expect(screen.getByLabelText('error')).toBeTruthy()
+})
+
+it('does not mention verification for a check for updates', async () => {
+  showRun({
+    title: 'Check all guests for updates',
+    tool: 'check_all_guests',
+    message: '23 guests.',
+    verification: { state: 'unverifiable', detail: 'lists look the same' },
+  })
+  expect(await screen.findByText('Done. 23 guests.')).toBeTruthy()
+})

@@ -3,12 +3,16 @@ import { capitalize } from '../../../lib/format.ts'
 import { JOB_TOOL } from '../../actions/jobs/jobCall.ts'
 import { formatCancellation, formatRunTitle } from '../../actions/runs/actionTitles.ts'
 import type { ToolRun } from '../../actions/store.ts'
-import { formatCompletion, isUnconfirmed } from '../../safety/verification.ts'
+import { formatCompletion, isUnconfirmed, isUpdateCheck } from '../../safety/verification.ts'
 
 const OUTCOME_TEXTS: Readonly<Partial<Record<ToolRun['outcome'], string>>> = {
   unknown: 'The result is unknown.',
   waiting: 'Awaiting approval.',
 }
+
+/** Only a rollback contradicts a guest update. Its read-back says so in one sentence. */
+export const isRolledBack = ({ tool, outcome, verification }: ToolRun): boolean =>
+  tool === 'safe_update_guest' && outcome === 'failed' && isUnconfirmed(verification)
 
 /** The title in the tense of the outcome. */
 export function formatHeadline({ title, tool, args, outcome, verification, isCancelled }: ToolRun): string {
@@ -38,9 +42,13 @@ function formatMessage({ title, outcome, message, step, commands = [] }: ToolRun
 
 /** The progress or the result. */
 export function formatStatus(run: ToolRun): string {
-  const { title, outcome, verification, isPending } = run
+  const { title, tool, outcome, isPending } = run
+  const verification = isUpdateCheck(tool) ? null : run.verification
   if (run.isCancelled) {
     return formatCancellation(run)
+  }
+  if (verification && isRolledBack(run)) {
+    return `${capitalize(verification.detail)}.`
   }
   // The headline of a title with an unknown verb does not tell a failure from a success.
   const hasFailedSilently = (outcome === 'failed' || outcome === 'refused') && formatHeadline(run) === title

@@ -18,7 +18,7 @@ it('offers common actions first, and each power action once', () => {
     'Common actions: Start guest',
     'More actions: Create VM',
     'More actions: Pause VM',
-    'More actions: Upgrade container',
+    'More actions: Update container',
   ])
 })
 

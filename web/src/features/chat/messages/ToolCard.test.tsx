@@ -116,3 +116,18 @@ it('applies a later outcome to the original call', () => {
   ])
   expect(lines.slice(0, 3).map(({ tools }) => tools[0]?.status)).toEqual(['completed', 'failed', 'running'])
 })
+
+it.each([
+  [true, 'Needs passphrase'],
+  [false, 'Needs confirmation'],
+])('labels an ORANGE call by what the gate asks for (passphrase: %s)', (keywordRequired, label) => {
+  useGateStore.setState({ pendingApprovals: [buildApproval({ keywordRequired })] })
+  renderWithProviders(<ToolCard tool={buildCall({ tier: 'orange' })} progress={null} />)
+  expect(screen.getByTitle('Safety tier ORANGE').textContent).toBe(label)
+})
+
+it('shows a finished check for updates as done', () => {
+  const call = buildCall({ name: 'refresh_updates', status: 'completed', verification: 'unverifiable' })
+  renderWithProviders(<ToolCard tool={call} progress={null} />)
+  expect(screen.getByText('Done')).toBeTruthy()
+})

@@ -9,7 +9,7 @@ import { JOB_TOOL } from '../../actions/jobs/jobCall.ts'
 import { PlanDetails } from '../../actions/PlanDetails.tsx'
 import { openApprovalDialog } from '../../actions/store.ts'
 import { TierBadge } from '../../actions/TierBadge.tsx'
-import { VERIFICATION_LABELS } from '../../safety/verification.ts'
+import { isUpdateCheck, VERIFICATION_LABELS } from '../../safety/verification.ts'
 import { JobReportLink } from './JobReportLink.tsx'
 import { RunProgress } from './RunProgress.tsx'
 import { type ApprovalStatus, useApprovalStatus } from './useApprovalStatus.ts'
@@ -50,7 +50,7 @@ const approvalStatuses: Readonly<Record<NonNullable<ApprovalStatus['state']>, St
 }
 
 function getStatusDisplay(
-  { status, verdict, verification }: ChatToolLine,
+  { name, status, verdict, verification }: ChatToolLine,
   { state }: ApprovalStatus,
 ): StatusDisplay {
   if (verdict === 'SKIPPED') {
@@ -59,7 +59,7 @@ function getStatusDisplay(
   if (state !== null) {
     return approvalStatuses[state]
   }
-  if (status === 'completed' && verification) {
+  if (status === 'completed' && verification && !isUpdateCheck(name)) {
     return verificationStatuses[verification]
   }
   return callStatuses[status ?? ''] ?? ['Started', 'spin', 'info']
@@ -81,13 +81,14 @@ export function ToolCard({ tool, progress }: Props) {
   const approvalStatus = useApprovalStatus(approvalId)
   const [label, shape, tone] = getStatusDisplay(tool, approvalStatus)
   const isPending = status === 'running' || status === 'queued'
+  const needsPassphrase = approvalStatus.approval?.keywordRequired ?? verdict === 'NEEDS_FACTOR'
   return (
     <li data-error={isError}>
       <details>
         <summary>
           <StatusIcon shape={shape} tone={tone} />
           <b>{formatToolName(name)}</b>
-          {tier !== null && showsTier(tool) && <TierBadge tier={tier} />}
+          {tier !== null && showsTier(tool) && <TierBadge tier={tier} needsPassphrase={needsPassphrase} />}
           <span className="chat-tool-arguments truncate">{formatToolArguments(name, args)}</span>
           <span className="chat-tool-status">{status === null ? (progress ?? label) : label}</span>
           {milliseconds !== null && !isPending && (

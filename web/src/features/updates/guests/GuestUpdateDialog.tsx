@@ -52,7 +52,7 @@ function getLabels({ name, guest, app }: Props) {
   }
   return app
     ? { title: `Update ${app.title ?? app.name} in ${formatGuest(guest)}`, submitLabel: 'Update app' }
-    : { title: `Upgrade ${formatGuest(guest)}`, submitLabel: 'Install updates' }
+    : { title: `Update ${formatGuest(guest)}`, submitLabel: 'Update guest' }
 }
 
 function ScopeFields({ app }: { readonly app: App | undefined }) {
@@ -62,7 +62,7 @@ function ScopeFields({ app }: { readonly app: App | undefined }) {
   }
   return (
     <>
-      <CheckboxInput name="packages" label="Upgrade packages" />
+      <CheckboxInput name="packages" label="Update packages" />
       <CheckboxInput name="compose" label="Update Compose services" />
       <CheckboxInput name="community_script" label="Run the community script's update" />
     </>

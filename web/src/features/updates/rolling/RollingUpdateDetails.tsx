@@ -21,7 +21,7 @@ const tones: Readonly<Record<RollingUpdateState, BadgeTone>> = {
 const stepLabels: Readonly<Record<RollingUpdateStep, string>> = {
   check: 'Check quorum, Ceph and packages',
   drain: 'Migrate guests away',
-  upgrade: 'Upgrade packages',
+  upgrade: 'Update packages',
   reboot: 'Reboot',
   return: 'Bring guests back',
 }

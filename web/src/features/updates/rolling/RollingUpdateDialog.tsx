@@ -72,7 +72,7 @@ export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
             ? 'One node at a time: its running guests move away, the node reboots, and the guests return.'
             : 'One node at a time. The guests stay on their nodes.'}
         </p>
-        <CheckboxInput name="upgrade" label="Install updates" />
+        <CheckboxInput name="upgrade" label="Update packages" />
         {upgrade && <CheckboxInput name="reboot" label="Reboot the nodes" />}
         <fieldset className="action-checkboxes">
           <legend>Nodes</legend>

@@ -1,5 +1,6 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
+import { Details } from '../../../../components/layout/Details.tsx'
 import { RowButton } from '../../../../components/RowButton.tsx'
 import { ErrorMessage } from '../../../../components/status/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../../components/status/QueryBoundary.tsx'
@@ -23,7 +24,7 @@ import { ThresholdDialog } from './ThresholdDialog.tsx'
 export function ThresholdList() {
   const settings = useQuery({ queryKey: MONITOR_SETTINGS_KEY, queryFn: getMonitorSettings })
   return (
-    <QueryBoundary subject="thresholds" query={settings} lines={8}>
+    <QueryBoundary subject="thresholds" query={settings} lines={2}>
       {(page) => <Thresholds {...page} />}
     </QueryBoundary>
   )
@@ -50,28 +51,36 @@ function Thresholds({ measures, settings }: SettingsPage) {
       return measure ? [{ target, measure: { ...measure, name }, threshold }] : []
     }),
   )
+  const customizedCount = measures.filter(({ name }) => settings.limits[name]).length
   return (
     <>
-      <ul className="rows">
-        {measures.map((measure) => (
-          <li key={measure.name}>
-            <span className="row-main">
-              <b>{formatMeasureName(measure.name)}</b>
-              <span className="row-description">
-                {formatThreshold(measure.now, measure)}
-                {settings.limits[measure.name] && ' · Customized'}
+      <p className="dim">
+        {customizedCount === 0
+          ? 'Alerts use the default thresholds.'
+          : `${customizedCount} of ${measures.length} thresholds are customized.`}
+      </p>
+      <Details title="Show thresholds">
+        <ul className="rows">
+          {measures.map((measure) => (
+            <li key={measure.name}>
+              <span className="row-main">
+                <b>{formatMeasureName(measure.name)}</b>
+                <span className="row-description">
+                  {formatThreshold(measure.now, measure)}
+                  {settings.limits[measure.name] && ' · Customized'}
+                </span>
               </span>
-            </span>
-            {isAdmin && (
-              <RowButton
-                label="Edit"
-                subject={formatMeasureName(measure.name)}
-                onClick={() => edit(measure)}
-              />
-            )}
-          </li>
-        ))}
-      </ul>
+              {isAdmin && (
+                <RowButton
+                  label="Edit"
+                  subject={formatMeasureName(measure.name)}
+                  onClick={() => edit(measure)}
+                />
+              )}
+            </li>
+          ))}
+        </ul>
+      </Details>
       {overrides.length > 0 && (
         <>
           <h3>Overrides</h3>
