@@ -82,7 +82,7 @@ function NodeRow({ row, showCluster }: { readonly row: Row<NodeView>; readonly s
         </Link>
         <span className="overview-detail truncate">
           {showCluster && `${cluster.name} · `}
-          {status === 'online' ? `${running} of ${guests} running` : guests}
+          {status === 'online' ? `${running} of ${showCluster ? total : guests} running` : guests}
         </span>
       </div>
       {lastStatus === 'online' ? (

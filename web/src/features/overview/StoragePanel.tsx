@@ -60,7 +60,11 @@ function StorageRow({ row, showCluster, showNode }: RowProps) {
   const details = [
     showCluster && cluster.name,
     showNode && (storage.shared ? 'shared' : storage.node),
-    available && used !== null && total !== null && `${formatBytes(Math.max(0, total - used))} free`,
+    !showCluster &&
+      available &&
+      used !== null &&
+      total !== null &&
+      `${formatBytes(Math.max(0, total - used))} free`,
   ]
   return (
     <li className="overview-row" data-stale={cluster.live !== 'live'}>
