@@ -181,7 +181,7 @@ public sealed class ShowcaseTests
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task The_full_disk_names_its_cause_and_the_fix_that_it_waits_for_and_then_runs_its_own()
     {
-        await using var rig = await StartAsync("three-nodes", []);
+        await using var rig = await StartAsync("three-nodes", [], ("Investigation:Automatic", "true"));
         var incidents = rig.Services.GetRequiredService<IncidentStore>();
         var demo = rig.Services.GetRequiredService<DemoSimulator>();
         await demo.AddFaultAsync("disk-fill", "nfs", new Dictionary<string, string> { ["to-percent"] = "97" });
