@@ -93,6 +93,7 @@ internal sealed partial class AptPackageReader(string root, string programFolder
 
     private async Task<string> RunAsync(string program, string[] arguments, CancellationToken cancellationToken)
     {
+        using var work = ExternalWork.Begin();
         using var timeout = new TimeoutSource(ProgramTimeout, time, cancellationToken);
         using var process = Start(program, arguments);
         try
