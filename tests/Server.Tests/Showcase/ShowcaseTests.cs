@@ -156,7 +156,6 @@ public sealed class ShowcaseTests
         await rig.AdvanceUntilAsync(async () => await ReadAsync(rig, "power") is { CanRestorePower: true });
 
         Assert.Null(rig.Services.GetRequiredService<PlannedAbsence>().Current);
-        Assert.NotNull(GetCluster(rig).Current.View.Header.UnreachableSince);
     }
 
     [Fact]

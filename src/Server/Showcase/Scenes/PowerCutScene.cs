@@ -20,9 +20,6 @@ internal sealed class PowerCutScene(
     TimeProvider time
 ) : Scene
 {
-    /// <summary>A cluster that still answers after this time has a node that is on.</summary>
-    private static readonly TimeSpan MaxSilenceWait = TimeSpan.FromSeconds(45);
-
     public override string Id => "power";
 
     public override string Title => "Cut the power";
@@ -67,10 +64,6 @@ internal sealed class PowerCutScene(
         return upsMonitor.PollAsync(CancellationToken.None);
     }
 
-    /// <summary>The dashboard shows the cluster as shut down only once it has stopped answering.</summary>
-    private bool IsPoweringOff(LiveCluster cluster, PowerSequence sequence) =>
-        cluster.Current.View.Header.UnreachableSince is null && time.GetUtcNow() - sequence.UpdatedAt < MaxSilenceWait;
-
     private SceneProgress Describe(LiveCluster cluster, PowerSequence? sequence)
     {
         var isOnBattery = upses.All.Any(ups => ups is { Simulated: true, State: UpsState.OnBattery });
@@ -108,11 +101,7 @@ internal sealed class PowerCutScene(
                 1,
                 "The battery is running down. Stopping the guests in order, storage and DNS last…"
             ),
-            _ when runs.IsRunning(sequence) || (isOnBattery && IsPoweringOff(cluster, sequence)) => new(
-                SceneState.Playing,
-                2,
-                "Powering off the nodes…"
-            ),
+            _ when runs.IsRunning(sequence) => new(SceneState.Playing, 2, "Finishing the shutdown…"),
             _ when isOnBattery => new(
                 SceneState.Waiting,
                 3,

@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mockFetch, problemResponse } from '../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../tests/support/render.tsx'
 import { useSessionStore } from '../auth/store.ts'
+import { usePowerOverview } from '../power/api.ts'
 import { usePanelStore } from './panelStore.ts'
 import TryItPanel from './TryItPanel.tsx'
 
@@ -78,4 +79,27 @@ it('shows and requests nothing for a viewer', () => {
   const { container } = renderWithProviders(<TryItPanel cluster="demo" />)
 
   expect([container.textContent, requests]).toEqual(['', []])
+})
+
+it('reloads the power banner as soon as the power scene moves on', async () => {
+  const Banner = () => <h2>{usePowerOverview('demo').data?.powerOffId ?? 'No data'}</h2>
+  const powerReply = (powerOffId: string) => ({ status: 200, body: { powerOffId } })
+  const requests = mockFetch({
+    'GET /api/power?cluster=demo': [powerReply('before'), powerReply('after')],
+    'GET /api/demo/scenes': [listWith(null), listWith({ state: 'waiting', stage: 1, message: 'Off.' })],
+    'POST /api/demo/scenes/power': { status: 204 },
+  })
+  renderWithProviders(
+    <>
+      <Banner />
+      <TryItPanel cluster="demo" />
+    </>,
+  )
+  await screen.findByText('before')
+
+  await click(/^Cut the power/)
+  await screen.findByText('after')
+
+  const urls = requests.map(({ url }) => url)
+  expect(urls.slice(urls.lastIndexOf('/api/power?cluster=demo') - 2)[0]).toBe('/api/demo/scenes/power')
 })
