@@ -81,8 +81,9 @@ it('shows and requests nothing for a viewer', () => {
   expect([container.textContent, requests]).toEqual(['', []])
 })
 
+const Banner = () => <h2>{usePowerOverview('demo').data?.powerOffId ?? 'No data'}</h2>
+
 it('reloads the power banner as soon as the power scene moves on', async () => {
-  const Banner = () => <h2>{usePowerOverview('demo').data?.powerOffId ?? 'No data'}</h2>
   const powerReply = (powerOffId: string) => ({ status: 200, body: { powerOffId } })
   const requests = mockFetch({
     'GET /api/power?cluster=demo': [powerReply('before'), powerReply('after')],
