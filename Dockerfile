@@ -7,7 +7,8 @@ ARG TARGETARCH
 COPY --from=node /usr/local /usr/local
 WORKDIR /src
 COPY . .
-RUN packaging/dist.sh web "publish-$TARGETARCH" "deb-$TARGETARCH" && mv artifacts/dist/*.deb /jarvis.deb
+# The package is only unpacked below, and a release's compression takes minutes.
+RUN DEB_COMPRESSION=0 packaging/dist.sh web "publish-$TARGETARCH" "deb-$TARGETARCH" && mv artifacts/dist/*.deb /jarvis.deb
 
 FROM debian:trixie-slim
 RUN --mount=from=build,source=/jarvis.deb,target=/tmp/jarvis.deb \

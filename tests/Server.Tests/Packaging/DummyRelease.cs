@@ -71,7 +71,7 @@ internal sealed class DummyRelease : IDisposable
     {
         using (var process = Start("gpgconf --kill gpg-agent"))
         {
-            process.WaitForExit();
+            process.WaitForExit(TestTimeout.Hang);
         }
 
         _folder.Dispose();
