@@ -287,10 +287,7 @@ internal sealed class BulkTools(
             Excludes = [.. excluded.Select(g => g.Vmid)],
             WarningDetails =
             [
-                .. skipped.Select(c => PlanWarning.Skip(c.Guest.Vmid, c.Guest.DisplayName, c.Refusal!, c.RefusalCause)),
-                .. checks.Where(c => c.Refusal is null).SelectMany(c => c.Warnings),
-                .. action is BulkAction.Backup ? DescribeBackupSpace(liveCluster, planned) : [],
-                .. OutlineBulkGuests(action).Warnings,
+                // First, because a dialog collapses all but two warnings.
                 .. action is BulkAction.Restart && containers.Count > 0
                     ? (PlanWarning[])
                         [
@@ -300,6 +297,10 @@ internal sealed class BulkTools(
                             ),
                         ]
                     : [],
+                .. skipped.Select(c => PlanWarning.Skip(c.Guest.Vmid, c.Guest.DisplayName, c.Refusal!, c.RefusalCause)),
+                .. checks.Where(c => c.Refusal is null).SelectMany(c => c.Warnings),
+                .. action is BulkAction.Backup ? DescribeBackupSpace(liveCluster, planned) : [],
+                .. OutlineBulkGuests(action).Warnings,
                 .. haManaged.Count > 0
                     ? (PlanWarning[])
                         [

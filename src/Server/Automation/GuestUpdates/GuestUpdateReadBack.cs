@@ -14,7 +14,8 @@ internal static class GuestUpdateReadBack
             foreach (var failed in updates.Where(u => u.State is GuestUpdateState.Failed or GuestUpdateState.Blocked))
             {
                 var guest = ResourceRef.FormatGuest(failed.Name, failed.Vmid);
-                run.Report(Verification.Contradicted($"the update of {guest} failed without a rollback"));
+                var result = failed.State is GuestUpdateState.Blocked ? "could not start" : "failed without a rollback";
+                run.Report(Verification.Contradicted($"the update of {guest} {result}"));
             }
         }
 
