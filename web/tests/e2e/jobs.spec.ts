@@ -131,7 +131,7 @@ test('long and look-alike text hides no step or warning of 20 steps on a phone',
   const plan = dialog(page)
   await expect(plan.locator('.job-step-number')).toHaveText(Array.from({ length: 20 }, (_, i) => `${i + 1}`))
   await expect(plan.getByText('20 steps', { exact: true })).toBeInViewport({ ratio: 1 })
-  await expect(plan.getByText('Data loss in step 20')).toBeInViewport({ ratio: 1 })
+  await expect(plan.getByText('Can lose data in step 20')).toBeInViewport({ ratio: 1 })
   await expect(plan.getByRole('button', { name: 'Approve' })).not.toBeInViewport()
   // biome-ignore lint/performance/useDomNodeTextContent: the rendered text must keep every space
   expect(await steps(plan).nth(1).innerText()).toContain(command)

@@ -287,11 +287,10 @@ internal sealed class BulkTools(
             Excludes = [.. excluded.Select(g => g.Vmid)],
             WarningDetails =
             [
-                // First, because a dialog collapses all but two warnings.
                 .. action is BulkAction.Restart && containers.Count > 0
                     ? (PlanWarning[])
                         [
-                            new PlanWarning(
+                            PlanWarning.DataLoss(
                                 $"Proxmox kills containers that have not shut down after {Durations.FormatSeconds(ShutdownTimeout)}, and "
                                     + $"their unsaved data is lost: {FormatGuestList(containers, g => PlanText.FormatNumber(g.Vmid))}."
                             ),

@@ -51,7 +51,7 @@ internal sealed record PowerTransition(string Verb, string From, string To, Plan
     public static PowerTransition RestartContainer(TimeSpan timeout) =>
         Restart with
         {
-            Warning = new PlanWarning(
+            Warning = PlanWarning.DataLoss(
                 $"The container will be unavailable briefly. If it has not shut down after "
                     + $"{Durations.FormatSeconds(timeout)}, Proxmox kills it and unsaved data is lost."
             ),

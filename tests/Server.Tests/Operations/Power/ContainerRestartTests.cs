@@ -17,7 +17,7 @@ public sealed class ContainerRestartTests
     }
 
     [Fact]
-    public async Task A_job_shows_no_reboot_as_data_loss_or_as_irreversible()
+    public async Task A_job_shows_no_reboot_as_irreversible_and_warns_of_data_loss_only_for_containers()
     {
         await using var rig = await ToolRig.StartAsync();
         object[] steps =
@@ -33,6 +33,11 @@ public sealed class ContainerRestartTests
             [false, false, false],
             plan.GetProperty("steps").EnumerateArray().Select(step => step.GetProperty("isIrreversible").GetBoolean())
         );
-        Assert.DoesNotContain("dataLoss", plan.ToString(), StringComparison.Ordinal);
+        Assert.Equal(
+            [true, false, true],
+            plan.GetProperty("steps")
+                .EnumerateArray()
+                .Select(step => step.GetProperty("warnings").ToString().Contains("dataLoss", StringComparison.Ordinal))
+        );
     }
 }

@@ -82,7 +82,7 @@ it('lets no text imitate a step, a warning or the overview, and shortens none', 
   expect(screen.getAllByText('value 2')).toHaveLength(19)
   expect(items.map((item) => within(item).queryAllByRole('img').length)).toEqual([...Array(19).fill(0), 1])
   expect(screen.getByText('20 steps').parentElement?.textContent).toBe(
-    '20 steps Data loss in step 20 Passphrase for step 20',
+    '20 steps Can lose data in step 20 Passphrase for step 20',
   )
 })
 

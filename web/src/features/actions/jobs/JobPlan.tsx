@@ -75,7 +75,7 @@ export function JobPlan({
       <p className="job-overview" tabIndex={-1} ref={takesFocus ? focusWithoutScrolling : null}>
         <b>{formatCount(steps.length, 'step')}</b>{' '}
         {dataLossSteps.length > 0 && (
-          <Badge tone="bad">Data loss in {formatStepNumbers(dataLossSteps)}</Badge>
+          <Badge tone="bad">Can lose data in {formatStepNumbers(dataLossSteps)}</Badge>
         )}{' '}
         {needsPassphrase && passphraseSteps.length > 0 && (
           <Badge tone="warn">Passphrase for {formatStepNumbers(passphraseSteps)}</Badge>
