@@ -372,6 +372,8 @@ fetch_checksums() {
 # Sets $package to the one in the current directory or, if there is none, to the newest in the repository.
 choose_package() {
   local candidates=(jarvis_*_"$architecture".deb) name
+  # A piped script was not downloaded with the files here, so they are left over from an earlier installation.
+  [[ -z $repository_url || $- != *[cs]* ]] || candidates=('')
   if [[ ${#candidates[@]} == 1 && -f ${candidates[0]} ]]; then
     package=${candidates[0]}
     return

@@ -11,18 +11,23 @@ public sealed class InstallerSignatureTests
     private const string Keyring = "etc/apt/keyrings/jarvis-keyring.gpg";
 
     [Theory]
-    [InlineData("9", $"{Container}/fs")]
-    [InlineData(Debian, "state/host")]
+    [InlineData("9", $"{Container}/fs", "file")]
+    [InlineData(Debian, "state/host", "no-terminal")]
     public async Task A_released_installer_downloads_the_newest_package_and_adds_the_repository(
         string host,
-        string root
+        string root,
+        string launch
     )
     {
         using var machine = new InstallerSandbox(host);
         using var release = await PublishAsync(machine, "1.9.0", "1.10.0");
-        machine.Write("empty-directory");
+        // A piped script ignores the packages in the current directory.
+        if (launch == "file")
+        {
+            machine.Write("empty-directory");
+        }
 
-        var output = await machine.RunAsync(0, "--yes", "no-terminal");
+        var output = await machine.RunAsync(0, "--yes", launch);
 
         Assert.Matches(@"Verified the signature of SHA256SUMS \(key [0-9A-F]{40}\)", output);
         Assert.Contains($"- Add the apt repository {Url} ", output, StringComparison.Ordinal);
