@@ -710,6 +710,44 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/status": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Returns a flat status summary of all clusters or of one, for start pages. Accepts an API key. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["StatusSummary"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/clusters/{key}/storages": {
         readonly parameters: {
             readonly query?: never;
@@ -17269,6 +17307,94 @@ export interface components {
             /** @description The conversation that receives the reports, if there is one yet. */
             readonly conversationId: null | string;
         };
+        /**
+         * @description A flat summary for start pages. Null means unknown, or not visible to the caller. A count includes only what is
+         *     known, and is null instead of 0 while a part is unknown.
+         */
+        readonly StatusSummary: {
+            /** @description The worst health of the clusters. */
+            readonly health: components["schemas"]["HealthLevel"];
+            /** @description One or two sentences that explain the health. */
+            readonly summary: string;
+            /**
+             * Format: date-time
+             * @description The last response from Proxmox, of the cluster with the oldest one.
+             */
+            readonly observedAt: null | string;
+            /**
+             * Format: int32
+             * @description Open problems, including acknowledged and silenced ones.
+             */
+            readonly problems: null | number;
+            /** Format: int32 */
+            readonly criticalProblems: null | number;
+            /**
+             * Format: int32
+             * @description Proposed fixes that await approval.
+             */
+            readonly pendingFixes: null | number;
+            /**
+             * Format: int32
+             * @description Requests and fixes that await approval, in all clusters. Needs the operator role.
+             */
+            readonly pendingApprovals: null | number;
+            /** Format: int32 */
+            readonly nodesOnline: null | number;
+            /** Format: int32 */
+            readonly nodesTotal: null | number;
+            /** Format: int32 */
+            readonly guestsRunning: null | number;
+            /**
+             * Format: int32
+             * @description VMs and containers, without templates.
+             */
+            readonly guestsTotal: null | number;
+            /**
+             * Format: double
+             * @description The usage of all CPUs of the online nodes.
+             */
+            readonly cpuPercent: null | number;
+            /**
+             * Format: double
+             * @description The memory usage of the online nodes, including the ZFS cache.
+             */
+            readonly memoryPercent: null | number;
+            /**
+             * Format: double
+             * @description The usage of the fullest available storage.
+             */
+            readonly storagePercent: null | number;
+            /**
+             * Format: int32
+             * @description Guests with a good, recent backup.
+             */
+            readonly guestsBackedUp: null | number;
+            /**
+             * Format: int32
+             * @description Guests whose backup is missing, damaged or overdue.
+             */
+            readonly guestsNotBackedUp: null | number;
+            /**
+             * Format: int32
+             * @description Nodes with package updates, as of the last health check.
+             */
+            readonly nodesWithUpdates: null | number;
+            /**
+             * Format: int32
+             * @description Running guests with package updates, as of their checks in the last day.
+             */
+            readonly guestsWithUpdates: null | number;
+            readonly upsState: null | components["schemas"]["UpsState"];
+            /** Format: double */
+            readonly upsChargePercent: null | number;
+            /** Format: double */
+            readonly upsRuntimeSeconds: null | number;
+            /**
+             * Format: double
+             * @description The power drawn from all UPSes.
+             */
+            readonly upsWatts: null | number;
+        };
         readonly StorageNodeStatus: {
             readonly node: string;
             readonly status: components["schemas"]["StorageStatus"];
@@ -18936,6 +19062,7 @@ export type SshState = components['schemas']['SshState'];
 export type StandingRequestKind = components['schemas']['StandingRequestKind'];
 export type StandingRequestList = components['schemas']['StandingRequestList'];
 export type StandingRequestView = components['schemas']['StandingRequestView'];
+export type StatusSummary = components['schemas']['StatusSummary'];
 export type StorageNodeStatus = components['schemas']['StorageNodeStatus'];
 export type StorageOption = components['schemas']['StorageOption'];
 export type StorageOutlook = components['schemas']['StorageOutlook'];
