@@ -17,7 +17,7 @@ lint:
 
 format:
 	dotnet tool restore
-	dotnet csharpier format .
+	dotnet csharpier format bench eng src tests Directory.* Jarvis.slnx
 	cd web && npx biome check --write
 	cd models && ../web/node_modules/.bin/biome check --write
 

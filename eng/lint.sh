@@ -5,7 +5,8 @@ set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit 1
 
 status=0
-{ dotnet tool restore -v quiet && dotnet csharpier check .; } || status=1
+# CSharpier also walks ignored folders, and follows the links of the Debian roots in artifacts without end.
+{ dotnet tool restore -v quiet && dotnet csharpier check bench eng src tests Directory.* Jarvis.slnx; } || status=1
 npm --prefix web run --silent check || status=1
 (cd models && ../web/node_modules/.bin/biome check) || status=1
 
