@@ -16,24 +16,30 @@ public sealed class SbomTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task Every_dependency_has_a_known_license()
+    public async Task Every_dependency_has_a_known_license_and_each_model_names_its_source()
     {
+        Directory.CreateSymbolicLink(_folder.File("models"), TestEncoderModel.Folder);
         File.Copy(Path.Combine(AppContext.BaseDirectory, DependenciesFile), _folder.File(DependenciesFile));
         var assets = ReadJson(Path.Combine(Root, "artifacts/obj/Server/project.assets.json"));
 
         var (exitCode, error) = await RunAsync(assets["project"]!["restore"]!["packagesPath"]!.GetValue<string>());
 
         Assert.True(exitCode == 0, error);
-        var licenses = ReadJson(_folder.File("sbom.cdx.json"))["components"]!
-            .AsArray()
-            .ToLookup(
-                component => (string)component!["name"]!,
-                component => (string?)component!["licenses"]![0]!["expression"]
-            );
+        var components = ReadJson(_folder.File("sbom.cdx.json"))["components"]!.AsArray();
+        var licenses = components.ToLookup(
+            component => (string)component!["name"]!,
+            component => (string?)component!["licenses"]![0]!["expression"]
+        );
         Assert.Equal(["MIT"], licenses["Otp.NET"]);
         Assert.Equal(["MPL-2.0"], licenses["@novnc/novnc"]);
         var notices = await File.ReadAllTextAsync(_folder.File("THIRD-PARTY-NOTICES.txt"), Cancellation);
         Assert.All(licenses, component => Assert.Contains($"{component.Key} ", notices, StringComparison.Ordinal));
+
+        const string SileroHash = "2623a2953f6ff3d2c1e61740c6cdb7168133479b267dfef114a4a3cc5bdd788f";
+        var silero = components.Single(component => (string?)component!["name"] == "Silero VAD")!;
+        Assert.Equal("pkg:github/snakers4/silero-vad@v5.1", (string?)silero["purl"]);
+        Assert.Equal(SileroHash, (string?)silero["externalReferences"]![0]!["hashes"]![0]!["content"]);
+        Assert.Equal(SileroHash, (string?)silero["components"]![0]!["hashes"]![0]!["content"]);
     }
 
     [Fact]

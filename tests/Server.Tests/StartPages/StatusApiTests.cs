@@ -18,7 +18,8 @@ public sealed class StatusApiTests
         var operatorKey = await AddKeyAsync(rig, "operator", "operator");
         var scoped = await AddKeyAsync(rig, "scoped", "operator", new { pools = (string[])["prod"] });
         var scans = rig.Cluster.Server.Services.GetRequiredService<HealthScanWorker>();
-        await rig.WaitUntilAsync(() => scans.LastCompletedAt is not null, "the first health check", step: 3);
+        var scan = scans.ScanAsync(requested: true, TestContext.Current.CancellationToken);
+        Assert.True(await rig.Cluster.Server.Time.RunUntilAsync(scan, TimeSpan.FromSeconds(1)));
         await rig.Tools.CallAsync("stop_vm", new { guest = 104 }, bearer: operatorKey);
 
         // The clock stands still, so a request that called Proxmox would not end.
