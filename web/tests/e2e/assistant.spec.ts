@@ -1,7 +1,7 @@
 import type { LLMock } from '@copilotkit/aimock'
 import { expect, test } from '@playwright/test'
 import { clickButton } from '../support/connect.ts'
-import { MOCK_API_KEY, startMockLlm } from '../support/models.ts'
+import { MOCK_API_KEY, startMockLlm, withoutBackgroundRequests } from '../support/models.ts'
 import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
@@ -21,6 +21,7 @@ test.afterAll(() => models?.stop())
 test('adds a model, answers with it and shows the cost', async ({ page }) => {
   const lab = await Simulator.start('--scenario', 'three-nodes')
   const server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], {
+    ...withoutBackgroundRequests,
     Jarvis__Agent__Claude__BaseUrl: models.url,
     Jarvis__Agent__Claude__KeyVariable: '',
   })
@@ -53,7 +54,7 @@ test('adds a model, answers with it and shows the cost', async ({ page }) => {
 })
 
 test('adds a self-hosted model with a cap in the wizard', async ({ page }) => {
-  const server = await Server.start([], { Jarvis__Demo__First: 'three-nodes' })
+  const server = await Server.start([], { ...withoutBackgroundRequests, Jarvis__Demo__First: 'three-nodes' })
   await signIn(page, server.url)
   await page.goto(`${server.url}/setup/assistant`)
   await clickButton(page, /^Use an OpenAI-compatible model/)

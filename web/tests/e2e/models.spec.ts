@@ -1,7 +1,13 @@
 import type { LLMock } from '@copilotkit/aimock'
 import { expect, type Page, test } from '@playwright/test'
 import { FastClock } from '../support/clock.ts'
-import { claudeSettings, qwenSettings, startMockLlm, UNREACHABLE_URL } from '../support/models.ts'
+import {
+  claudeSettings,
+  qwenSettings,
+  startMockLlm,
+  UNREACHABLE_URL,
+  withoutBackgroundRequests,
+} from '../support/models.ts'
 import { checkAccessibility, signIn } from '../support/pageHelpers.ts'
 import { getClusterResources } from '../support/proxmox.ts'
 import { Server, Simulator, withoutEncoder } from '../support/stack.ts'
@@ -31,8 +37,7 @@ const startServer = (settings: Record<string, string>) =>
   Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], {
     ...clock.settings,
     ...withoutEncoder,
-    // The mock answers an investigation with 404, after which the chat would skip that model for a while.
-    Jarvis__Investigation__Automatic: 'false',
+    ...withoutBackgroundRequests,
     ...settings,
   })
 const getGuestStatuses = async () =>

@@ -11,6 +11,13 @@ export async function startMockLlm(): Promise<LLMock> {
   return models
 }
 
+/** The mock answers a background request with 404, after which the chat would skip that model for a while. */
+export const withoutBackgroundRequests = {
+  Jarvis__Investigation__Automatic: 'false',
+  Jarvis__Memory__SummariseByModel: 'false',
+  Jarvis__Monitoring__SummariseByModel: 'false',
+}
+
 export const claudeSettings = (url: string, key = MOCK_API_KEY): Record<string, string> => ({
   Jarvis__Agent__Claude__BaseUrl: url,
   Jarvis__Agent__Claude__KeyVariable: 'JARVIS_E2E_KEY',
