@@ -28,7 +28,7 @@ internal static class OnnxEnvironment
         return options;
     }
 
-    /// <summary>Returns the memory of a disposed session to the operating system. glibc would keep most of it.</summary>
+    /// <summary>Returns the memory that a session has freed to the operating system. glibc would keep most of it.</summary>
     public static void ReleaseFreeMemory()
     {
         try

@@ -34,6 +34,8 @@ internal sealed class SentenceEncoder(InferenceSession session, WordPieceTokeniz
         {
             using var options = OnnxEnvironment.CreateSessionOptions();
             encoder = new(new(file, options), tokenizer);
+            // Loading converts the 8-bit weights in several steps.
+            OnnxEnvironment.ReleaseFreeMemory();
             // Zeroed or invalid weights give unrelated words the same embedding, or NaN.
             var similarity = TensorPrimitives.Dot<float>(encoder.Encode("backup"), encoder.Encode("dog"));
             return similarity < 0.9f ? encoder : throw new InvalidDataException("The weights are corrupt.");
