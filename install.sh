@@ -499,12 +499,18 @@ write_repository() {
 
 # Jarvis works without the repository, so a failure here does not undo the installation.
 add_repository() {
+  local previous_key=$work_dir/previous-keyring.gpg
   [[ -n $repository_change ]] || return 0
   step "Adding the apt repository"
+  on_target dd "if=$APT_KEYRING" status=none >"$previous_key" 2>/dev/null || : >"$previous_key"
   write_repository && on_target apt-get update --error-on=any --no-list-cleanup -o "Dir::Etc::SourceList=$APT_SOURCE" \
     -o Dir::Etc::SourceParts=- && return 0
   repository_failed=true
   warn "apt cannot use Jarvis's repository, so it finds no updates. The cause is above. Check $APT_SOURCE, then run apt-get update."
+  # An old installer must not bring back a key that the publisher has replaced.
+  if [[ -s $previous_key ]] && ! target_has "$APT_KEYRING" <"$previous_key" && write_apt_file "$APT_KEYRING" <"$previous_key"; then
+    warn "The repository's earlier key was kept. To replace it, run the publisher's current install.sh."
+  fi
 }
 
 # The service
@@ -602,6 +608,7 @@ upgrade() {
   start_service start
   add_repository
   step "Jarvis $version is running $place"
+  echo "Read the upgrade notes in the changelog, which is also in /usr/share/doc/jarvis/NEWS.gz."
   print_setup_link_if_any
 }
 

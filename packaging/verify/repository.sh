@@ -45,6 +45,7 @@ check_installer() {
   add_systemd_stand_ins
   expect "a release is signed with another key" sign_release stranger
   cp "$release/SHA256SUMS.asc" "$scratch/stranger.asc"
+  cp -r "$release" "$root/srv/former"
   expect "the release is signed" sign_release publisher
   cp "$release/install.sh" "$root/root/"
   mv "$release/SHA256SUMS.asc" "$scratch/publisher.asc"
@@ -59,7 +60,10 @@ check_installer() {
   expect "install.sh refuses a changed package" refuses 'Checksum mismatch' run_installer
   flip_byte "$package"
   expect "install.sh verifies, installs and adds the repository" prints "Get:.* $release_url +Packages" run_installer
-  rm -r "$root/run/systemd/system" "$root"/usr/bin/{systemctl,journalctl}
+  expect "the installer of a release with a former key does not bring that key back" \
+    refuses 'earlier key was kept' in_root "$root" env -C /srv/former bash install.sh --yes
+  expect "apt still accepts the repository" update_lists
+  rm -r "$root/srv/former" "$root/run/systemd/system" "$root"/usr/bin/{systemctl,journalctl}
 }
 
 # Jarvis reads the time of the last refresh from this.

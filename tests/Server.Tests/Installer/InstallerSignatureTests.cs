@@ -118,6 +118,25 @@ public sealed class InstallerSignatureTests
         Assert.Equal("jarvis", node.Read($"{Container}/tags"));
     }
 
+    [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData("9", $"{Container}/fs")]
+    [InlineData(Debian, "state/host")]
+    public async Task A_key_that_the_repository_does_not_accept_leaves_the_installed_key(string host, string root)
+    {
+        using var machine = new InstallerSandbox(host);
+        using var release = await PublishAsync(machine, "1.0.0");
+        await machine.RunAsync(0, "--yes");
+        var keyring = machine.GetPath($"{root}/{Keyring}");
+        var installedKey = await File.ReadAllBytesAsync(keyring, TestContext.Current.CancellationToken);
+        await release.SignAsync(Stranger);
+        machine.Write("fail", "apt-get update --error-on=any");
+
+        await ExpectAsync(machine, 3, "--yes", "The repository's earlier key was kept.");
+
+        Assert.Equal(installedKey, await File.ReadAllBytesAsync(keyring, TestContext.Current.CancellationToken));
+    }
+
     private static async Task ExpectAsync(InstallerSandbox machine, int exitCode, string arguments, string message) =>
         Assert.Contains(message, await machine.RunAsync(exitCode, arguments), StringComparison.Ordinal);
 
