@@ -19,7 +19,8 @@ public sealed class ChaosTests
         ("storage-offline", "local", [("node", "pve2")], $"{AlertKinds.StorageOffline} storage/pve2/local"),
         ("zfs-degraded", "pve1", [], $"{AlertKinds.PoolHealth} node/pve1"),
         ("ceph-warn", "cluster", [("health", "HEALTH_ERR")], $"{AlertKinds.PoolHealth} cluster"),
-        ("service-fail", "pve2", [], $"{AlertKinds.ServiceFailed} node/pve2"),
+        // The restart of a core service waits for an approval.
+        ("service-fail", "pve2", [("service", "pveproxy")], $"{AlertKinds.ServiceFailed} node/pve2"),
         ("stale-lock", "105", [], $"{AlertKinds.StaleLock} guest/105"),
         ("guest-oom-loop", "103", [("seconds", "45")], $"{AlertKinds.GuestFlapping} guest/103"),
     ];

@@ -61,7 +61,7 @@ internal abstract class RestartBrokenApp(
         );
     }
 
-    public override async ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+    public override async ValueTask<bool?> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
         (await FindAppsAsync(context, cancellationToken)).Count == 0;
 
     /// <summary>Returns the apps of the alert that have not recovered. A manual run has no alert, and takes any app.</summary>

@@ -139,7 +139,7 @@ internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots, LiveClus
         };
     }
 
-    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+    public override ValueTask<bool?> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
         new(context.Storage is { Used: { } used, Total: > 0 and var total } && used < total * TargetUsage);
 
     /// <summary>The guest that has the backup's VMID now is not named if the backup is of an earlier one.</summary>

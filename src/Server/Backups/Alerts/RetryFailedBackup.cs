@@ -115,7 +115,7 @@ internal sealed partial class RetryFailedBackup : Runbook
     }
 
     /// <summary>Whether the guest's newest finished backup task succeeded.</summary>
-    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+    public override ValueTask<bool?> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
         new(
             context
                 .Snapshot.View.Tasks.Where(t =>

@@ -189,7 +189,7 @@ internal sealed class RemediationEngine(
         // Read the clock before the check: a slow response to a check that started in time must not escalate.
         var isOverdue = (time.GetUtcNow() - (attempt.EndedAt ?? attempt.At)).Duration() >= runbook.ReadinessTimeout;
         // If the guest has stopped again, a new alert follows shortly, unless the stop was requested.
-        if (!isEscalated && !isOverdue && !await runbook.IsFixedAsync(context, cancellationToken))
+        if (!isEscalated && !isOverdue && await runbook.IsFixedAsync(context, cancellationToken) is not true)
         {
             return true;
         }
@@ -637,8 +637,8 @@ internal sealed class RemediationEngine(
             );
         }
 
-        // The problem is fixed, and the alert will clear shortly.
-        if (!runbook.IsVerifiedByAlert && await runbook.IsFixedAsync(context, cancellationToken))
+        // If the problem is fixed, its alert will clear shortly. If that cannot be read, the fix has not failed either.
+        if (!runbook.IsVerifiedByAlert && await runbook.IsFixedAsync(context, cancellationToken) is not false)
         {
             return null;
         }

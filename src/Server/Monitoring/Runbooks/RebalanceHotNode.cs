@@ -132,7 +132,7 @@ internal sealed class RebalanceHotNode : Runbook
         );
     }
 
-    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+    public override ValueTask<bool?> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
         new(
             context.TargetNode is { MaxMemory: > 0 and var totalMemory } node
                 && node.MemoryWithoutArc() < totalMemory * TargetUsage

@@ -42,6 +42,6 @@ internal sealed class ReleaseStaleLock : Runbook
                 )
         );
 
-    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+    public override ValueTask<bool?> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
         new(context.Guest is { Missing: false, Lock: null });
 }

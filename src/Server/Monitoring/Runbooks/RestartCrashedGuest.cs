@@ -25,7 +25,7 @@ internal abstract class RestartCrashedGuest(GuestType type) : Runbook
     public override ValueTask<RemediationPlan> PlanAsync(RunbookContext context, CancellationToken cancellationToken) =>
         new(Plan(context));
 
-    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+    public override ValueTask<bool?> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
         new(context.Guest is { Missing: false, Status: GuestStatus.Running });
 
     private static RemediationPlan Plan(RunbookContext context)

@@ -54,8 +54,8 @@ internal sealed class RestartFailedService : Runbook
         };
     }
 
-    public override async ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
-        (await GetFailedServicesAsync(context, cancellationToken)).Failed is [];
+    public override async ValueTask<bool?> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+        (await GetFailedServicesAsync(context, cancellationToken)).Failed is { } failed ? failed.Count == 0 : null;
 
     private static async Task<(IReadOnlyList<string>? Failed, string? Error)> GetFailedServicesAsync(
         RunbookContext context,

@@ -36,6 +36,6 @@ internal sealed class RestartStatusDaemon : Runbook
             )
         );
 
-    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+    public override ValueTask<bool?> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
         new(context.TargetNode is { Status: NodeStatus.Online, Missing: false });
 }

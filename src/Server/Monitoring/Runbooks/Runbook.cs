@@ -66,8 +66,8 @@ internal abstract class Runbook
     /// <summary>Returns the call that would fix the problem, or the reason why there is none now.</summary>
     public abstract ValueTask<RemediationPlan> PlanAsync(RunbookContext context, CancellationToken cancellationToken);
 
-    /// <summary>Whether the target has recovered.</summary>
-    public abstract ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken);
+    /// <summary>Whether the target has recovered, or null if that cannot be read now.</summary>
+    public abstract ValueTask<bool?> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken);
 
     /// <summary>
     /// Checks that the target really works after its alert has cleared. Returns the remaining problem as a complete

@@ -46,6 +46,6 @@ internal sealed class WakeUnreachableNode : Runbook
         );
     }
 
-    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+    public override ValueTask<bool?> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
         new(context.TargetNode is { Status: NodeStatus.Online, Missing: false });
 }

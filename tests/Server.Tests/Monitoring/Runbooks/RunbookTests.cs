@@ -405,6 +405,23 @@ public sealed class RunbookTests
     }
 
     [Fact]
+    public async Task A_restarted_service_that_cannot_be_read_is_not_a_failed_fix()
+    {
+        await using var rig = await RemediationRig.StartAsync();
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(1));
+        await rig.FaultAsync("service-fail", "pve2", ("service", "postfix"));
+        await rig.WaitForIncidentAsync("node/pve2", i => i.State is IncidentState.Verifying);
+        var errors = await rig.FaultAsync("errors", "*", ("status", "503"), ("path", "/nodes/pve2/services"));
+
+        await rig.FastForwardAsync(TimeSpan.FromMinutes(2));
+        Assert.Equal(IncidentState.Verifying, rig.LatestIncident("node/pve2")?.State);
+
+        await rig.RemoveFaultAsync(errors);
+        var incident = await rig.WaitForIncidentAsync("node/pve2", i => i.State is IncidentState.Resolved, step: 10);
+        Assert.Equal(RemediationAttempt.Completed, Assert.Single(incident.Attempts).Outcome);
+    }
+
+    [Fact]
     public async Task A_runbook_can_be_dry_run_and_started_manually_as_the_current_user()
     {
         await using var rig = await RemediationRig.StartAsync(level: 0);

@@ -127,7 +127,7 @@ internal sealed class CustomRunbook(
     public override ValueTask<RemediationPlan> PlanAsync(RunbookContext context, CancellationToken cancellationToken) =>
         new(Plan(context));
 
-    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+    public override ValueTask<bool?> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
         new(!IsWaiting(context, definition.FinalWait) && FindFailedVerification(context) is null);
 
     public override ValueTask<string?> CheckReadinessAsync(
