@@ -53,6 +53,8 @@ internal sealed class WatcherMessenger(
                 ClusterName = clusters.Find(alert.Cluster)?.Entry.Name,
                 // The dashboard does not know the IDs of the watcher's alerts.
                 Path = DashboardLinks.Incidents,
+                // The dashboard is down, so a push needs the whole text.
+                HasDetailsPage = false,
             },
             cancellationToken
         );
