@@ -75,7 +75,8 @@ internal sealed class UpsMonitor(
 
     private IEnumerable<AlertCondition> CreateConditions(MonitoredUps ups, IReadOnlyList<Alert> active)
     {
-        var conditions = UpsConditions.Create(ups, active);
+        var isSilenceExpected = !ups.Status.HasContact && plans.Any(plan => plan.ExplainsSilence(ups.Status));
+        var conditions = UpsConditions.Create(isSilenceExpected ? ups with { FailedPolls = 0 } : ups, active);
         var isHandled = ups.Status.State is UpsState.OnBattery && plans.Any(plan => plan.IsArmedFor(ups.Status));
         return isHandled ? conditions.Select(UpsConditions.AddPlanAdvice) : conditions;
     }

@@ -159,11 +159,11 @@ internal sealed class PowerReporter(
                 NewRulesEvent,
                 Severity.Info,
                 cluster.Key,
-                $"The power plan of {cluster.Entry.Name} follows new rules, with the same settings and approval.",
-                "A low battery or a new order from NUT now shuts the cluster down at once. "
-                    + "Lost contact on battery no longer holds back the shutdown. "
-                    + "Placeholder values and an old order are ignored. "
-                    + "HA no longer moves the guests of a node that does not wake."
+                $"The power plan of {cluster.Entry.Name} is still armed, and follows new rules.",
+                "It now shuts down at once on a low battery, or when NUT signals a forced shutdown (FSD). "
+                    + "If contact with the UPS is lost on battery, it still shuts down. "
+                    + "It ignores a charge or runtime that never changes, and an FSD left from an earlier power cut. "
+                    + "After a shutdown, HA no longer moves the guests of a node that does not wake. No action is needed."
             )
         );
 

@@ -113,6 +113,8 @@ internal sealed partial class IncidentReconciler(
                         Name = alert.Name,
                         Severity = alert.Severity,
                         Summary = alert.Summary,
+                        // No diagnosis adds the evidence later, and the incident's messages replace the alert's.
+                        Evidence = Alert.DeviceClusters.Contains(alert.Cluster) ? alert.Evidence : [],
                         Alerts = [alert.Id],
                         OpenedAt = time.GetUtcNow(),
                         ProblemId = alert.ProblemKey,

@@ -1,5 +1,9 @@
 using System.Net;
 using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Ups;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Automation.Power;
 
@@ -37,5 +41,30 @@ public sealed class PowerProgressTests
                 .Select(problem => problem.GetProperty("fix").GetProperty("advice").GetString()!)
                 .Any(advice => advice.Contains(text, StringComparison.Ordinal));
         }
+    }
+
+    [Fact]
+    public async Task The_incident_keeps_the_plan_advice_and_a_NUT_server_may_stop_with_the_nodes()
+    {
+        await using var rig = await PowerRig.StartAsync(withMonitor: true);
+        var alerts = rig.Services.GetRequiredService<AlertStore>();
+        await rig.SetUpPlanAsync();
+        await rig.CutPowerAsync(charge: 5);
+        await rig.WaitForStateAsync(PowerSequenceState.Off);
+        var incident = Assert.Single(rig.Services.GetRequiredService<IncidentStore>().Open, open =>
+            open.Kind is UpsAlertKinds.LowBattery
+        );
+        Assert.Contains(
+            "The power plan is armed",
+            AlertNotifier.FormatAdvice(incident.Kind, incident.Target, incident.Evidence),
+            StringComparison.Ordinal
+        );
+
+        await rig.LoseContactAsync();
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(2));
+        Assert.DoesNotContain(alerts.Active, alert => alert.Kind is UpsAlertKinds.NoContact);
+
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(4));
+        Assert.Contains(alerts.Active, alert => alert.Kind is UpsAlertKinds.NoContact);
     }
 }

@@ -1,10 +1,24 @@
+using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Ups;
 
 namespace Jarvis.Server.Automation.Power.Plans;
 
 /// <summary>Reads only the cached plans, because a power cut must be reported without the database too.</summary>
-internal sealed class PowerPlanSource(PowerSettingsStore store) : IPowerPlanSource
+internal sealed class PowerPlanSource(PowerSettingsStore store, PowerSequenceStore sequences, TimeProvider time)
+    : IPowerPlanSource
 {
+    /// <summary>Longer than Jarvis outlives the power-off of its own node.</summary>
+    private static readonly TimeSpan ExpectedSilence = TimeSpan.FromMinutes(5);
+
+    public bool ExplainsSilence(UpsStatus ups) =>
+        ups.Cluster is not null
+        && sequences
+            .ListCached(ups.Cluster)
+            .Exists(sequence =>
+                sequence is { State: PowerSequenceState.ShuttingDown or PowerSequenceState.Off, IsEarlyStop: false }
+                && time.GetUtcNow() - sequence.UpdatedAt < ExpectedSilence
+            );
+
     public bool IsArmedFor(UpsStatus ups)
     {
         var plan = ups.Cluster is null ? null : store.FindCachedPlan(ups.Cluster);
