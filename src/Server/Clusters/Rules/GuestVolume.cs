@@ -54,6 +54,9 @@ internal sealed partial record GuestVolume(string Slot, PropertyString Options)
 
     public bool SkipsReplication => GetFlag("replicate") is false;
 
+    /// <summary>A ZFS dataset, btrfs subvolume or folder. A container's other volumes are ext4 images.</summary>
+    public bool IsSubvolume => Source.Contains("subvol-", StringComparison.Ordinal);
+
     public bool IsQcow2 => Options["format"] == "qcow2" || Source.EndsWith(".qcow2", StringComparison.Ordinal);
 
     /// <summary>The volume ID names a template's base image. LVM-thin clones do not, and are independent of it.</summary>

@@ -117,7 +117,7 @@ internal sealed class FileSystemEvaluator
     {
         var measured = usage is { IsStale: false } ? usage.Mounts : [];
         return guest is { Type: GuestType.Container, Disk: { } used, MaxDisk: > 0 and var total }
-            ? [new(Root, used, total), .. measured]
+            ? [MountUsage.ForContainerRoot(used, total, usage?.RootVolume), .. measured]
             : measured;
     }
 

@@ -44,13 +44,39 @@ public sealed class FileSystemEvaluatorTests
         Assert.Equal((true, rootPercent > 90), (isMeasured, condition is not null));
     }
 
+    // The first row is a real container in which nothing could be written.
+    [Theory]
+    [InlineData("local-lvm:vm-101-disk-0,size=1G", 906, AlertSeverity.Critical, "100%")]
+    [InlineData("local:101/vm-101-disk-0.raw,size=1G", 906, AlertSeverity.Critical, "100%")]
+    [InlineData("local-lvm:vm-101-disk-0,size=1G", 885, AlertSeverity.Warning, "91%")]
+    [InlineData("local-lvm:vm-101-disk-0,size=1G", 915, AlertSeverity.Warning, "94%")]
+    [InlineData("tank:subvol-101-disk-0,size=1G", 906, AlertSeverity.Warning, "93%")]
+    public void A_root_disk_is_full_when_only_the_reserve_of_ext4_is_left(
+        string setting,
+        long usedMib,
+        AlertSeverity severity,
+        string percent
+    )
+    {
+        var usage = new FileSystemUsage([]) { RootVolume = new("rootfs", PropertyString.Parse(setting, "volume")) };
+
+        var condition = Evaluate(usedMib << 20, usage, 973L << 20).Condition!;
+
+        Assert.Equal(severity, condition.Severity);
+        Assert.EndsWith($" is {percent} full.", condition.Summary, StringComparison.Ordinal);
+    }
+
     /// <summary>Returns the result after the values have been constant for several minutes.</summary>
-    private (bool IsMeasured, AlertCondition? Condition) Evaluate(int rootPercent, FileSystemUsage usage)
+    private (bool IsMeasured, AlertCondition? Condition) Evaluate(
+        long rootUsed,
+        FileSystemUsage usage,
+        long rootTotal = 100
+    )
     {
         var guest = TrackerHarness.CreateGuest(101, type: GuestType.Container) with
         {
-            Disk = rootPercent,
-            MaxDisk = 100,
+            Disk = rootUsed,
+            MaxDisk = rootTotal,
         };
         (bool, AlertCondition?) result = default;
         for (var i = 0; i < 12; i++)

@@ -15,6 +15,9 @@ internal sealed record FileSystemUsage(IReadOnlyList<MountUsage> Mounts)
     /// <summary>The mount points in a container's configuration that the last read did not find.</summary>
     public IReadOnlyList<string> Unmeasured { get; init; } = [];
 
+    /// <summary>A container's root disk, whose usage Proxmox reports.</summary>
+    public GuestVolume? RootVolume { get; init; }
+
     /// <summary>The last read has failed or was denied. Any values are from before it.</summary>
     public bool IsStale { get; init; }
 }
@@ -26,18 +29,40 @@ internal sealed record MountUsage(string MountPoint, long UsedBytes, long TotalB
     /// <summary>A subvolume that reports less than this share of its quota has run into the end of its pool.</summary>
     private const double MinQuotaShare = 0.9;
 
+    /// <summary>A root file system with at most this share available counts as full.</summary>
+    private const double FullShare = 0.005;
+    private const long ReserveTolerance = 2L << 20;
+
     /// <summary>Where space has to be freed if a larger volume would not help. Null if the file system can grow.</summary>
     public string? LimitedBy { get; private init; }
 
     /// <summary>The size from which a growth is proposed, or null.</summary>
     public long? GrowableBytes => LimitedBy is null ? TotalBytes : null;
 
+    /// <summary>
+    /// Returns a container's root file system from Proxmox's figures, which count the space that ext4 reserves as free.
+    /// A full image therefore shows 93 to 95 %. Its reserve is left out once only that is left.
+    /// </summary>
+    public static MountUsage ForContainerRoot(long used, long total, GuestVolume? volume)
+    {
+        if (volume is not { IsHostPath: false, IsSubvolume: false, SizeBytes: > 0 and var size })
+        {
+            return new("/", used, total);
+        }
+
+        // The default of mkfs.ext4, and the kernel's own reserve.
+        var reserve = (size / 20) + Math.Min(size / 50, 16L << 20);
+        var available = total - reserve - used;
+        // More data than that shows that the reserve was reduced, or that the container may use it.
+        var isFull = available >= -ReserveTolerance && available <= total * FullShare;
+        return new("/", used, isFull ? Math.Max(used, total - reserve) : total);
+    }
+
     /// <summary>Adds what a container's configuration says about this mount point.</summary>
     public MountUsage OnVolume(GuestVolume volume)
     {
         var isLimited =
-            volume.Source.Contains("subvol-", StringComparison.Ordinal)
-            && (volume.SizeBytes is not > 0 || TotalBytes < volume.SizeBytes * MinQuotaShare);
+            volume.IsSubvolume && (volume.SizeBytes is not > 0 || TotalBytes < volume.SizeBytes * MinQuotaShare);
         return this with
         {
             LimitedBy =

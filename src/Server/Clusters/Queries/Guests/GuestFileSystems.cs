@@ -296,6 +296,7 @@ internal sealed class GuestFileSystems(
         var usage = new FileSystemUsage(mounts)
         {
             Unmeasured = unmeasured,
+            RootVolume = options.Find(cluster, guest)?.RootVolume,
             // Series are numbered by size: the guest chooses the mount points, and could invent any number of them.
             Recorded =
             [
@@ -314,7 +315,8 @@ internal sealed class GuestFileSystems(
     private Entry CreateFailure(LiveCluster cluster, GuestView guest, string reason, ApiError? error = null)
     {
         uncheckedItems.Add(cluster, guest.Ref, CheckName, reason, isError: false, error);
-        var last = GetUsage(cluster, guest.Vmid);
+        var last = GetUsage(cluster, guest.Vmid)
+            ?? (options.Find(cluster, guest)?.RootVolume is { } root ? new([]) { RootVolume = root } : null);
         return new(last is null ? null : last with { IsStale = true }, clock.GetTimestamp(), RetryAfterFailure);
     }
 

@@ -9,19 +9,22 @@ namespace Jarvis.Server.Clusters.Queries.Guests;
 /// <summary>The settings that decide what can be read from inside a guest.</summary>
 /// <param name="HasAgent">Whether a VM has the QEMU guest agent option.</param>
 /// <param name="MountPoints">A container's writable mount points.</param>
-internal sealed record GuestOptions(bool HasAgent, IReadOnlyList<GuestVolume> MountPoints)
+/// <param name="RootVolume">A container's root disk.</param>
+internal sealed record GuestOptions(bool HasAgent, IReadOnlyList<GuestVolume> MountPoints, GuestVolume? RootVolume)
 {
-    public static GuestOptions From(Jarvis.Proxmox.GuestConfig config) =>
-        new(
+    public static GuestOptions From(Jarvis.Proxmox.GuestConfig config)
+    {
+        var volumes = GuestVolume.From(config);
+        return new(
             config.HasAgent,
             [
-                .. GuestVolume
-                    .From(config)
-                    .Where(volume =>
-                        volume.IsMountPoint && volume.MountPath is not null && volume.GetFlag("ro") is not true
-                    ),
-            ]
+                .. volumes.Where(volume =>
+                    volume.IsMountPoint && volume.MountPath is not null && volume.GetFlag("ro") is not true
+                ),
+            ],
+            volumes.FirstOrDefault(volume => volume.Slot is "rootfs")
         );
+    }
 }
 
 /// <summary>
