@@ -1,0 +1,20 @@
+using Jarvis.Server.Assistant.Intents.Parsing;
+
+namespace Jarvis.Server.Tests.Assistant.Intents;
+
+public sealed class TokenizedTextTests
+{
+    [Theory]
+    [InlineData("restart plex jarvis", "restart plex")]
+    [InlineData("is plex up Jarvis?", "is plex up")]
+    [InlineData("shut it down jarvis", "shut it down")]
+    [InlineData("take a snapshot, Jarvis", "take a snapshot")]
+    [InlineData("snapshot web and jarvis", "snapshot web and jarvis")]
+    [InlineData("show the snapshots of jarvis", "show the snapshots of jarvis")]
+    [InlineData("can you snapshot jarvis now", "can you snapshot jarvis")]
+    [InlineData("restart container jarvis", "restart container jarvis")]
+    [InlineData("back up jarvis, Jarvis", "back up jarvis")]
+    [InlineData("how do I update Jarvis?", "how do i update jarvis")]
+    public void A_final_Jarvis_is_removed_only_as_a_form_of_address(string text, string expected) =>
+        Assert.Equal(expected, string.Join(' ', TokenizedText.Parse(text).Words));
+}
