@@ -1,5 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import {
+  capitalize,
   formatByteRate,
   formatBytes,
   formatCount,
@@ -68,4 +69,12 @@ it.each([
 ])('formats the timestamp %s as %s', (timestamp, text) => {
   vi.useFakeTimers({ now: new Date('2026-03-04T12:00:00') })
   expect(formatTimestamp(timestamp)).toBe(text)
+})
+
+it.each([
+  ['the guest is running', 'The guest is running'],
+  ['web (101) is running again', 'web (101) is running again'],
+  ['pve1 has no quorum', 'pve1 has no quorum'],
+])('capitalizes “%s” without changing a name', (text, expected) => {
+  expect(capitalize(text)).toBe(expected)
 })

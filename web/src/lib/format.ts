@@ -123,7 +123,12 @@ export function formatTimestamp(at: number | string): string {
   return `${formatShortDate(at)} ${formatShortTime(at)}`
 }
 
-export const capitalize = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1)
+/** A guest such as "web (101)", or a subject such as "pve1 is". */
+const LEADING_NAME = /^(\S+ \(\d+\)|\S*\d\S* (is|has|was) )/
+
+/** Keeps the spelling of a name at the start. */
+export const capitalize = (text: string): string =>
+  LEADING_NAME.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1)
 
 function pluralize(noun: string): string {
   if (/[^aeiou]y$/.test(noun)) {
