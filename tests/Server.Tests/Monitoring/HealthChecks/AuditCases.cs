@@ -262,7 +262,8 @@ internal static class AuditCases
             "service-stopped",
             "node/pve1",
             "'/nodes/pve1/services':[{'service':'pvescheduler','active-state':'inactive','unit-state':'enabled'}]",
-            "'/nodes/pve1/services':[{'service':'corosync','active-state':'inactive','unit-state':'enabled'}]"
+            "'/nodes/pve1/services':[{'service':'corosync','active-state':'inactive','unit-state':'enabled'},"
+                + "{'service':'cron','active-state':'inactive','unit-state':'not-found'}]"
         ),
         (
             "service-disabled",

@@ -137,6 +137,7 @@ internal sealed partial class NodeChecks : IAuditCheckSet
     private static IEnumerable<ApiValue> GetEssentialServices(AuditContext context) =>
         context
             .List(AuditSource.Services)
+            .Where(s => s["unit-state"].Text is not "not-found")
             .Where(s =>
                 s["service"].Text
                     is "cron"
