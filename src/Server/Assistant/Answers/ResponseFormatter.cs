@@ -250,6 +250,8 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
             "get_incidents" when intent.Topic is Topic.Approvals => PendingApprovals.Describe(result),
             "get_problems" => new ProblemFormatter(intent).DescribeProblems(answers),
             "get_alerts" or "get_incidents" => ProblemFormatter.DescribeAlertsAndIncidents(answers),
+            "get_recommendations" => RecommendationFormatter.DescribeRecommendations(result),
+            "get_jarvis_update" => RecommendationFormatter.DescribeJarvisUpdate(result),
             "get_metrics_history" => new MetricHistoryFormatter(intent).DescribeMetricHistory(result),
             "find_resource" => ResourceListFormatter.DescribeSearchResults(result),
             "get_ups_status" => UpsFormatter.Describe(result, now),

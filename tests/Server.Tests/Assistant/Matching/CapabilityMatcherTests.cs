@@ -8,6 +8,9 @@ public sealed class CapabilityMatcherTests
 {
     [Theory]
     [InlineData("give me the weekly report", "get_weekly_report")]
+    [InlineData("show the recommendations", "get_recommendations")]
+    [InlineData("what do you recommend?", "get_recommendations")]
+    [InlineData("is there an update for Jarvis?", "get_jarvis_update")]
     [InlineData("show me /etc/Hosts on atlas", "read_file atlas /etc/Hosts")]
     [InlineData("what changed on gitea in the last 3 days?", "get_change_timeline gitea 72")]
     [InlineData("what changed on gitea in the last 3 days? >> and paperless?", "get_change_timeline paperless 72")]

@@ -1,7 +1,9 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
 
@@ -72,6 +74,32 @@ public sealed class HealthScanTests
             report.GetProperty("at").GetDateTimeOffset(),
             (await rig.RequestAsync("/api/findings")).GetProperty("roundAt").GetDateTimeOffset()
         );
+    }
+
+    [Fact]
+    [CoversTools("get_recommendations")]
+    public async Task The_chat_lists_the_recommendations_that_are_not_ignored()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        Assert.Contains("No health check has finished yet.", await AskAsync(), StringComparison.Ordinal);
+        var findings = await RunScanAsync(rig.Cluster);
+        var groups = findings.GroupBy(f => f.GetProperty("group").GetString()).ToList();
+        Assert.Equal(groups.Count, (await rig.ReadAsync("get_recommendations")).GetProperty("items").GetArrayLength());
+
+        foreach (var finding in groups[0])
+        {
+            using var response = await rig.Cluster.RequestAsync(
+                HttpMethod.Post,
+                $"/api/findings/{finding.GetProperty("id").GetString()}/decide",
+                new { state = "dismissed", reason = "Intended." }
+            );
+            response.EnsureSuccessStatusCode();
+        }
+
+        Assert.Contains($"{groups.Count - 1} recommendations are open:", await AskAsync(), StringComparison.Ordinal);
+
+        async Task<string?> AskAsync() =>
+            (await ChatTests.AskAsync(rig, "show the recommendations")).GetProperty("text").GetString();
     }
 
     [Fact]

@@ -1,6 +1,8 @@
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.Packaging;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
@@ -98,6 +100,36 @@ public sealed class JarvisUpdateTests : IDisposable
             await new JarvisUpdateScan(reader, rig.Clusters).RunAsync(scan, Cancellation);
             return [.. scan.Findings.Select(found => found.Summary)];
         }
+    }
+
+    [Fact]
+    [CoversTools("get_jarvis_update")]
+    public async Task The_chat_tells_an_update_from_the_newest_version_and_from_unknown()
+    {
+        using var machine = await CreateMachineAsync();
+        var reader = machine.CreateReader();
+        await using var rig = new ToolRig
+        {
+            Cluster = await ClusterRig.StartAsync([1], [], builder => builder.Services.AddSingleton(reader)),
+        };
+        await ExpectAsync("I cannot tell whether there is a newer one: apt has never reached its repository.");
+
+        await machine.UpdateAsync();
+        Assert.Equal("1.10.0", (await rig.ReadAsync("get_jarvis_update")).GetProperty("update").GetString());
+        await ExpectAsync("This is Jarvis 1.9.0, and 1.10.0 is available.");
+
+        machine.SetInstalledVersion("1.10.0");
+        await ExpectAsync("This is Jarvis 1.10.0, the newest version in apt's lists.");
+
+        File.Delete(machine.GetPath(AptMachine.Source));
+        await ExpectAsync("it does not use Jarvis's apt repository.");
+
+        async Task ExpectAsync(string text) =>
+            Assert.Contains(
+                text,
+                (await ChatTests.AskAsync(rig, "is Jarvis up to date?")).GetProperty("text").GetString(),
+                StringComparison.Ordinal
+            );
     }
 
     private static bool IsAboutJarvis(Finding finding) =>

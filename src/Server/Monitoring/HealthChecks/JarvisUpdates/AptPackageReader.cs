@@ -11,7 +11,18 @@ namespace Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
 /// <param name="Installed">The installed version.</param>
 /// <param name="Update">The newer version that apt would install, if there is one.</param>
 /// <param name="RefreshedAt">When apt last reached the repository. Null if it never has.</param>
-internal sealed record AptPackage(string Installed, string? Update, DateTimeOffset? RefreshedAt);
+internal sealed record AptPackage(string Installed, string? Update, DateTimeOffset? RefreshedAt)
+{
+    private static readonly TimeSpan MaxListAge = TimeSpan.FromDays(7);
+
+    /// <summary>Returns why the lists cannot show whether there is an update, or null if they can.</summary>
+    public string? FindUnknownReason(DateTimeOffset now) =>
+        Update is not null ? null
+        : RefreshedAt is null ? "apt has never reached its repository."
+        : now - RefreshedAt > MaxListAge
+            ? $"apt has not reached its repository for over {Plural.Format(MaxListAge.Days, "day")}."
+        : null;
+}
 
 /// <summary>
 /// Reads Jarvis's package from apt's local lists. apt's own programs do that, so its version order and pins apply. They

@@ -1,5 +1,4 @@
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
 
@@ -8,7 +7,6 @@ internal sealed class JarvisUpdateScan(AptPackageReader apt, LiveClusters cluste
 {
     public const string UpdateKind = "jarvis-update";
     public const string UnknownKind = "jarvis-update-unknown";
-    private static readonly TimeSpan MaxListAge = TimeSpan.FromDays(7);
 
     public async Task RunAsync(HealthScan scan, CancellationToken cancellationToken)
     {
@@ -40,13 +38,9 @@ internal sealed class JarvisUpdateScan(AptPackageReader apt, LiveClusters cluste
                 [new("installed", package.Installed), new("available", package.Update)]
             );
         }
-        else if (package.RefreshedAt is not { } refreshedAt)
+        else if (package.FindUnknownReason(scan.StartedAt) is { } reason)
         {
-            AddUnknown(scan, "apt has never reached its repository.");
-        }
-        else if (scan.StartedAt - refreshedAt > MaxListAge)
-        {
-            AddUnknown(scan, $"apt has not reached its repository for over {Plural.Format(MaxListAge.Days, "day")}.");
+            AddUnknown(scan, reason);
         }
     }
 

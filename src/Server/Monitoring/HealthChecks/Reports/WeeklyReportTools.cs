@@ -20,7 +20,7 @@ internal sealed class WeeklyReportTools(WeeklyReportBuilder builder, TargetResol
         "summary of the last seven days",
         "what was the availability this week",
         "recap of the past week",
-        "backup success rate and top recommendations",
+        "backup success rate of the week",
         "what was the uptime last week"
     )]
     public async Task<WeeklyReport> GetWeeklyReportAsync(

@@ -1,0 +1,36 @@
+using System.ComponentModel;
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
+
+/// <summary>Jarvis is up to date only if both <c>Update</c> and <c>UnknownBecause</c> are null.</summary>
+public sealed record JarvisUpdateStatus(string Version, string? Update, string? UnknownBecause);
+
+/// <summary>Tells whether there is a newer version of Jarvis itself.</summary>
+internal sealed class JarvisUpdateTools(AptPackageReader apt, TimeProvider time)
+{
+    [
+        Tool(Tier.Green, Outside = true),
+        Description("The version of Jarvis itself, and the newer one in apt's local lists, if there is one.")
+    ]
+    [Examples(
+        "is there an update for Jarvis",
+        "is a new version of Jarvis available",
+        "is Jarvis up to date",
+        "am I running the latest release of Jarvis"
+    )]
+    public async Task<JarvisUpdateStatus> GetJarvisUpdateAsync(CancellationToken cancellationToken = default)
+    {
+        var version = typeof(JarvisUpdateTools).Assembly.GetName().Version!.ToString(3);
+        try
+        {
+            return await apt.ReadAsync(cancellationToken) is { } package
+                ? new(package.Installed, package.Update, package.FindUnknownReason(time.GetUtcNow()))
+                : new(version, null, "it does not use Jarvis's apt repository.");
+        }
+        catch (IOException e)
+        {
+            return new(version, null, e.Message);
+        }
+    }
+}

@@ -1,0 +1,83 @@
+using System.ComponentModel;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Monitoring.HealthChecks;
+
+/// <summary>The findings that share a remedy. <c>Summaries</c> describes the first of them.</summary>
+public sealed record RecommendationRow(
+    string Cluster,
+    string Title,
+    [Unit(UnitKind.Count)] int Count,
+    IReadOnlyList<string> Summaries,
+    string? Fix
+);
+
+/// <summary>The recommendations of the health check, for the assistant and MCP clients.</summary>
+internal sealed class RecommendationTools(HealthScanWorker scans, HealthScanReporter reports, TargetResolver resolver)
+{
+    private const int MaxSummaries = 3;
+
+    [
+        Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters),
+        Description(
+            "The open recommendations of the last health check, most important first: risks that are not yet "
+                + "failures, each with its fix."
+        )
+    ]
+    [Examples(
+        "show the recommendations",
+        "what do you recommend",
+        "any recommendations",
+        "list the findings of the health check",
+        "what could I improve in my cluster",
+        "does my setup follow best practices"
+    )]
+    public async Task<Rows<RecommendationRow>> GetRecommendationsAsync(
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var keys = resolver.GetClusters(cluster).Select(live => live.Key).ToList();
+        if (!await scans.Findings.TryCatchUpAsync(cancellationToken))
+        {
+            throw new ReadFailedException("The recommendations cannot be read from the database.");
+        }
+
+        List<UnreadSource> unread = [];
+        foreach (var key in keys)
+        {
+            if (await reports.GetLatestAsync(key, cancellationToken) is not { } report)
+            {
+                unread.Add(new(key, "No health check has finished yet."));
+            }
+            else if (report.NotChecked.Count > 0)
+            {
+                var sources = DisplayFormat.List(report.NotChecked.Select(data => data.Source).Distinct());
+                unread.Add(new(key, $"The health check lacks {sources}."));
+            }
+        }
+
+        var rows = scans
+            .Findings.Open.Where(finding =>
+                finding.State is not FindingState.Dismissed && keys.Contains(finding.Cluster)
+            )
+            .OrderBy(finding => finding.Rank)
+            .ThenBy(finding => finding.Kind, StringComparer.Ordinal)
+            .ThenBy(finding => finding.Target, StringComparer.Ordinal)
+            .GroupBy(finding => (finding.Cluster, finding.Group), (_, group) => ToRow([.. group]))
+            .ToList();
+        return new([.. rows.Take(FanOutQuery.MaxRows)], Math.Max(0, rows.Count - FanOutQuery.MaxRows), unread);
+    }
+
+    private static RecommendationRow ToRow(List<Finding> group) =>
+        new(
+            group[0].Cluster,
+            group[0].Title ?? group[0].Summary,
+            group.Count,
+            [.. group.Take(MaxSummaries).Select(finding => finding.Summary)],
+            group[0].Fix
+        );
+}
