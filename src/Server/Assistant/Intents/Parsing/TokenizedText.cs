@@ -114,8 +114,6 @@ internal sealed partial class TokenizedText
 
     private static readonly FrozenSet<string> Closers = WordLists.GetSet("message-closers");
 
-    private static readonly FrozenSet<string> WordsBeforeObject = WordLists.GetSet("words-before-object");
-
     /// <summary>An array for speed, because hundreds of words and phrases are searched for in each message.</summary>
     private readonly string[] _words;
 
@@ -206,7 +204,7 @@ internal sealed partial class TokenizedText
             words.Count > 2
             && Closers.Contains(words[^1])
             && !(words[^1] is "you" or "me" && words[^2] is not ("thank" or "for"))
-            && !(words[^1] is "jarvis" && IsLastWordAnObject(words))
+            && !(words[^1] is "jarvis" && words.Breaks[^1] is ' ' && ObjectPosition.IsLast(words.Words))
         )
         {
             words.RemoveRange(words.Count - 1, 1);
@@ -221,15 +219,6 @@ internal sealed partial class TokenizedText
             isFollowUp
         );
     }
-
-    // Jarvis is also the name of the product and of the installer's container: "snapshot web and jarvis".
-    private static bool IsLastWordAnObject(WordListBuilder words) =>
-        words.Breaks[^1] is ' '
-        && (
-            WordsBeforeObject.Contains(words[^2])
-            || Vocabulary.StartsAction([words[^2]], 0)
-            || words[^2] is "up" or "down" or "off" or "back" && Vocabulary.StartsAction([words[^3], words[^2]], 0)
-        );
 
     // Expands a contraction: "what's" to "what is", "aren't" to "are not".
     private static string Expand(string word)
