@@ -153,17 +153,17 @@ internal sealed class PowerReporter(
         }
     }
 
-    public void PublishNewRules(LiveCluster cluster) =>
+    public void PublishNewRules(LiveCluster cluster, bool isArmed) =>
         events.TryPost(
             CreateMessage(
                 NewRulesEvent,
                 Severity.Info,
                 cluster.Key,
-                $"The power plan of {cluster.Entry.Name} is still armed, and follows new rules.",
-                "It now shuts down at once on a low battery, or when NUT signals a forced shutdown (FSD). "
+                $"The power plan of {cluster.Entry.Name} is {(isArmed ? "still" : "not")} armed, and follows new rules.",
+                "An armed plan now shuts down at once on a low battery, or when NUT signals a forced shutdown (FSD). "
                     + "If contact with the UPS is lost on battery, it still shuts down. "
                     + "It ignores a charge or runtime that never changes, and an FSD left from an earlier power cut. "
-                    + "After a shutdown, HA no longer moves the guests of a node that does not wake. No action is needed."
+                    + "After a shutdown, HA no longer moves the guests of a node that does not wake."
             )
         );
 

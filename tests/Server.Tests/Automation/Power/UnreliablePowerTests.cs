@@ -115,11 +115,16 @@ public sealed class UnreliablePowerTests
         await rig.AssertAllComesBackAsync();
     }
 
-    [Fact]
-    public async Task The_owner_of_a_plan_from_an_earlier_release_is_told_of_the_new_rules_once()
+    [Theory]
+    [InlineData(true, "is still armed")]
+    [InlineData(false, "is not armed")]
+    public async Task The_owner_of_a_plan_from_an_earlier_release_is_told_of_the_new_rules_once(
+        bool isArmed,
+        string state
+    )
     {
         await using var rig = await PowerRig.StartAsync();
-        await rig.SetUpPlanAsync();
+        await rig.SetUpPlanAsync(isArmed);
         await rig.AdvanceAsync(TimeSpan.FromSeconds(10));
         Assert.Empty(await rig.ListEventsAsync(PowerReporter.NewRulesEvent));
 
@@ -128,6 +133,7 @@ public sealed class UnreliablePowerTests
             .UpdateAsync(PowerRig.Key, settings => settings with { Plan = settings.Plan! with { RulesVersion = 0 } });
         await rig.AdvanceAsync(TimeSpan.FromSeconds(30));
 
-        Assert.Single(await rig.ListEventsAsync(PowerReporter.NewRulesEvent));
+        var notice = Assert.Single(await rig.ListEventsAsync(PowerReporter.NewRulesEvent));
+        Assert.Contains(state, notice, StringComparison.Ordinal);
     }
 }

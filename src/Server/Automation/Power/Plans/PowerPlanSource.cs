@@ -1,22 +1,29 @@
 using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Ups;
 
 namespace Jarvis.Server.Automation.Power.Plans;
 
 /// <summary>Reads only the cached plans, because a power cut must be reported without the database too.</summary>
-internal sealed class PowerPlanSource(PowerSettingsStore store, PowerSequenceStore sequences, TimeProvider time)
-    : IPowerPlanSource
+internal sealed class PowerPlanSource(
+    PowerSettingsStore store,
+    PowerSequenceStore sequences,
+    LiveClusters clusters,
+    TimeProvider time
+) : IPowerPlanSource
 {
     /// <summary>Longer than Jarvis outlives the power-off of its own node.</summary>
     private static readonly TimeSpan ExpectedSilence = TimeSpan.FromMinutes(5);
 
     public bool ExplainsSilence(UpsStatus ups) =>
-        ups.Cluster is not null
+        ups.Cluster is { } key
+        && clusters.Find(key) is { } cluster
         && sequences
-            .ListCached(ups.Cluster)
+            .ListCached(key)
             .Exists(sequence =>
-                sequence is { State: PowerSequenceState.ShuttingDown or PowerSequenceState.Off, IsEarlyStop: false }
-                && time.GetUtcNow() - sequence.UpdatedAt < ExpectedSilence
+                sequence.State is PowerSequenceState.ShuttingDown or PowerSequenceState.Off
+                && sequence.AffectsAll(cluster)
+                && (time.GetUtcNow() - sequence.UpdatedAt).Duration() < ExpectedSilence
             );
 
     public bool IsArmedFor(UpsStatus ups)

@@ -143,7 +143,7 @@ internal sealed class PowerPlanWorker(
                     : null,
             }
         );
-        reporter.PublishNewRules(cluster);
+        reporter.PublishNewRules(cluster, plan is { Mode: PowerPlanMode.Armed, DisabledReason: null });
     }
 
     /// <summary>Whether a run is still going. Asks it to pause if the power has changed.</summary>
