@@ -33,6 +33,9 @@ internal sealed class RemediationEngine(
     /// <summary>When each blocked incident is rechecked. Losing this state costs only one extra check.</summary>
     private readonly ConcurrentDictionary<string, DateTimeOffset> _nextCheckAt = new(StringComparer.Ordinal);
 
+    /// <summary>The start of the attempt after which each incident's target was seen to be fixed.</summary>
+    private readonly ConcurrentDictionary<string, DateTimeOffset> _fixedByAttemptAt = new(StringComparer.Ordinal);
+
     /// <summary>Rechecks all blocked incidents on the next tick. Call it when autonomy settings change.</summary>
     public void RecheckAll() => _nextCheckAt.Clear();
 
@@ -214,6 +217,7 @@ internal sealed class RemediationEngine(
     public void ClearState(string id)
     {
         _nextCheckAt.TryRemove(id, out _);
+        _fixedByAttemptAt.TryRemove(id, out _);
         previews.Delete(id);
     }
 
@@ -637,15 +641,22 @@ internal sealed class RemediationEngine(
             );
         }
 
-        // If the problem is fixed, its alert will clear shortly. If that cannot be read, the fix has not failed either.
-        if (!runbook.IsVerifiedByAlert && await runbook.IsFixedAsync(context, cancellationToken) is not false)
+        var isFixed = runbook.IsVerifiedByAlert ? false : await runbook.IsFixedAsync(context, cancellationToken);
+        // The problem is fixed, and the alert will clear shortly. A failed read in the meantime does not change that.
+        if (isFixed ?? _fixedByAttemptAt.GetValueOrDefault(incident.Id) == attempt.At)
         {
+            _fixedByAttemptAt[incident.Id] = attempt.At;
             return null;
         }
 
         var timeout = runbook.GetVerificationTimeout(incident.Attempts.Count);
-        return (time.GetUtcNow() - (attempt.EndedAt ?? attempt.At)).Duration() < timeout
-            ? null
+        if ((time.GetUtcNow() - (attempt.EndedAt ?? attempt.At)).Duration() < timeout)
+        {
+            return null;
+        }
+
+        return isFixed is null
+            ? await EscalateAsync(incident, "Jarvis cannot read whether the fix worked.", cancellationToken)
             : await RecordFailureAsync(
                 incident,
                 attempt,

@@ -411,6 +411,7 @@ public sealed class RunbookTests
         await rig.AdvanceAsync(TimeSpan.FromMinutes(1));
         await rig.FaultAsync("service-fail", "pve2", ("service", "postfix"));
         await rig.WaitForIncidentAsync("node/pve2", i => i.State is IncidentState.Verifying);
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(20));
         var errors = await rig.FaultAsync("errors", "*", ("status", "503"), ("path", "/nodes/pve2/services"));
 
         await rig.FastForwardAsync(TimeSpan.FromMinutes(2));
