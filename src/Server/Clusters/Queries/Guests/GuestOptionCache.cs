@@ -29,7 +29,7 @@ internal sealed record GuestOptions(bool HasAgent, IReadOnlyList<GuestVolume> Mo
 
 /// <summary>
 /// Remembers the options of running guests, so that background work asks no VM without an agent and enters no container
-/// without a mount point. They are read again after each start of the guest, and every few hours.
+/// without a mount point. They are read again after each start or disk resize, and every few hours.
 /// </summary>
 internal sealed class GuestOptionCache(LookupService lookupService, TimeProvider clock)
 {
@@ -41,6 +41,7 @@ internal sealed class GuestOptionCache(LookupService lookupService, TimeProvider
     public GuestOptions? Find(LiveCluster cluster, GuestView guest) =>
         _entries.GetOrCreateValue(cluster).TryGetValue(guest.Vmid, out var entry)
         && entry.StartedAt == guest.StartedAt
+        && entry.DiskResizes == guest.DiskResizes
         && clock.GetElapsedTime(entry.ReadAt) < MaxAge
             ? entry.Options
             : null;
@@ -53,7 +54,9 @@ internal sealed class GuestOptionCache(LookupService lookupService, TimeProvider
             entries.TryRemove(vmid, out _);
         }
 
-        return (entries[guest.Vmid] = new(GuestOptions.From(config), guest.StartedAt, clock.GetTimestamp())).Options;
+        var options = GuestOptions.From(config);
+        entries[guest.Vmid] = new(options, guest.StartedAt, guest.DiskResizes, clock.GetTimestamp());
+        return options;
     }
 
     /// <summary>Reads unknown options within the call budget.</summary>
@@ -85,5 +88,5 @@ internal sealed class GuestOptionCache(LookupService lookupService, TimeProvider
         return result.Value is { } config ? (Save(cluster, guest, config), null) : (null, result.Error);
     }
 
-    private sealed record Entry(GuestOptions Options, DateTimeOffset? StartedAt, long ReadAt);
+    private sealed record Entry(GuestOptions Options, DateTimeOffset? StartedAt, int DiskResizes, long ReadAt);
 }

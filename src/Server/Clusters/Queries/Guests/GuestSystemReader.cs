@@ -18,14 +18,18 @@ internal sealed class GuestSystemReader(GuestFileSystems monitored, GuestOptionC
         if (guest is { Type: GuestType.Container, Status: GuestStatus.Running })
         {
             // Proxmox reports only a container's root file system.
-            var mounts = monitored.GetUsage(cluster, guest.Vmid) is { IsStale: false } usage ? usage.Mounts : [];
+            var usage = monitored.GetUsage(cluster, guest.Vmid);
+            var mounts = usage is { IsStale: false } ? usage.Mounts : [];
+            var rootBytes = guest is { Disk: { } used, MaxDisk: { } total }
+                ? MountUsage.ForContainerRoot(used, total, usage?.RootVolume).TotalBytes
+                : guest.MaxDisk;
             var mountPoints = mounts.Select(m => new GuestFileSystemUsage(
                 m.MountPoint,
                 null,
                 m.UsedBytes,
                 m.TotalBytes
             ));
-            return new(addresses, addressesReason, [new("/", null, guest.Disk, guest.MaxDisk), .. mountPoints], null);
+            return new(addresses, addressesReason, [new("/", null, guest.Disk, rootBytes), .. mountPoints], null);
         }
 
         var (fileSystems, fileSystemsReason) = await QueryAsync(cluster, guest, async token =>
