@@ -506,10 +506,11 @@ add_repository() {
   write_repository && on_target apt-get update --error-on=any --no-list-cleanup -o "Dir::Etc::SourceList=$APT_SOURCE" \
     -o Dir::Etc::SourceParts=- && return 0
   repository_failed=true
-  warn "apt cannot use Jarvis's repository, so it finds no updates. The cause is above. Check $APT_SOURCE, then run apt-get update."
   # An old installer must not bring back a key that the publisher has replaced.
   if [[ -s $previous_key ]] && ! target_has "$APT_KEYRING" <"$previous_key" && write_apt_file "$APT_KEYRING" <"$previous_key"; then
-    warn "The repository's earlier key was kept. To replace it, run the publisher's current install.sh."
+    warn "apt cannot use Jarvis's repository with this installer's key, so the earlier key was kept. Use the current install.sh."
+  else
+    warn "apt cannot use Jarvis's repository, so it finds no updates. The cause is above. Check $APT_SOURCE, then run apt-get update."
   fi
 }
 

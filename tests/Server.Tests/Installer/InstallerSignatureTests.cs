@@ -132,7 +132,7 @@ public sealed class InstallerSignatureTests
         await release.SignAsync(Stranger);
         machine.Write("fail", "apt-get update --error-on=any");
 
-        await ExpectAsync(machine, 3, "--yes", "The repository's earlier key was kept.");
+        await ExpectAsync(machine, 3, "--yes", "so the earlier key was kept.");
 
         Assert.Equal(installedKey, await File.ReadAllBytesAsync(keyring, TestContext.Current.CancellationToken));
     }

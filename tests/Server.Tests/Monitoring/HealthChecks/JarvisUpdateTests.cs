@@ -122,7 +122,7 @@ public sealed class JarvisUpdateTests : IDisposable
         await ExpectAsync("This is Jarvis 1.10.0, the newest version in apt's lists.");
 
         File.Delete(machine.GetPath(AptMachine.Source));
-        await ExpectAsync("it does not use Jarvis's apt repository.");
+        await ExpectAsync("this installation does not use Jarvis's apt repository.");
 
         async Task ExpectAsync(string text) =>
             Assert.Contains(

@@ -17,11 +17,14 @@ internal sealed record AptPackage(string Installed, string? Update, DateTimeOffs
 
     /// <summary>Returns why the lists cannot show whether there is an update, or null if they can.</summary>
     public string? FindUnknownReason(DateTimeOffset now) =>
-        Update is not null ? null
-        : RefreshedAt is null ? "apt has never reached its repository."
-        : now - RefreshedAt > MaxListAge
-            ? $"apt has not reached its repository for over {Plural.Format(MaxListAge.Days, "day")}."
-        : null;
+        this switch
+        {
+            { Update: not null } => null,
+            { RefreshedAt: null } => "apt has never reached its repository.",
+            _ when now - RefreshedAt > MaxListAge =>
+                $"apt has not reached its repository for over {Plural.Format(MaxListAge.Days, "day")}.",
+            _ => null,
+        };
 }
 
 /// <summary>

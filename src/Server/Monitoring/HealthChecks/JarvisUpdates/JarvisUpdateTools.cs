@@ -26,7 +26,7 @@ internal sealed class JarvisUpdateTools(AptPackageReader apt, TimeProvider time)
         {
             return await apt.ReadAsync(cancellationToken) is { } package
                 ? new(package.Installed, package.Update, package.FindUnknownReason(time.GetUtcNow()))
-                : new(version, null, "it does not use Jarvis's apt repository.");
+                : new(version, null, "this installation does not use Jarvis's apt repository.");
         }
         catch (IOException e)
         {
