@@ -69,6 +69,13 @@ public sealed class ChaosTests
         await rig.AdvanceAsync(TimeSpan.FromMinutes(25), 2);
 
         var report = $"seed {seed}: {string.Join("; ", timeline)}; {rig.DescribeState()}";
+        // If the leaking guest had a memory alert when it crashed for the last time, that stays open as not checked.
+        if (rig.Alerts.Active.Any(a => a is { Kind: AlertKinds.Memory, Target: "guest/103", IsNotChecked: true }))
+        {
+            Assert.Equal(GuestStatus.Stopped, rig.Snapshot.Guest(103)?.Status);
+            expected = [.. expected.Append($"{AlertKinds.Memory} guest/103").Order(StringComparer.Ordinal)];
+        }
+
         Assert.True(
             expected.SequenceEqual(
                 rig.Incidents.Open.Select(i => $"{i.Kind} {i.Target}").Order(StringComparer.Ordinal)
