@@ -4,6 +4,9 @@ namespace Jarvis.Server.Tests.Packaging;
 
 public sealed class SigningTests : IDisposable
 {
+    /// <summary>The apt of Debian 13 does not name the cause for a repository in a local folder.</summary>
+    private const string WrongHash = "(Hash Sum mismatch|Undetermined Error)";
+
     private readonly DummyRelease _release = new();
 
     public void Dispose() => _release.Dispose();
@@ -62,11 +65,12 @@ public sealed class SigningTests : IDisposable
         File.Delete(machine.GetPath(package));
         await _release.RunAsync(0, $"sed -i s/dummy/evil!/ {package}");
         var output = await machine.RunAsync(100, $"{options} download jarvis");
-        Assert.Contains("Hash Sum mismatch", output, StringComparison.Ordinal);
+        Assert.Matches($"{package} +{WrongHash}", output);
+        Assert.False(File.Exists(machine.GetPath(package)));
     }
 
     [Theory]
-    [InlineData("sed -i s/dummy/evil!/ Packages", "Hash Sum mismatch")]
+    [InlineData("sed -i s/dummy/evil!/ Packages", $"Packages +{WrongHash}")]
     [InlineData("sed -i 's/^Label: .*/Label: other/' InRelease", "signature")]
     [InlineData($"SIGNING_KEY={Stranger} \"$SIGN\" .", "signature")]
     public async Task Apt_refuses_a_changed_index_and_another_key(string change, string message)
@@ -78,6 +82,6 @@ public sealed class SigningTests : IDisposable
 
         await _release.RunAsync(0, change);
 
-        Assert.Contains(message, await machine.UpdateAsync(100), StringComparison.Ordinal);
+        Assert.Matches(message, await machine.UpdateAsync(100));
     }
 }
