@@ -44,23 +44,25 @@ public sealed class FileSystemEvaluatorTests
         Assert.Equal((true, rootPercent > 90), (isMeasured, condition is not null));
     }
 
-    // The first row is a real container in which nothing could be written.
+    // The first two rows are a real container in which nothing could be written, before and after a resize.
     [Theory]
     [InlineData("local-lvm:vm-101-disk-0,size=1G", 906, AlertSeverity.Critical, "100%")]
+    [InlineData("local-lvm:vm-101-disk-0,size=2G", 1873, AlertSeverity.Critical, "100%", 1981)]
     [InlineData("local:101/vm-101-disk-0.raw,size=1G", 906, AlertSeverity.Critical, "100%")]
     [InlineData("local-lvm:vm-101-disk-0,size=1G", 885, AlertSeverity.Warning, "91%")]
-    [InlineData("local-lvm:vm-101-disk-0,size=1G", 915, AlertSeverity.Warning, "94%")]
+    [InlineData("local-lvm:vm-101-disk-0,size=1G", 944, AlertSeverity.Critical, "97%")]
     [InlineData("tank:subvol-101-disk-0,size=1G", 906, AlertSeverity.Warning, "93%")]
     public void A_root_disk_is_full_when_only_the_reserve_of_ext4_is_left(
         string setting,
         long usedMib,
         AlertSeverity severity,
-        string percent
+        string percent,
+        long totalMib = 973
     )
     {
         var usage = new FileSystemUsage([]) { RootVolume = new("rootfs", PropertyString.Parse(setting, "volume")) };
 
-        var condition = Evaluate(usedMib << 20, usage, 973L << 20).Condition!;
+        var condition = Evaluate(usedMib << 20, usage, totalMib << 20).Condition!;
 
         Assert.Equal(severity, condition.Severity);
         Assert.EndsWith($" is {percent} full.", condition.Summary, StringComparison.Ordinal);

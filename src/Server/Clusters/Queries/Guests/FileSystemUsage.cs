@@ -31,7 +31,9 @@ internal sealed record MountUsage(string MountPoint, long UsedBytes, long TotalB
 
     /// <summary>A root file system with at most this share available counts as full.</summary>
     private const double FullShare = 0.005;
-    private const long ReserveTolerance = 2L << 20;
+
+    /// <summary>More data than this shows that the reserve was reduced, or that the container may use it.</summary>
+    private const double MaxFullImageShare = 0.95;
 
     /// <summary>Where space has to be freed if a larger volume would not help. Null if the file system can grow.</summary>
     public string? LimitedBy { get; private init; }
@@ -53,8 +55,8 @@ internal sealed record MountUsage(string MountPoint, long UsedBytes, long TotalB
         // The default of mkfs.ext4, and the kernel's own reserve.
         var reserve = (size / 20) + Math.Min(size / 50, 16L << 20);
         var available = total - reserve - used;
-        // More data than that shows that the reserve was reduced, or that the container may use it.
-        var isFull = available >= -ReserveTolerance && available <= total * FullShare;
+        // A resize leaves a somewhat smaller reserve, so the available space can seem negative.
+        var isFull = available <= total * FullShare && used < total * MaxFullImageShare;
         return new("/", used, isFull ? Math.Max(used, total - reserve) : total);
     }
 
