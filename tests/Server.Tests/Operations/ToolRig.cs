@@ -275,7 +275,8 @@ internal sealed class ToolRig : IAsyncDisposable
     public Task<T> WithClockAsync<T>(Task<T> task) => Cluster.Server.Time.RunUntilAsync(task, ClockStep);
 
     /// <summary>Awaits a task without a result while advancing the fake clock.</summary>
-    public Task WithClockAsync(Task task) => Cluster.Server.Time.RunUntilAsync(task, ClockStep);
+    public Task WithClockAsync(Task task, Func<string>? describe = null) =>
+        Cluster.Server.Time.RunUntilAsync(task, ClockStep, describe);
 
     public async ValueTask DisposeAsync()
     {

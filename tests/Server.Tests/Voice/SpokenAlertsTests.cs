@@ -51,7 +51,7 @@ public sealed class SpokenAlertsTests
         await EnableAlertsAsync(device);
 
         await RaiseAlertAsync(rig, "a1", "pve2 is offline");
-        await rig.WithClockAsync(device.UntilAsync(() => device.LastEndedRun is not null));
+        await device.RunUntilAsync(rig, () => device.LastEndedRun is not null);
         Assert.InRange(device.DecodeSpeech().Length.TotalSeconds, 1, 6);
         Assert.True(device.DecodeSpeech().Samples.Max() > 3_000, "The alert is silent.");
 
@@ -63,7 +63,7 @@ public sealed class SpokenAlertsTests
         await rig.WithClockAsync(rig.AdvanceOneMinuteAsync());
         Assert.Empty(device.Speech);
         await device.InvokeAsync("End");
-        await rig.WithClockAsync(device.UntilAsync(() => device.SpeechEndCount == 3 && device.State == "idle"));
+        await device.RunUntilAsync(rig, () => device.SpeechEndCount == 3 && device.State == "idle");
 
         var runs = device.Speech.Select(s => s.Run).Distinct().ToList();
         Assert.Equal(2, runs.Count);
@@ -101,7 +101,7 @@ public sealed class SpokenAlertsTests
 
         await RaiseAlertAsync(rig, "a1", "The storage tank is nearly full");
         await RaiseAlertAsync(rig, "a2", "pve2 is offline", "Critical");
-        await rig.WithClockAsync(device.UntilAsync(() => device.LastEndedRun is not null && device.State == "idle"));
+        await device.RunUntilAsync(rig, () => device.LastEndedRun is not null && device.State == "idle");
 
         // Otherwise both alerts would have been spoken in one batch.
         Assert.Equal([0], device.Speech.Select(s => s.Sentence).Distinct());
@@ -128,7 +128,7 @@ public sealed class SpokenAlertsTests
         await EnableAlertsAsync(unrestricted);
 
         await RaiseAlertAsync(rig, "a1", "cache (103) crashed");
-        await rig.WithClockAsync(unrestricted.UntilAsync(() => unrestricted.LastEndedRun is not null));
+        await unrestricted.RunUntilAsync(rig, () => unrestricted.LastEndedRun is not null);
 
         Assert.NotEmpty(unrestricted.Speech);
         Assert.Empty(scoped.Speech);
@@ -172,7 +172,7 @@ public sealed class SpokenAlertsTests
             },
             ToolRig.Cancellation
         );
-        await rig.WithClockAsync(device.UntilAsync(() => device.LastEndedRun is not null));
+        await device.RunUntilAsync(rig, () => device.LastEndedRun is not null);
 
         Assert.InRange(device.DecodeSpeech().Length.TotalSeconds, 1, 6);
         Assert.Equal([0], device.Speech.Select(s => s.Sentence).Distinct());

@@ -14,7 +14,6 @@ namespace Jarvis.Server.Tests.Voice;
 internal sealed class TestVoiceDevice : IAsyncDisposable
 {
     private const int FrameSamples = 320;
-    private static readonly TimeSpan WaitTimeout = TestTimeout.Hang;
     private readonly HubConnection _connection;
     private readonly SemaphoreSlim _changed = new(0);
     private readonly List<(string Run, int Sentence, int Packet, byte[] Bytes)> _speech = [];
@@ -156,8 +155,9 @@ internal sealed class TestVoiceDevice : IAsyncDisposable
         var before = Turns;
         await SpeakAsync(clip);
         await InvokeAsync("End");
-        await rig.WithClockAsync(
-            UntilAsync(() => (ErrorCode is not null || Turns > before && LastEndedRun is not null) && State == "idle")
+        await RunUntilAsync(
+            rig,
+            () => (ErrorCode is not null || Turns > before && LastEndedRun is not null) && State == "idle"
         );
         return Transcript;
     }
@@ -223,23 +223,35 @@ internal sealed class TestVoiceDevice : IAsyncDisposable
         return new([.. Speech.SelectMany(s => decoder.Decode(s.Bytes))], PcmAudio.OutputRate);
     }
 
+    /// <summary>Waits for a condition that does not need the clock.</summary>
     public async Task UntilAsync(Func<bool> condition)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Stop);
-        timeout.CancelAfter(WaitTimeout);
+        timeout.CancelAfter(TestTimeout.Hang);
         try
         {
-            while (!IsMet())
-            {
-                await _changed.WaitAsync(timeout.Token);
-            }
+            await WaitAsync(condition, timeout.Token);
         }
         catch (OperationCanceledException) when (!Stop.IsCancellationRequested)
         {
-            lock (_log)
-            {
-                Assert.Fail($"Timed out waiting for the condition: {string.Join("; ", _log.TakeLast(40))}");
-            }
+            Assert.Fail(DescribeFailedWait());
+        }
+    }
+
+    /// <summary>
+    /// Advances the clock until the condition holds. The limit is a number of steps, because the real time that they
+    /// take depends on the machine's load.
+    /// </summary>
+    public Task RunUntilAsync(ToolRig rig, Func<bool> condition) =>
+        rig.WithClockAsync(WaitAsync(condition, Stop), DescribeFailedWait);
+
+    public ValueTask DisposeAsync() => _connection.DisposeAsync();
+
+    private async Task WaitAsync(Func<bool> condition, CancellationToken cancellationToken)
+    {
+        while (!IsMet())
+        {
+            await _changed.WaitAsync(cancellationToken);
         }
 
         bool IsMet()
@@ -251,7 +263,13 @@ internal sealed class TestVoiceDevice : IAsyncDisposable
         }
     }
 
-    public ValueTask DisposeAsync() => _connection.DisposeAsync();
+    private string DescribeFailedWait()
+    {
+        lock (_log)
+        {
+            return $"The condition was never met: {string.Join("; ", _log.TakeLast(40))}";
+        }
+    }
 
     private void Record(string entry, Action update)
     {

@@ -63,14 +63,23 @@ internal sealed class TestClock(DateTimeOffset start) : CoalescingClock(start)
     }
 
     /// <summary>Advances the clock in steps until the task has ended.</summary>
-    public async Task RunUntilAsync(Task task, TimeSpan step)
+    /// <param name="task">The task to wait for.</param>
+    /// <param name="step">The time between two checks.</param>
+    /// <param name="describe">The failure message, for a task without a limit of its own that never ends.</param>
+    public async Task RunUntilAsync(Task task, TimeSpan step, Func<string>? describe = null)
     {
-        while (true)
+        var started = Stopwatch.GetTimestamp();
+        for (var steps = 0; ; steps++)
         {
             await IdleMonitor.WaitAsync(_work, () => !task.IsCompleted, Cancellation);
             if (task.IsCompleted)
             {
                 break;
+            }
+
+            if (describe is not null)
+            {
+                FailIfHanging(started, steps, describe);
             }
 
             AdvanceWithTimeouts(step);

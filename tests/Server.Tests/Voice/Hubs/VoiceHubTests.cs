@@ -85,7 +85,7 @@ public sealed class VoiceHubTests
                 $"/api/tools/runs/{answer.GetProperty("tools")[0].GetProperty("auditId").GetString()}"
             )
         );
-        await rig.WithClockAsync(device.UntilAsync(() => device.SpeechEndCount == 3));
+        await device.RunUntilAsync(rig, () => device.SpeechEndCount == 3);
         Assert.InRange(device.DecodeSpeech().Length.TotalSeconds, 0.5, 4);
         Assert.Equal(
             "Backed up cache (103). Verified: nfs has a new backup of cache (103).",
@@ -221,7 +221,7 @@ public sealed class VoiceHubTests
         await using var device = await TestVoiceDevice.ConnectAsync(rig);
         await device.InvokeAsync("Start", "wake", "opus");
         await device.SendAsync(await SpeechClips.SynthesizeAsync("hey jarvis shut down v m one oh four"));
-        await rig.WithClockAsync(device.UntilAsync(() => device.LastEndedRun is not null));
+        await device.RunUntilAsync(rig, () => device.LastEndedRun is not null);
         var clip = await SpeechClips.SynthesizeAsync("velvet mustard");
         var before = await rig.GetGuestStatesAsync();
 
@@ -232,7 +232,7 @@ public sealed class VoiceHubTests
 
         rig.Cluster.Server.Time.Advance(device.DecodeSpeech().Length + TimeSpan.FromSeconds(1));
         await device.SendAsync(clip);
-        await rig.WithClockAsync(device.UntilAsync(() => device is { Turns: 3, SpeechEndCount: >= 2 }));
+        await device.RunUntilAsync(rig, () => device is { Turns: 3, SpeechEndCount: >= 2 });
         Assert.Equal("velvet mustard", device.Transcript);
         await WaitForStoppedAsync(rig, 104);
     }
@@ -264,7 +264,7 @@ public sealed class VoiceHubTests
         await using var device = await TestVoiceDevice.ConnectAsync(rig);
         await device.SpeakAsync(await SpeechClips.SynthesizeAsync("how is the cluster"));
         await device.InvokeAsync("End");
-        await rig.WithClockAsync(device.UntilAsync(() => device.Speech.Count > 0));
+        await device.RunUntilAsync(rig, () => device.Speech.Count > 0);
         var interrupted = device.Speech[0].Run;
 
         await device.SayAsync(rig, "is v m one oh four running");
@@ -305,7 +305,7 @@ public sealed class VoiceHubTests
 
         await device.SendAsync(audio);
 
-        await rig.WithClockAsync(device.UntilAsync(() => device.LastEndedRun is not null));
+        await device.RunUntilAsync(rig, () => device.LastEndedRun is not null);
         Assert.Equal("is vm 104 running", device.Transcript);
         Assert.Equal(before, await rig.GetGuestStatesAsync());
     }

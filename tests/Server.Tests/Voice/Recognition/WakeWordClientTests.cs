@@ -72,7 +72,7 @@ public sealed class WakeWordClientTests
             await device.UntilAsync(() => device.Transcript is not null);
         }
 
-        await rig.WithClockAsync(device.UntilAsync(() => device is { Turns: 1, State: "listening" }));
+        await device.RunUntilAsync(rig, () => device is { Turns: 1, State: "listening" });
         Assert.Equal(accepted ? "is vm 104 running" : null, device.Transcript);
     }
 
