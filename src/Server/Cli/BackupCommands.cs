@@ -2,6 +2,7 @@ using System.Globalization;
 using Jarvis.Server.Cli.Diagnostics;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Secrets;
@@ -30,7 +31,7 @@ internal static class BackupCommands
             };
             var (file, manifest, links) = await backup.CreateAsync(
                 args.Positionals[0],
-                CliCommands.Version,
+                ProductVersion.Text,
                 cancellationToken
             );
             await output.WriteLineAsync(

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Jarvis.Server.Cli.Diagnostics;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Cli;
 
@@ -194,8 +195,6 @@ internal static class CliCommands
         ),
     ];
 
-    public static string Version => typeof(CliCommands).Assembly.GetName().Version!.ToString(3);
-
     /// <returns>0 on success, 64 for a usage error, otherwise the command's exit code.</returns>
     public static async Task<int> RunAsync(
         string[] args,
@@ -205,7 +204,7 @@ internal static class CliCommands
     {
         if (args is ["--version"])
         {
-            await commandConsole.Output.WriteLineAsync($"jarvis {Version}");
+            await commandConsole.Output.WriteLineAsync($"jarvis {ProductVersion.Text}");
             return 0;
         }
 
@@ -315,7 +314,7 @@ internal static class CliCommands
             {string.Concat(All.Select(v => $"  {v.Name, -22} {v.Description}\n"))}
               COMMAND --help         Shows the options of a command.
               --config FILE          Reads settings from a JSON file.
-              --version              {Version}
+              --version              {ProductVersion.Text}
 
             """
         );

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Hosting;
 using Microsoft.AspNetCore.Authentication;
 using ModelContextProtocol;
 using ModelContextProtocol.AspNetCore;
@@ -57,7 +58,7 @@ public static partial class McpSetup
                     {
                         Name = "jarvis",
                         Title = "Jarvis",
-                        Version = typeof(McpSetup).Assembly.GetName().Version?.ToString(3) ?? "0",
+                        Version = ProductVersion.Text,
                     };
                     o.ServerInstructions = Instructions;
                     o.ToolCollection ??= [];

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Cli.Reports;
 
@@ -19,7 +20,7 @@ internal static class ReportFile
 
     public static string Format(IReadOnlyList<ClusterReport> clusters, DateTimeOffset createdAt)
     {
-        var version = typeof(ReportFile).Assembly.GetName().Version?.ToString(3);
+        var version = ProductVersion.Text;
         var time = createdAt.UtcDateTime.ToString("s", CultureInfo.InvariantCulture);
         var header =
             $"\"format\":\"jarvis-report\",\"version\":{FormatVersion},\"jarvisVersion\":\"{version}\",\"createdAt\":\"{time}Z\"";

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Notifications.Channels;
@@ -11,8 +12,7 @@ internal sealed partial class DiscordChannel(ChannelHttpClient http) : Notificat
     private const int SuppressEmbedsFlag = 4;
 
     /// <summary>Discord may block requests without a user agent of this form.</summary>
-    private static readonly string UserAgent =
-        $"DiscordBot (Jarvis, {typeof(DiscordChannel).Assembly.GetName().Version?.ToString(3)})";
+    private static readonly string UserAgent = $"DiscordBot (Jarvis, {ProductVersion.Text})";
 
     public override string Kind => "discord";
     public override string Title => "Discord";

@@ -1,3 +1,4 @@
+using Jarvis.Server.Platform.Hosting;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 using Scalar.AspNetCore;
@@ -48,7 +49,7 @@ internal static class OpenApiSetup
                 (document, _, _) =>
                 {
                     document.Info.Title = "Jarvis";
-                    document.Info.Version = typeof(OpenApiSetup).Assembly.GetName().Version!.ToString(3);
+                    document.Info.Version = ProductVersion.Text;
                     document.Servers = [];
                     return Task.CompletedTask;
                 }

@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Diagnostics.Metrics;
 using System.Net;
+using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Http;
 using Microsoft.Extensions.Options;
 using OpenTelemetry;
@@ -102,11 +103,7 @@ internal static class TelemetrySetup
     }
 
     private static void ConfigureServiceResource(ResourceBuilder resource) =>
-        resource.AddService(
-            "jarvis",
-            serviceVersion: typeof(TelemetrySetup).Assembly.GetName().Version?.ToString(3),
-            autoGenerateServiceInstanceId: false
-        );
+        resource.AddService("jarvis", serviceVersion: ProductVersion.Text, autoGenerateServiceInstanceId: false);
 
     // Requests through a local proxy also come from loopback, but have forwarded headers.
     private static bool IsLocalRequest(HttpContext context) =>

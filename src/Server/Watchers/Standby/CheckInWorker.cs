@@ -1,3 +1,4 @@
+using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Watchers.Standby;
@@ -16,8 +17,6 @@ internal sealed partial class CheckInWorker(
     WorkerSupervisor supervisor
 ) : PeriodicWorker(supervisor, "check-ins")
 {
-    private static readonly string Version = typeof(CheckInWorker).Assembly.GetName().Version!.ToString(3);
-
     private bool _isRestored;
     private string? _lastResult;
 
@@ -54,7 +53,7 @@ internal sealed partial class CheckInWorker(
     {
         var checkIn = new WatcherCheckIn
         {
-            Version = Version,
+            Version = ProductVersion.Text,
             SettingsVersion = settings.Version,
             AbsenceId = states.Current.Absence?.Id,
             Clusters = clusters.DescribePolls(),

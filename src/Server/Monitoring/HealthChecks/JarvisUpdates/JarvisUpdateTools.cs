@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
 
@@ -21,7 +22,7 @@ internal sealed class JarvisUpdateTools(AptPackageReader apt, TimeProvider time)
     )]
     public async Task<JarvisUpdateStatus> GetJarvisUpdateAsync(CancellationToken cancellationToken = default)
     {
-        var version = typeof(JarvisUpdateTools).Assembly.GetName().Version!.ToString(3);
+        var version = ProductVersion.Text;
         try
         {
             return await apt.ReadAsync(cancellationToken) is { } package

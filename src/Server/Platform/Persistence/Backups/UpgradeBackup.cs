@@ -1,4 +1,5 @@
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 
@@ -153,7 +154,7 @@ public sealed partial class UpgradeBackup(
         }
 
         var archive = NewArchivePath(CreateBackupFolder());
-        var product = typeof(UpgradeBackup).Assembly.GetName().Version!.ToString(3);
+        var product = ProductVersion.Text;
         // The stores open synchronously, before the server accepts requests.
         var backup = new DataFolderBackup(folder, time) { SkipsDamagedHistory = true };
         var (_, manifest, _) = backup.CreateAsync(archive, product, CancellationToken.None).GetAwaiter().GetResult();
