@@ -155,9 +155,8 @@ internal sealed class TestVoiceDevice : IAsyncDisposable
         var before = Turns;
         await SpeakAsync(clip);
         await InvokeAsync("End");
-        await RunUntilAsync(
-            rig,
-            () => (ErrorCode is not null || Turns > before && LastEndedRun is not null) && State == "idle"
+        await RunUntilAsync(rig, () =>
+            (ErrorCode is not null || Turns > before && LastEndedRun is not null) && State == "idle"
         );
         return Transcript;
     }

@@ -423,6 +423,21 @@ public sealed class RunbookTests
     }
 
     [Fact]
+    public async Task A_restart_whose_result_is_never_readable_is_escalated_and_not_repeated()
+    {
+        await using var rig = await RemediationRig.StartAsync();
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(1));
+        await rig.FaultAsync("service-fail", "pve2", ("service", "postfix"));
+        await rig.WaitForIncidentAsync("node/pve2", i => i.State is IncidentState.Acting, step: 0.1);
+        await rig.FaultAsync("errors", "*", ("status", "503"), ("path", "/nodes/pve2/services"));
+
+        var incident = await rig.WaitForIncidentAsync("node/pve2", i => i.State is IncidentState.Escalated, step: 10);
+
+        Assert.Equal("Jarvis cannot read whether the fix worked.", incident.Blocked);
+        Assert.StartsWith("Not confirmed:", Assert.Single(incident.Attempts).Outcome, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_runbook_can_be_dry_run_and_started_manually_as_the_current_user()
     {
         await using var rig = await RemediationRig.StartAsync(level: 0);
