@@ -24,17 +24,18 @@ internal sealed class PendingUpdateReportBuilder
     public void AddNodes(Rows<NodeUpdates> nodes)
     {
         _errors.AddRange(nodes.Unread);
-        _rows.AddRange(
-            nodes.Items.Select(node => new PendingUpdateRow(
-                node.Node,
-                PendingUpdateKind.Node,
-                node.Total,
-                node.LikelySecurity,
-                node.CheckedAt,
-                null,
-                node.Cluster
-            ))
-        );
+        foreach (var node in nodes.Items)
+        {
+            if (node.UnknownBecause is { } reason)
+            {
+                _gaps.Add(new($"{node.Cluster}: {node.Node}", reason));
+            }
+            else
+            {
+                var kind = PendingUpdateKind.Node;
+                _rows.Add(new(node.Node, kind, node.Total, node.LikelySecurity, node.CheckedAt, null, node.Cluster));
+            }
+        }
     }
 
     public void AddGuests(ClusterView view, IReadOnlyList<PendingGuestUpdates> checks)

@@ -186,6 +186,9 @@ public sealed record NodeUpdates(
 {
     /// <summary>When a Proxmox task last refreshed the node's package lists. Null if that is unknown.</summary>
     public DateTimeOffset? CheckedAt { get; init; }
+
+    /// <summary>Why an empty list does not mean that the node is up to date.</summary>
+    public string? UnknownBecause { get; init; }
 }
 
 public sealed record UpdateRow(

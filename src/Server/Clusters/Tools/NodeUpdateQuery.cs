@@ -7,7 +7,7 @@ namespace Jarvis.Server.Clusters.Tools;
 /// <summary>Reads the available updates of a node, and the age of its package lists.</summary>
 internal static partial class NodeUpdateQuery
 {
-    public const int Calls = 2;
+    public const int Calls = 3;
 
     private const int MaxRefreshTasks = 30;
 
@@ -35,7 +35,30 @@ internal static partial class NodeUpdateQuery
         )
         {
             CheckedAt = await FindLastRefreshAsync(client, target.Node),
+            UnknownBecause = rows.Count == 0 ? await FindRepositoryProblemAsync(client, target.Node) : null,
         };
+    }
+
+    /// <summary>The component identifies a repository of Proxmox VE, also on a mirror.</summary>
+    public static bool IsProxmoxComponent(string component) => component.StartsWith("pve", StringComparison.Ordinal);
+
+    /// <summary>Without a repository, Proxmox lists no updates however old the node's packages are.</summary>
+    private static async Task<string?> FindRepositoryProblemAsync(ProxmoxClient client, string node)
+    {
+        try
+        {
+            var components =
+                from file in (await client.GetRepositoriesNowAsync(node, CancellationToken.None)).Files ?? []
+                from entry in file.Repositories ?? []
+                where entry.Enabled is true
+                from component in entry.Components ?? []
+                select component;
+            return components.Any(IsProxmoxComponent) ? null : "No Proxmox VE repository is enabled.";
+        }
+        catch (ProxmoxException)
+        {
+            return "No updates are listed, but the node's repositories cannot be read.";
+        }
     }
 
     private static async Task<DateTimeOffset?> FindLastRefreshAsync(ProxmoxClient client, string node)

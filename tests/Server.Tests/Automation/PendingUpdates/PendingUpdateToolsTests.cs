@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Automation.PendingUpdates;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Operations;
 using static Jarvis.Server.Tests.Clusters.Readings;
 
@@ -44,6 +45,33 @@ public sealed class PendingUpdateToolsTests
             )
         );
         Assert.Equal("lab1: packages in web (100), dns (101), db (102), cache (103)", GetUnknown(after)[0]);
+    }
+
+    [Fact]
+    public async Task A_node_without_a_repository_is_not_up_to_date()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var cluster = rig.Cluster.Simulators[0].Cluster;
+        using (cluster.Enter())
+        {
+            cluster.GetNode("pve1").Updates.Clear();
+            cluster.GetNode("pve2").Updates.Clear();
+            cluster.GetNode("pve2").Repositories.Clear();
+        }
+
+        var report = await rig.ReadAsync("get_pending_updates");
+
+        Assert.Equal(["pve1", "pve3"], GetRows(report).Keys.Order(StringComparer.Ordinal));
+        Assert.Contains("lab1: pve2", GetUnknown(report));
+        Assert.EndsWith("\npve1 is up to date.", await AskAsync("updates on pve1"), StringComparison.Ordinal);
+        Assert.EndsWith(
+            "\nIt is unknown whether pve2 is up to date. No Proxmox VE repository is enabled.",
+            await AskAsync("updates on pve2"),
+            StringComparison.Ordinal
+        );
+
+        async Task<string?> AskAsync(string message) =>
+            (await ChatTests.AskAsync(rig, message)).GetProperty("text").GetString();
     }
 
     [Theory]

@@ -72,7 +72,13 @@ function PackagesPanel({ cluster, node: { name } }: Props) {
         <div className="updates-row">
           <div className="grow">
             <QueryBoundary subject={`updates for ${name}`} query={query} lines={1}>
-              {({ total, likelySecurity }) => <UpdateCount total={total} security={likelySecurity} />}
+              {({ total, likelySecurity, unknownBecause }) =>
+                unknownBecause ? (
+                  <p className="dim">{unknownBecause}</p>
+                ) : (
+                  <UpdateCount total={total} security={likelySecurity} />
+                )
+              }
             </QueryBoundary>
           </div>
           <ActionButtons

@@ -17,6 +17,9 @@ export interface NodeUpdates {
     readonly likelySecurity: boolean
   }[]
   readonly notShown: number
+
+  /** Why an empty list does not mean that the node is up to date. */
+  readonly unknownBecause?: string | null
 }
 
 /** A large cluster must not take all of the browser's connections. */

@@ -52,7 +52,8 @@ export function getUpdateState({ total, security }: UpdateRow): UpdateState {
 
 export function createNodeRow(cluster: Cluster, node: NodeView, reading: Reading<NodeUpdates>): UpdateRow {
   const isRunning = getResourceStatus(node) === 'online'
-  const updates = isRunning && reading.error === null ? reading.data : undefined
+  const error = reading.error ?? reading.data?.unknownBecause ?? null
+  const updates = isRunning && error === null ? reading.data : undefined
   return {
     id: `${cluster.key}/node/${node.name}`,
     cluster: cluster.key,
@@ -64,7 +65,7 @@ export function createNodeRow(cluster: Cluster, node: NodeView, reading: Reading
     total: updates?.total ?? null,
     security: updates?.likelySecurity ?? 0,
     isLoading: reading.isLoading,
-    error: reading.error,
+    error,
   }
 }
 

@@ -33,11 +33,12 @@ internal static class NodeDetailFormatter
     }
 
     private static string DescribeUpdates(JsonElement result) =>
-        result.ReadNumber("total") is 0
-            ? $"{result.ReadString("node")} is up to date."
-            : $"{result.ReadString("node")} has {DisplayFormat.Pluralize((int)(result.ReadNumber("total") ?? 0), "update")}, "
-                + $"{result.ReadNumber("likelySecurity")} of them likely security-related: "
-                + $"{DisplayFormat.List(result.ReadRows("packages").Select(p => p.ReadString("package") ?? ""), 8, result.CountOmittedRows())}.";
+        result.ReadString("unknownBecause") is { } reason
+            ? $"It is unknown whether {result.ReadString("node")} is up to date. {reason}"
+        : result.ReadNumber("total") is 0 ? $"{result.ReadString("node")} is up to date."
+        : $"{result.ReadString("node")} has {DisplayFormat.Pluralize((int)(result.ReadNumber("total") ?? 0), "update")}, "
+            + $"{result.ReadNumber("likelySecurity")} of them likely security-related: "
+            + $"{DisplayFormat.List(result.ReadRows("packages").Select(p => p.ReadString("package") ?? ""), 8, result.CountOmittedRows())}.";
 
     private static string DescribeCertificates(JsonElement result)
     {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Clusters.Tools;
 using Jarvis.Server.Monitoring.Alerts;
 using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
 
@@ -94,7 +95,7 @@ internal sealed partial class NodeChecks : IAuditCheckSet
             .Items.SelectMany(file => file["repositories"].Items)
             .Where(repository => repository["Enabled"].IsOn)
             .SelectMany(repository => repository["Components"].Items)
-            .Any(component => component.Text.StartsWith("pve", StringComparison.Ordinal));
+            .Any(component => NodeUpdateQuery.IsProxmoxComponent(component.Text));
 
     private static IEnumerable<Evidence> FindEndOfLife(AuditContext context)
     {
