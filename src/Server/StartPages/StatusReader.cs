@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Monitoring.HealthChecks.Audit;
 using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Ups;
@@ -69,14 +70,15 @@ internal sealed class StatusReader(
         }
 
         var findings = healthScans
-            .Findings.Open.Where(finding => finding.Cluster == cluster.Key && finding.Kind is HealthScan.UpdatesKind)
-            .ToLookup(finding => finding.Target, StringComparer.Ordinal);
+            .Findings.Open.Where(finding => finding.Cluster == cluster.Key)
+            .ToLookup(finding => (finding.Kind, finding.Target));
         foreach (var node in cluster.Current.View.Nodes)
         {
             // A health check never closes a dismissed finding, so that one says nothing about the node.
-            var finding = findings[node.Ref].FirstOrDefault();
+            var finding = findings[(HealthScan.UpdatesKind, node.Ref)].FirstOrDefault();
             var isKnown = finding is null
                 ? healthScans.WasChecked(cluster, HealthScan.UpdatesKind, node.Ref)
+                    && !findings.Contains((NodeChecks.NoRepositoryKind, node.Ref))
                 : finding.State is not FindingState.Dismissed;
             if (isKnown)
             {

@@ -53,6 +53,32 @@ public sealed class StatusApiTests
         Assert.Equal(HttpStatusCode.Unauthorized, keyInUrl.StatusCode);
     }
 
+    [Theory]
+    [InlineData(true, "0")]
+    [InlineData(false, "null")]
+    public async Task An_empty_update_list_counts_only_with_a_repository(bool hasRepository, string expected)
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 0);
+        var cluster = rig.Cluster.Simulators[0].Cluster;
+        using (cluster.Enter())
+        {
+            foreach (var node in (string[])["pve1", "pve2", "pve3"])
+            {
+                cluster.GetNode(node).Updates.Clear();
+            }
+
+            cluster.GetNode("pve2").Repositories.RemoveAll(_ => !hasRepository);
+        }
+
+        var scans = rig.Cluster.Server.Services.GetRequiredService<HealthScanWorker>();
+        var scan = scans.ScanAsync(requested: true, TestContext.Current.CancellationToken);
+        Assert.True(await rig.Cluster.Server.Time.RunUntilAsync(scan, TimeSpan.FromSeconds(1)));
+
+        var status = await GetAsync(rig, await AddKeyAsync(rig, "viewer", "viewer"));
+
+        Assert.Equal(expected, Get(status, "nodesWithUpdates"));
+    }
+
     [Fact]
     public async Task An_unreachable_cluster_has_no_figures()
     {

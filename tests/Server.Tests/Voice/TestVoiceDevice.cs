@@ -238,8 +238,8 @@ internal sealed class TestVoiceDevice : IAsyncDisposable
     }
 
     /// <summary>
-    /// Advances the clock until the condition holds. The limit is a number of steps, because the real time that they
-    /// take depends on the machine's load.
+    /// Advances the clock until the condition holds. The wait gets a minimum number of steps, because the real time
+    /// that they take depends on the machine's load.
     /// </summary>
     public Task RunUntilAsync(ToolRig rig, Func<bool> condition) =>
         rig.WithClockAsync(WaitAsync(condition, Stop), DescribeFailedWait);

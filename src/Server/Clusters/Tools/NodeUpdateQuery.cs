@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Actions;
 
 namespace Jarvis.Server.Clusters.Tools;
@@ -42,23 +43,33 @@ internal static partial class NodeUpdateQuery
     /// <summary>The component identifies a repository of Proxmox VE, also on a mirror.</summary>
     public static bool IsProxmoxComponent(string component) => component.StartsWith("pve", StringComparison.Ordinal);
 
-    /// <summary>Without a repository, Proxmox lists no updates however old the node's packages are.</summary>
+    /// <summary>Without its repository, Proxmox VE has no updates however old its packages are.</summary>
     private static async Task<string?> FindRepositoryProblemAsync(ProxmoxClient client, string node)
     {
+        AptRepositories repositories;
         try
         {
-            var components =
-                from file in (await client.GetRepositoriesNowAsync(node, CancellationToken.None)).Files ?? []
-                from entry in file.Repositories ?? []
-                where entry.Enabled is true
-                from component in entry.Components ?? []
-                select component;
-            return components.Any(IsProxmoxComponent) ? null : "No Proxmox VE repository is enabled.";
+            repositories = await client.GetRepositoriesNowAsync(node, CancellationToken.None);
         }
         catch (ProxmoxException)
         {
-            return "No updates are listed, but the node's repositories cannot be read.";
+            return "The node's repositories cannot be read. Check that the token has Sys.Audit, or try again later.";
         }
+
+        if (repositories.Errors is [_, ..])
+        {
+            return "A repository file is invalid. Run apt update on the node, and correct the line that it names.";
+        }
+
+        var components =
+            from file in repositories.Files ?? []
+            from entry in file.Repositories ?? []
+            where entry.Enabled is true
+            from component in entry.Components ?? []
+            select component;
+        return components.Any(IsProxmoxComponent)
+            ? null
+            : "No Proxmox VE repository is enabled. Enable one, and refresh the package lists.";
     }
 
     private static async Task<DateTimeOffset?> FindLastRefreshAsync(ProxmoxClient client, string node)

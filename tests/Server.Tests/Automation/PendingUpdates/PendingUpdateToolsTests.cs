@@ -65,10 +65,15 @@ public sealed class PendingUpdateToolsTests
         Assert.Contains("lab1: pve2", GetUnknown(report));
         Assert.EndsWith("\npve1 is up to date.", await AskAsync("updates on pve1"), StringComparison.Ordinal);
         Assert.EndsWith(
-            "\nIt is unknown whether pve2 is up to date. No Proxmox VE repository is enabled.",
+            "\nIt is unknown whether pve2 is up to date. No Proxmox VE repository is enabled. "
+                + "Enable one, and refresh the package lists.",
             await AskAsync("updates on pve2"),
             StringComparison.Ordinal
         );
+
+        await rig.FaultAsync("errors", "*", ("status", "403"), ("path", "/nodes/pve1/apt/repositories"));
+        await rig.AdvanceOneMinuteAsync();
+        Assert.Contains("repositories cannot be read", await AskAsync("updates on pve1"), StringComparison.Ordinal);
 
         async Task<string?> AskAsync(string message) =>
             (await ChatTests.AskAsync(rig, message)).GetProperty("text").GetString();

@@ -32,13 +32,20 @@ internal static class NodeDetailFormatter
         return string.Join(' ', clusters.Select(describe)) + result.DescribeUnavailable();
     }
 
-    private static string DescribeUpdates(JsonElement result) =>
-        result.ReadString("unknownBecause") is { } reason
-            ? $"It is unknown whether {result.ReadString("node")} is up to date. {reason}"
-        : result.ReadNumber("total") is 0 ? $"{result.ReadString("node")} is up to date."
-        : $"{result.ReadString("node")} has {DisplayFormat.Pluralize((int)(result.ReadNumber("total") ?? 0), "update")}, "
-            + $"{result.ReadNumber("likelySecurity")} of them likely security-related: "
-            + $"{DisplayFormat.List(result.ReadRows("packages").Select(p => p.ReadString("package") ?? ""), 8, result.CountOmittedRows())}.";
+    private static string DescribeUpdates(JsonElement result)
+    {
+        var node = result.ReadString("node");
+        if (result.ReadString("unknownBecause") is { } reason)
+        {
+            return $"It is unknown whether {node} is up to date. {reason}";
+        }
+
+        return result.ReadNumber("total") is 0
+            ? $"{node} is up to date."
+            : $"{node} has {DisplayFormat.Pluralize((int)(result.ReadNumber("total") ?? 0), "update")}, "
+                + $"{result.ReadNumber("likelySecurity")} of them likely security-related: "
+                + $"{DisplayFormat.List(result.ReadRows("packages").Select(p => p.ReadString("package") ?? ""), 8, result.CountOmittedRows())}.";
+    }
 
     private static string DescribeCertificates(JsonElement result)
     {

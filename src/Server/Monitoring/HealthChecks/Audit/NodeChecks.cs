@@ -10,6 +10,8 @@ namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 /// <summary>Checks of a node's packages, services, resources and network.</summary>
 internal sealed partial class NodeChecks : IAuditCheckSet
 {
+    public const string NoRepositoryKind = "repository-missing";
+
     private const double Gib = 1L << 30;
     private const double MinRootSpace = 5 * Gib;
     private const double MaxMemoryAllocation = 1.2;
@@ -22,9 +24,7 @@ internal sealed partial class NodeChecks : IAuditCheckSet
             ForNodes("repository-needs-subscription", c =>
                 When(HasRepository(c, "enterprise") && GetSubscription(c) is "notfound", "subscription", "none")
             ),
-            ForNodes("repository-missing", c =>
-                When(!HasProxmoxRepository(c), "Proxmox VE repositories", "none enabled")
-            ),
+            ForNodes(NoRepositoryKind, c => When(!HasProxmoxRepository(c), "Proxmox VE repositories", "none enabled")),
             ForNodes("repository-test", c => When(HasRepository(c, "test"), "test repository", "enabled")),
             ForNodes("repository-errors", c =>
                 c.Read(AuditSource.Repositories)["errors"]
