@@ -79,12 +79,14 @@ internal sealed class HostRig : IAsyncDisposable
     /// <param name="beforeApproval">Runs while the approval is pending.</param>
     /// <param name="step">How far the clock advances between polls.</param>
     /// <param name="whileRunning">Runs while the tool is running.</param>
+    /// <param name="beforeStep">Runs each time before the clock advances.</param>
     public async Task<(JsonElement Plan, JsonElement Answer)> ApproveAsync(
         string tool,
         object args,
         Action? beforeApproval = null,
         TimeSpan? step = null,
-        Func<Task>? whileRunning = null
+        Func<Task>? whileRunning = null,
+        Func<Task>? beforeStep = null
     )
     {
         var (status, waiting) = await Tools.CallAsync(tool, args, confirmed: true);
@@ -95,7 +97,8 @@ internal sealed class HostRig : IAsyncDisposable
         var concurrentTask = whileRunning?.Invoke() ?? Task.CompletedTask;
         var runTask = WaitForRunAsync(
             (await Tools.DecideAsync(approval, new { decision = "approve", keyword = Keyword })).Answer,
-            step
+            step,
+            beforeStep
         );
         // Surface the first failure, because the other task may be waiting for the failed one.
         await foreach (var task in Task.WhenEach(concurrentTask, runTask))
@@ -112,10 +115,14 @@ internal sealed class HostRig : IAsyncDisposable
         await Host.DisposeAsync();
     }
 
-    private async Task<JsonElement> WaitForRunAsync(JsonElement answer, TimeSpan? step = null)
+    private async Task<JsonElement> WaitForRunAsync(
+        JsonElement answer,
+        TimeSpan? step = null,
+        Func<Task>? beforeStep = null
+    )
     {
         Assert.True(answer.TryGetProperty("outcome", out _), answer.ToString());
-        var ended = await Tools.WaitForRunAsync(answer, step ?? Step);
+        var ended = await Tools.WaitForRunAsync(answer, step ?? Step, beforeStep: beforeStep);
         if (ended.GetProperty("outcome").GetString() == "completed")
         {
             Tools.AssertVerifiedAsDeclared(ended);

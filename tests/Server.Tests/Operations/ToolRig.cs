@@ -101,10 +101,16 @@ internal sealed class ToolRig : IAsyncDisposable
         ReadBackAssert.IsAsDeclared(Cluster.Server.Services.GetRequiredService<SafetyKernel>(), answer);
 
     /// <summary>Polls the run until it has any outcome, advancing the clock by one step per poll.</summary>
-    public async Task<JsonElement> WaitForRunAsync(JsonElement answer, TimeSpan step, string? bearer = null)
+    public async Task<JsonElement> WaitForRunAsync(
+        JsonElement answer,
+        TimeSpan step,
+        string? bearer = null,
+        Func<Task>? beforeStep = null
+    )
     {
         while (answer.GetProperty("outcome").GetString() == "running")
         {
+            await (beforeStep?.Invoke() ?? Task.CompletedTask);
             await Cluster.Server.Time.StepAsync(step);
             using var response = await Cluster.RequestAsync(
                 HttpMethod.Get,

@@ -135,7 +135,13 @@ internal sealed class DebianRootRig(HostRig rig, TestFolder folder) : IAsyncDisp
         Func<Task>? whileRunning = null
     )
     {
-        var (plan, answer) = await rig.ApproveAsync(tool, args, step: ClockStep, whileRunning: whileRunning);
+        var (plan, answer) = await rig.ApproveAsync(
+            tool,
+            args,
+            step: ClockStep,
+            whileRunning: whileRunning,
+            beforeStep: WaitForAptAsync
+        );
         var outcome = answer.GetProperty("outcome").GetString()!;
         return (plan.ToString(), outcome, answer.GetProperty(outcome == "completed" ? "result" : "why").ToString());
     }
@@ -194,6 +200,13 @@ internal sealed class DebianRootRig(HostRig rig, TestFolder folder) : IAsyncDisp
             _ => ("upgrade_node", args),
         };
     }
+
+    /// <summary>
+    /// A detached apt runs in real time, so the clock waits for it. On a fast machine, the clock would otherwise pass
+    /// Jarvis's deadline before apt reaches its own limit. The option also matches the programs that wrap apt.
+    /// </summary>
+    private async Task WaitForAptAsync() =>
+        await RunAsync("while pgrep -f '[D]Pkg::Lock::Timeout' >/dev/null; do sleep 0.1; done");
 
     private async Task BootAsync(string template, string port)
     {
