@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Backups;
@@ -16,6 +17,7 @@ internal static class BackupsApi
     {
         app.MapGet("/api/backups/coverage", GetCoverageAsync)
             .AllowScoped()
+            .WithCompression()
             .WithTags("Backups")
             .RequireAuthorization("viewer")
             .AddEndpointFilter(AlertsApi.HandleStoreErrorsAsync)

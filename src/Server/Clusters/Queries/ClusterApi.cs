@@ -43,6 +43,7 @@ internal static class ClusterApi
                 .WithSummary($"Proxmox API usage{summarySuffix}.");
             api.MapGet(prefix + "/metrics/{**target}", GetMetrics)
                 .AllowScoped()
+                .WithCompression()
                 .WithSummary($"History of node/NAME, guest/VMID or storage/ID{summarySuffix}.");
         }
 

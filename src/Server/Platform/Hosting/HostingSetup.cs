@@ -160,6 +160,7 @@ public static class HostingSetup
         services.TryAddSingleton<WorkerSupervisor>();
         services.AddHealthChecks().AddCheck<WorkerHealthCheck>("workers");
         services.AddSingleton<WebAppFileServer>();
+        services.AddCompression();
         return builder.AddListener().AddProblems().AddTelemetry().AddApiDescription();
     }
 
@@ -176,6 +177,7 @@ public static class HostingSetup
         app.UseAuthentication();
         app.UseRateLimits();
         app.UseAuthorization();
+        app.UseCompression();
         app.UseMiddleware<EnumListMiddleware>();
         return app;
     }
