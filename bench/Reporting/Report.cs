@@ -57,6 +57,8 @@ internal sealed class Report(IReadOnlyList<Bound> bounds, IReadOnlyList<Figure> 
             - On shared virtual CPUs, the same build can take twice as long in one run as in the next. The bounds allow for that.
             - The cluster sizes run concurrently, for two minutes after a 30 s warm-up. All other scenarios run one at a time.
             - Start times and page loads are medians of five runs. Chromium's own startup is not counted.
+            - The first page load ends when the first node is shown. It excludes other pages and the overview's trends, which load after 2 s.
+              Chromium does not report the files that pass through the service worker, such as the command palette. They add about 70 kB.
             - App discovery runs beside the monitor on a clock that is {AppDiscoveryBench.Speed} times as fast. Its CPU cost is the difference to the same period without it.
               On 3 nodes, polls and checks leave discovery little of the call budget.
             - Power loss is not measured: the event log is synced to disk at checkpoints, not at every commit.
