@@ -2,8 +2,10 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
+using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Tls;
 using Jarvis.Simulator;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests.Compatibility.Data;
@@ -26,6 +28,7 @@ public sealed class DataCompatibilityTests : IDisposable
     [InlineData("bfa64d9")]
     [InlineData("73268ed3")]
     [InlineData("1e896eb7")]
+    [InlineData("42d17ce2")]
     public async Task A_released_data_folder_opens_with_all_its_data(string release)
     {
         var data = new ReleasedData(release);
@@ -38,6 +41,7 @@ public sealed class DataCompatibilityTests : IDisposable
     [InlineData("bfa64d9")]
     [InlineData("73268ed3")]
     [InlineData("1e896eb7")]
+    [InlineData("42d17ce2")]
     public async Task A_released_backup_restores_with_all_its_data(string release)
     {
         var data = new ReleasedData(release);
@@ -48,6 +52,7 @@ public sealed class DataCompatibilityTests : IDisposable
 
     [Theory]
     [InlineData("1e896eb7")]
+    [InlineData("42d17ce2")]
     public async Task The_runs_of_a_killed_release_are_recovered_and_its_power_plan_finishes_the_shutdown(
         string release
     )
@@ -67,6 +72,7 @@ public sealed class DataCompatibilityTests : IDisposable
     [Theory]
     [Trait(TestLevel.Name, TestLevel.Full)]
     [InlineData("1e896eb7")]
+    [InlineData("42d17ce2")]
     public async Task The_runs_in_a_released_backup_are_recovered(string release)
     {
         var data = new ReleasedData(release).Interrupted;
@@ -122,6 +128,9 @@ public sealed class DataCompatibilityTests : IDisposable
             time.SetUtcNow(writtenAt);
         }
 
+        var storedWork = data.Format >= 4 ? new StoredWorkChecks(expected, proxmox, time) : null;
+        storedWork?.PrepareCluster();
+
         await File.WriteAllTextAsync(_folder.File("ssh-key"), "never used to connect", Cancellation);
 
         // Without a password file, only the stored hashes can let anyone in.
@@ -136,6 +145,7 @@ public sealed class DataCompatibilityTests : IDisposable
             ],
             DataFolder,
             password: null,
+            configure: builder => builder.Services.AddSingleton(SendPublicRequestsTo(mockAddress, time.Transport)),
             time: time
         );
         var users = new Dictionary<string, JsonClient>();
@@ -168,6 +178,12 @@ public sealed class DataCompatibilityTests : IDisposable
             await VerifyWatcherAsync(expected["watcherCredential"]!, new(server.Http));
         }
 
+        if (storedWork is not null)
+        {
+            await VerifyDisplayTokensAsync(expected, new(server.Http));
+            await storedWork.VerifyAsync(admin);
+        }
+
         await VerifySafetyStateAsync(expected, admin);
         await VerifyOutgoingSecretsAsync(expected, admin, mock, time);
         await VerifyFilesAsync(expected, admin);
@@ -175,6 +191,19 @@ public sealed class DataCompatibilityTests : IDisposable
         await VerifyHashChainsAsync(expected, admin);
         await secrets.AssertHiddenAsync(server.Log);
     }
+
+    /// <summary>The stored hosted model has a public address, which a test must never resolve.</summary>
+    private static OutboundTransport SendPublicRequestsTo(Uri proxy, OutboundTransport transport) =>
+        new()
+        {
+            TimeoutClock = transport.TimeoutClock,
+            MinRealTimeout = transport.MinRealTimeout,
+            ConfigureHandler = handler =>
+            {
+                handler.Proxy = new WebProxy(proxy, BypassOnLocal: true);
+                transport.Configure(handler);
+            },
+        };
 
     private static async Task VerifyRecordsAsync(JsonNode expected, Dictionary<string, JsonClient> users)
     {
@@ -219,6 +248,16 @@ public sealed class DataCompatibilityTests : IDisposable
 
         var session = await anonymous.PostAsync("/api/auth/refresh", null, ("Cookie", $"{expected["refreshCookie"]}"));
         Assert.Equal("vik", $"{(await anonymous.WithToken(session["accessToken"]).GetAsync("/api/auth/me"))["user"]}");
+    }
+
+    private static async Task VerifyDisplayTokensAsync(JsonNode expected, JsonClient anonymous)
+    {
+        var status = await anonymous.WithToken(expected["apiKeys"]!["status"]).GetAsync("/api/status?cluster=lab");
+        Assert.Equal(3, (int)status["nodesOnline"]!);
+
+        // The release stored no creator, so this link cannot be told from that of an existing administrator.
+        var wall = await anonymous.PostAsync("/api/auth/wall", new { token = expected["formerAdminWallToken"] });
+        Assert.NotEmpty((await anonymous.WithToken(wall["accessToken"]).GetAsync("/api/clusters")).AsArray());
     }
 
     private static async Task VerifyWatcherAsync(JsonNode credential, JsonClient anonymous) =>

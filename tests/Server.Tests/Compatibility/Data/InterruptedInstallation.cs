@@ -38,6 +38,12 @@ internal sealed class InterruptedInstallation : IAsyncDisposable
     )
     {
         data.ExtractSimulatorCertificates(simulatorFolder);
+        if (data.Format >= 4)
+        {
+            // The simulator issues a new certificate, which only the stored CA of the cluster can verify.
+            File.Delete(Path.Combine(simulatorFolder, PoweredCluster, "pve1.pem"));
+        }
+
         var installation = new InterruptedInstallation(data.ReadExpected());
         try
         {
@@ -59,6 +65,13 @@ internal sealed class InterruptedInstallation : IAsyncDisposable
 
         // Nothing that was interrupted or queued may continue unasked.
         Assert.Empty((await Admin.GetAsync("/api/tools/runs")).AsArray());
+
+        if (_expected["job"] is { } job)
+        {
+            var report = (await Admin.GetAsync($"/api/jobs/{job}"))["report"]!;
+            Assert.NotEmpty($"{report["stopReason"]}");
+            Assert.NotNull(report["undo"]);
+        }
     }
 
     /// <summary>The plan runs only with its stored approval, and must continue the stored shutdown, not start another.</summary>

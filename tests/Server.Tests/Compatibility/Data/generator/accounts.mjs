@@ -37,6 +37,12 @@ export async function createApiKeys() {
   })
   const scope = { nodes: ['pve1'], tags: ['network'] }
   const scoped = await api('POST', '/api/keys', { name: 'scoped', role: 'viewer', ceiling: 'green', scope })
+  const status = await api('POST', '/api/keys', {
+    name: 'homepage',
+    role: 'viewer',
+    ceiling: 'green',
+    days: 90,
+  })
   const revoked = await api('POST', '/api/keys', { name: 'revoked', role: 'viewer', ceiling: 'green' })
   await api('DELETE', `/api/keys/${revoked.key.id}`)
   return {
@@ -44,6 +50,7 @@ export async function createApiKeys() {
     writer: writer.secret,
     tainted: tainted.secret,
     scoped: scoped.secret,
+    status: status.secret,
     revoked: revoked.secret,
   }
 }
@@ -99,6 +106,13 @@ export async function createOAuthGrant() {
   if (!response.ok) {
     throw new Error(`The code exchange failed: ${JSON.stringify(tokens)}`)
   }
+  const headers = { accept: 'application/json, text/event-stream' }
+  await request(
+    'POST',
+    '/mcp',
+    { jsonrpc: '2.0', id: 1, method: 'ping' },
+    { as: tokens.access_token, headers },
+  )
   return {
     accessToken: tokens.access_token,
     refreshForm: { ...client, grant_type: 'refresh_token', refresh_token: tokens.refresh_token },

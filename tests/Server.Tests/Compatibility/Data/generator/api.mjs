@@ -54,7 +54,7 @@ export async function startApproved(name, args, options) {
   return approval.id
 }
 
-/** Also waits until the call has ended. */
+/** Also waits until the call has ended. Returns its audit ID. */
 export async function runApproved(name, args, options) {
   const id = await startApproved(name, args, options)
   await until(name, async () => (await get('/api/tools/runs')).every((run) => run.tool !== name))
@@ -63,4 +63,5 @@ export async function runApproved(name, args, options) {
   if (run.outcome !== 'completed') {
     throw new Error(`${name} did not complete: ${JSON.stringify(run)}`)
   }
+  return auditId
 }

@@ -38,5 +38,51 @@ export async function createAssistantData(received) {
   await api('POST', '/api/chat', { message: 'remember that the rack key is in the blue drawer' })
   await tool('remember', { text: 'The switch was replaced in May.', tier: 'episodic' })
   await tool('remember', { text: 'Olga prefers short answers.' }, { as: 'olga' })
+  await tool('remember', { text: 'The old switch is in the cellar.' })
+  const [outdated] = (await get('/api/memory?search=cellar')).items
+  await tool('forget', { id: outdated.id })
   return { path: '/api/chat', body: { ...question, sessionId }, sends: [secret('model'), alias] }
+}
+
+/** Leaves a paid model at a public address. Nothing has used it, because the generator has no network. */
+export async function addHostedModel() {
+  await api('POST', '/api/models', {
+    kind: 'openAi',
+    name: 'Hosted',
+    address: 'https://api.models.example/v1',
+    model: 'fixture-large',
+    key: secret('hosted'),
+    contextTokens: 200000,
+    callsTools: true,
+    untried: true,
+    inputPerMillion: 5,
+    outputPerMillion: 25,
+    dailyTokens: 500000,
+  })
+}
+
+/** Leaves conditions and a scheduled report. Returns the request that waits for a guest to start. */
+export async function createStandingRequests() {
+  const vmid = 105
+  const { sessionId } = await api('POST', '/api/chat', { message: `tell me when vm ${vmid} in lab is up` })
+  const { items } = await get('/api/standing-requests')
+  const { id } = items.find(({ conversationId }) => conversationId === sessionId)
+  const memory = {
+    cluster: 'lab',
+    node: 'pve1',
+    condition: 'memory_above',
+    percent: 97,
+    question: 'list the vms in lab',
+  }
+  await runTool('set_standing_request', memory, 'olga')
+  const report = { question: 'list the nodes in lab', schedule: 'every Sunday', time_zone: 'Europe/Berlin' }
+  await runTool('set_scheduled_report', report, 'admin')
+  return { id, vmid, conversationId: sessionId }
+}
+
+async function runTool(name, args, as) {
+  const response = await tool(name, args, { as })
+  if (response.outcome !== 'completed') {
+    throw new Error(`${name} did not complete: ${JSON.stringify(response)}`)
+  }
 }

@@ -1,6 +1,7 @@
 // Schedules, guest updates and rolling updates.
 import { api, get, runApproved, signIn } from './api.mjs'
 import { until } from './clock.mjs'
+import { createJob, step } from './jobs.mjs'
 import { secret } from './settings.mjs'
 import { callProxmox } from './simulator.mjs'
 
@@ -14,15 +15,20 @@ export async function runUpdates() {
   })
 }
 
-/** Leaves a schedule with a selector, which can never run again because its creator was deleted. */
-export async function createDisownedSchedule() {
+/**
+ * Leaves a schedule with a selector, which can never run again because its creator was deleted, and that account's wall
+ * link, which never expires. Returns the link's token.
+ */
+export async function createDisownedData() {
   await signIn('admin')
   await api('POST', '/api/users', { name: 'dan', role: 'admin', password: secret('former') })
   await signIn('dan', undefined, secret('former'))
   const args = { cluster: 'lab', selector: { pool: 'prod' } }
   const schedule = { tool: 'safe_update_guest', args, schedule: '0 3 20 * *', time_zone: 'UTC' }
   await runApproved('create_schedule', schedule, { as: 'dan' })
+  const wall = await api('POST', '/api/wall', { name: 'Garage' }, { as: 'dan' })
   await api('DELETE', '/api/users/dan')
+  return wall.token
 }
 
 /** Leaves an active schedule that has not run, and a paused one with a run and a snapshot. Returns the paused one. */
@@ -42,4 +48,56 @@ export async function createSchedules(simulator) {
   const snapshots = await callProxmox(simulator, 'GET', '/nodes/pve2/lxc/103/snapshot')
   const { name, snaptime } = snapshots.find((snapshot) => snapshot.name.startsWith('auto-'))
   return { id, snapshot: { node: 'pve2', vmid: 103, name, time: snaptime } }
+}
+
+/** Leaves active schedules that are not due for days. Their arguments are the defaults, unless they name an option. */
+export async function createDefaultSchedules() {
+  const calls = [
+    ['create_scheduled_snapshot', { selector: { pool: 'prod' } }],
+    ['safe_update_guest', { guest: 101 }],
+    ['safe_update_guest', { guest: 104, scheduled_comparison: true, scheduled_rollback: [104] }],
+    ['rolling_update', { only_if_needed: true, allow_shutdown: true }],
+  ]
+  for (const [index, [tool, args]] of calls.entries()) {
+    const schedule = `0 ${index + 1} * * 0`
+    await runApproved('create_schedule', {
+      tool,
+      args: { cluster: 'lab', ...args },
+      schedule,
+      time_zone: 'UTC',
+    })
+  }
+  const job = createJob('Start spare', step('start_vm', { guest: 105 }), step('wait_seconds', { seconds: 5 }))
+  await runApproved('create_schedule', {
+    tool: 'run_job',
+    args: job,
+    schedule: 'tomorrow at 18:00',
+    time_zone: 'UTC',
+  })
+}
+
+/** Leaves a snapshot schedule without `keep` and a scheduled job, both paused after two runs. Returns their IDs. */
+export async function createUnlimitedSnapshotSchedules() {
+  const job = createJob(
+    'Snapshot ci',
+    step('create_snapshot', { guest: 104 }),
+    step('wait_seconds', { seconds: 1 }),
+  )
+  const calls = { create_snapshot: { cluster: 'lab', guest: 101 }, run_job: job }
+  const ids = []
+  for (const [tool, args] of Object.entries(calls)) {
+    const known = (await get('/api/schedules')).items.map(({ id }) => id)
+    await runApproved('create_schedule', { tool, args, schedule: '* * * * *', time_zone: 'UTC' })
+    const { id } = (await get('/api/schedules')).items.find((schedule) => !known.includes(schedule.id))
+    const getRuns = async () =>
+      (await get('/api/schedules/runs')).items.filter((run) => run.scheduleId === id)
+    await until(
+      'two runs',
+      async () => (await getRuns()).filter(({ status }) => status === 'succeeded').length >= 2,
+    )
+    await api('PATCH', `/api/schedules/${id}`, { paused: true })
+    await until('the last run', async () => (await getRuns()).every((run) => run.finishedAt))
+    ids.push(id)
+  }
+  return ids
 }

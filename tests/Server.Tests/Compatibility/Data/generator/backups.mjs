@@ -1,4 +1,4 @@
-// Backup servers, restore drills, a deleted guest, host configuration backups and failed backups.
+// Backup servers, restore drills, deleted guests, host configuration backups and failed backups.
 import fs from 'node:fs'
 import path from 'node:path'
 import tls from 'node:tls'
@@ -54,7 +54,45 @@ export async function runRestoreDrill() {
   )
 }
 
-export async function deleteGuest() {
+/** Leaves a deleted template, and a VM that lost a disk in its deletion, was restored and was deleted again. */
+export async function deleteGuests(simulator) {
+  const vmid = 107
+  const waitForGuest = () =>
+    until('the guest', async () =>
+      (await get('/api/clusters/lab')).guests.some(
+        (guest) => guest.vmid === vmid && guest.name === 'scratch',
+      ),
+    )
+  const deleteScratch = () =>
+    runApproved('delete_guest', { cluster: 'lab', guest: vmid, confirm_name: 'scratch' })
+  await runApproved('clone_guest', {
+    cluster: 'lab',
+    guest: 900,
+    name: 'scratch',
+    new_vmid: vmid,
+    full: true,
+  })
+  await callProxmox(simulator, 'PUT', '/pools/prod', { vms: `${vmid}` })
+  await waitForGuest()
+  await runApproved('add_disk', {
+    cluster: 'lab',
+    guest: vmid,
+    size_gib: 1,
+    storage: 'local-lvm',
+    backup: false,
+  })
+  await deleteScratch()
+  const [{ id }] = (await get('/api/backups/deleted-guests?cluster=lab')).items
+  await runApproved('restore_deleted_guest', { cluster: 'lab', id })
+  await waitForGuest()
+  await runApproved('add_disk', {
+    cluster: 'lab',
+    guest: vmid,
+    size_gib: 1,
+    storage: 'local-lvm',
+    backup: false,
+  })
+  await deleteScratch()
   await runApproved('delete_guest', { cluster: 'lab', guest: 900, confirm_name: 'debian-template' })
 }
 

@@ -30,7 +30,7 @@ export async function setUpSsh() {
 
 export async function discoverApps() {
   const settings = { enabled: true, intervalMinutes: 60, selector: { pool: 'prod' }, checkImages: false }
-  await api('PUT', '/api/apps/settings', { cluster: 'lab', ...settings })
+  await api('PUT', '/api/apps/settings', { cluster: 'lab', ...settings, logsForViewers: true })
   await until('the apps', async () =>
     (await get('/api/apps?cluster=lab')).items.some(({ vmid }) => vmid === 100),
   )

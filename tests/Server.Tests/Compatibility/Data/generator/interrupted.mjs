@@ -5,6 +5,7 @@ import path from 'node:path'
 import { api, get, runApproved, signIn, startApproved } from './api.mjs'
 import { now, setClock, until } from './clock.mjs'
 import { addCluster, waitForClusters } from './clusters.mjs'
+import { createJob, JOB_FIELDS, startJob, step } from './jobs.mjs'
 import { waitForAlert } from './monitoring.mjs'
 import { armPowerPlan, POWER_PLAN_FIELDS } from './power.mjs'
 import {
@@ -89,6 +90,16 @@ async function startGuestUpdate() {
   )
 }
 
+/** Leaves a job that has changed a guest, is waiting, and has a step to do. Returns its ID. */
+function startWaitingJob() {
+  const steps = [
+    step('update_guest', { guest: 106, memory_mib: 3072 }),
+    step('wait_seconds', { seconds: 900 }),
+    step('start_container', { guest: 106 }),
+  ]
+  return startJob({ ...createJob('More memory for files', ...steps), cluster: 'rack' }, 2)
+}
+
 const output = path.resolve(process.argv[3], 'interrupted')
 createDataFolder()
 setClock('2026-06-01T12:00:00Z', SPEED)
@@ -101,6 +112,7 @@ const chat = await startChatRequest()
 await startScheduleRun(lab)
 await addCluster(rack, 'Rack', SECOND_PROXMOX)
 await armPowerPlan('rack')
+const job = await startWaitingJob()
 await startShutdown(rack)
 await until('the waiting run', async () => (await get(SCHEDULE_RUNS)).items[0]?.waitingUntil)
 await startRollingUpdate(lab)
@@ -108,8 +120,8 @@ await startGuestUpdate()
 const runs = await get('/api/tools/runs')
 await Promise.all([server, lab.process, rack.process].map((program) => stop(program, 'SIGKILL')))
 const killedAt = now(1 / 3600)
-if (runs.length !== 3) {
-  throw new Error(`Three runs should have been in progress: ${JSON.stringify(runs)}`)
+if (runs.length !== 4) {
+  throw new Error(`Four runs should have been in progress: ${JSON.stringify(runs)}`)
 }
 
 fs.mkdirSync(output, { recursive: true })
@@ -141,6 +153,9 @@ await read(
   ROLLING_UPDATES,
   'items. id cluster state requestedBy requesterId startedAt auditIds choices nodes message~',
 )
+await read(`/api/jobs/${job}`, JOB_FIELDS)
+// How the wait ends depends on when the restarted server notices that the guest has its initial settings again.
+delete reads.at(-1).expected.report.steps[1].state
 await read(POWER, `${POWER_PLAN_FIELDS} refusal sequences`)
 await read(SCHEDULE_RUNS, 'items. id scheduleId dueAt status')
 await read('/api/approvals', APPROVAL_FIELDS)
@@ -154,6 +169,7 @@ saveExpected(output, {
   password: passwords.admin,
   token: PROXMOX_TOKEN,
   simulators,
+  job,
   reads,
 })
 process.exit(0)

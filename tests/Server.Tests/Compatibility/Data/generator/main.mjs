@@ -5,12 +5,18 @@ import path from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { configureSingleSignOn, createAccounts, createApiKeys, createOAuthGrant } from './accounts.mjs'
 import { api, cookies, get, request, signIn, tool } from './api.mjs'
-import { chatInTelegram, createAssistantData } from './assistant.mjs'
-import { createDisownedSchedule, createSchedules, runUpdates } from './automation.mjs'
+import { addHostedModel, chatInTelegram, createAssistantData, createStandingRequests } from './assistant.mjs'
+import {
+  createDefaultSchedules,
+  createDisownedData,
+  createSchedules,
+  createUnlimitedSnapshotSchedules,
+  runUpdates,
+} from './automation.mjs'
 import {
   addBackupServer,
   backUpHostConfiguration,
-  deleteGuest,
+  deleteGuests,
   failBackups,
   runRestoreDrill,
 } from './backups.mjs'
@@ -22,6 +28,8 @@ import {
   recordConsoleSession,
   setUpSsh,
 } from './clusters.mjs'
+import { addConnections } from './connections.mjs'
+import { runJobs } from './jobs.mjs'
 import { startMock } from './mock.mjs'
 import {
   acceptFinding,
@@ -92,7 +100,8 @@ server = await startServer('127.0.0.1', sshSettings)
 const wallToken = await createAccounts()
 await addClusters(simulator)
 await backUpHostConfiguration()
-await api('POST', '/api/findings/round')
+// The server refuses a health check while its own is running.
+await until('a health check', () => request('POST', '/api/findings/round').catch(() => null))
 const apiKeys = await createApiKeys()
 const outgoing = await configureNotifications()
 outgoing.push(await addBackupServer(simulator))
@@ -101,14 +110,18 @@ const singleSignOn = await configureSingleSignOn()
 await setUpSsh()
 await armPowerPlan('lab')
 await discoverApps()
-await createDisownedSchedule()
-await deleteGuest()
+const formerAdminWallToken = await createDisownedData()
+await deleteGuests(simulator)
 await chatInTelegram()
 await addServiceChecks()
 await createConfigurationHistory()
 await runRestoreDrill()
 await runUpdates()
 const schedule = await createSchedules(simulator)
+await createDefaultSchedules()
+const pausedSchedules = await createUnlimitedSnapshotSchedules()
+const jobs = await runJobs(simulator)
+const standingRequest = await createStandingRequests()
 const pastMoment = now()
 await recordConsoleSession()
 await createMonitoringData(simulator)
@@ -118,12 +131,14 @@ await waitForAlert('service-down', 'guest/100')
 await acknowledgeAlert()
 outgoing.push(await createAssistantData(received))
 await investigateWithModel()
+outgoing.push(...(await addConnections()))
 const proposals = await readProposals()
 const oauth = await createOAuthGrant()
 const picture = await createSmartHomeData()
 const finding = await acceptFinding()
 const watcherCredential = await pairWatcher()
 const safety = await createSafetyData(apiKeys)
+await addHostedModel()
 await api('PATCH', '/api/clusters/demo', { paused: true })
 await api('PUT', '/api/monitor/killswitch', { active: true })
 // Reading host configuration backups needs a recent sign-in.
@@ -137,7 +152,7 @@ await until('the cluster', async () => (await get('/api/clusters')).some(({ gues
 // The kill switch blocks the open incidents. After that, they no longer change.
 await waitForIncident(101, 'diagnosing')
 await waitForIncident(102, 'diagnosing')
-const reads = await readBack(safety.idempotent.auditId, pastMoment)
+const reads = await readBack(safety.idempotent.auditId, pastMoment, jobs.ids)
 const history = await readHistory()
 const openAlerts = await readOpenAlerts()
 const pictureBytes = Buffer.from(await (await request('GET', picture)).arrayBuffer())
@@ -169,10 +184,14 @@ const manifest = {
   singleSignOn,
   oauth,
   schedule,
+  pausedSchedules,
+  undoableJob: jobs.undoable,
+  standingRequest,
   openAlerts,
   proposals,
   apiKeys,
   wallToken,
+  formerAdminWallToken,
   watcherCredential,
   refreshCookie: cookies.vik.find((cookie) => cookie.startsWith('jarvis_refresh_')),
   keyword: KEYWORD,

@@ -1,4 +1,4 @@
-// Stands in for a model provider, an identity provider, Home Assistant, Frigate and every notification service.
+// Stands in for model and identity providers, speech and search servers, Home Assistant, Frigate and all channels.
 import { generateKeyPairSync, sign } from 'node:crypto'
 import http from 'node:http'
 import { now } from './clock.mjs'
@@ -29,6 +29,11 @@ function createIdToken(nonce) {
 }
 
 const jsonRoutes = {
+  '/notify/': () => ({ error: null }),
+  '/search': () => ({
+    web: { results: [{ title: 'Proxmox', url: 'https://example.com/', description: 'VE' }] },
+  }),
+  '/v1/audio/transcriptions': () => ({ text: 'Hello' }),
   '/api/config': () => ({ version: '2026.5.0', location_name: 'Fixture' }),
   '/sso/.well-known/openid-configuration': () => ({
     issuer: ISSUER,
@@ -72,13 +77,15 @@ export function startMock() {
       received.push(body)
       if (incoming.url === '/v1/chat/completions') {
         answerAsModel(body, response)
+      } else if (incoming.url.startsWith('/v1/text-to-speech/')) {
+        response.end(Buffer.alloc(4800))
       } else if (incoming.url.startsWith('/bot')) {
         const result = await answerAsTelegram(incoming.url.split('/').at(-1), JSON.parse(body || '{}'))
         response.setHeader('content-type', 'application/json')
         response.end(JSON.stringify({ ok: true, result }))
       } else {
         response.setHeader('content-type', 'application/json')
-        response.end(JSON.stringify(jsonRoutes[incoming.url]?.(body) ?? {}))
+        response.end(JSON.stringify(jsonRoutes[incoming.url.split('?')[0]]?.(body) ?? {}))
       }
     })
     .listen(MOCK_PORT, HOST)

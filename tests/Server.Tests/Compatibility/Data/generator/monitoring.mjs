@@ -73,7 +73,10 @@ export async function createMonitoringData(simulator) {
   await api('PUT', '/api/runbooks/restart-on-high-memory', { cluster: 'lab', enabled: false })
   await api('PUT', '/api/monitor/settings', {
     limits: { 'node-memory': { warning: 81, critical: 93, forMinutes: 7 } },
-    targets: { 'lab node/pve2': { 'node-memory': { warning: 71, critical: 83 } } },
+    targets: {
+      'lab node/pve2': { 'node-memory': { warning: 71, critical: 83 } },
+      'lab guest/104': { 'guest-disk:/recordings': { ignored: true } },
+    },
   })
   await api('POST', '/api/monitor/windows', {
     cluster: 'lab',
@@ -86,6 +89,8 @@ export async function createMonitoringData(simulator) {
     target: 'guest/106',
     repeat: { schedule: '0 23 * * 6', timeZone: 'Europe/Berlin', durationMinutes: 240 },
   })
+  await api('POST', '/api/monitor/windows', { cluster: 'lab', target: 'guest/105', reason: 'Not in use' })
+  await api('POST', '/api/monitor/windows', { cluster: 'demo' })
   await addFault(simulator, 'guest-crash', '102')
   const incident = await waitForIncident(102, 'proposed')
   await api('POST', `/api/incidents/${incident.id}/acknowledge`)

@@ -9,6 +9,7 @@ export async function configureNotifications() {
     webhook: { url: `${MOCK}/${secret('webhook')}`, key: secret('signing') },
     ntfy: { url: MOCK, topic: 'fixture', token: secret('ntfy') },
     gotify: { url: MOCK, token: secret('gotify') },
+    apprise: { url: MOCK, service: `pover://user@${secret('apprise')}` },
     slack: { url: `${MOCK}/${secret('slack')}` },
     discord: { url: `${MOCK}/${secret('discord')}` },
     telegram: { server: MOCK, chat: '42', token: `12345678:${secret('telegram')}` },
@@ -41,6 +42,12 @@ export async function configureNotifications() {
     heartbeatMinutes: 9,
     routes: [
       {
+        name: 'Phone',
+        atLeast: 'warning',
+        clusters: ['lab'],
+        channels: [stored.find(({ kind }) => kind === 'telegram').id],
+      },
+      {
         name: 'On call',
         atLeast: 'info',
         visitors: false,
@@ -54,6 +61,7 @@ export async function configureNotifications() {
   })
   await api('PUT', '/api/notifications/heartbeat', { address: `${MOCK}/${secret('heartbeat')}` })
   await tool('set_reminder', { text: 'Replace the UPS battery', at: now(48) })
+  await tool('set_reminder', { text: 'Order new disks', at: now(72) }, { as: 'olga' })
   return stored.map(({ id, kind }) => ({
     path: `/api/notifications/channels/${id}/test`,
     sends: [secret(kind)],

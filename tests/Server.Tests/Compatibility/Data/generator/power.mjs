@@ -16,6 +16,7 @@ export async function armPowerPlan(cluster) {
   await api('PUT', `/api/power/order?cluster=${cluster}`, {
     stages: [[104], [102, 103]],
     timeoutSeconds: 900,
+    jarvisOutside: true,
   })
   const settings = { ups: key, early_guests: [104], shutdown_charge_percent: 45, start_charge_percent: 70 }
   await runApproved('set_power_plan', { cluster, settings })

@@ -62,6 +62,7 @@ export async function startServer(address, otherSettings = {}) {
     'Auth:AdminPasswordFile': path.join(data, 'admin-password'),
     'Auth:AccessMinutes': 60,
     'Agent:Claude:KeyVariable': '',
+    'Demo:SmartHome': true,
     'Demo:ClockSpeed': clock.speed,
     'Demo:ClockOrigin': new Date(clock.origin).toISOString(),
     'Safety:PlanSeconds': 120,

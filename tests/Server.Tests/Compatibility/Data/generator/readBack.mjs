@@ -1,6 +1,7 @@
 import { get } from './api.mjs'
 import { until } from './clock.mjs'
 import { CHANGES } from './clusters.mjs'
+import { JOB_FIELDS } from './jobs.mjs'
 import { POWER_PLAN_FIELDS } from './power.mjs'
 import { select } from './select.mjs'
 
@@ -23,7 +24,7 @@ export function createReader() {
 }
 
 /** What the release itself returns for the stored data. */
-export async function readBack(auditId, pastMoment) {
+export async function readBack(auditId, pastMoment, jobIds) {
   const { reads, read } = createReader()
   await read('/api/users', 'name role scope createdAt passwordAt')
   await read('/api/auth/sessions?all=true', 'id user startedAt address agent wall')
@@ -41,7 +42,10 @@ export async function readBack(auditId, pastMoment) {
   await read(`/api/clusters/lab/at?time=${pastMoment}`, 'cluster quorate nodes guestsByStatus guests')
   await read('/api/ssh/hosts', 'cluster node accepted acceptedBy acceptedAt')
   await read('/api/ssh/clusters', 'cluster keySource port addresses user')
-  await read('/api/apps/settings', 'clusters. cluster enabled intervalMinutes selector checkImages')
+  await read(
+    '/api/apps/settings',
+    'clusters. cluster enabled intervalMinutes selector checkImages logsForViewers',
+  )
   await read('/api/apps?cluster=lab', 'items. id cluster vmid name kind image project ports')
   await read('/api/ups/settings')
   await read('/api/power?cluster=lab', POWER_PLAN_FIELDS)
@@ -95,6 +99,11 @@ export async function readBack(auditId, pastMoment) {
     'items. id cluster tool args schedule timeZone paused pausedReason~ nextRunAt createdAt createdBy approvedBy',
   )
   await read('/api/schedules/runs')
+  for (const id of jobIds) {
+    await read(`/api/jobs/${id}`, JOB_FIELDS)
+  }
+  await read('/api/voice/servers', 'speechToText. textToSpeech. address api model voice price hasKey')
+  await read('/api/web-search', 'current. engine address hasKey')
   await read('/api/guest-updates?cluster=lab')
   await read('/api/rolling-updates?cluster=lab')
   await read('/api/backups/drills?cluster=lab')
@@ -121,8 +130,15 @@ export async function readBack(auditId, pastMoment) {
   )
   await read(
     '/api/models',
-    'models. name kind address model contextTokens maxOutputTokens callsTools inputPerMillion outputPerMillion hasKey hideNames caps',
+    'models. name kind address model contextTokens maxOutputTokens callsTools inputPerMillion outputPerMillion hasKey dailyTokens caps',
   )
+  // Whether a hosted model hides names is a default, which can change.
+  const local = (await get('/api/models')).models.filter(({ name }) => name === 'Local')
+  reads.push({
+    user: 'admin',
+    path: '/api/models',
+    expected: { models: select(local, ['name', 'hideNames']) },
+  })
   await read('/api/spend', 'dailyCap monthlyCap lines')
   await read('/api/home/settings', 'address settings')
   await read('/api/home/presence')
@@ -130,6 +146,7 @@ export async function readBack(auditId, pastMoment) {
   await read('/api/memory?search=drawer', 'items. id text')
   for (const user of ['admin', 'olga']) {
     await read('/api/memory/export', undefined, user)
+    await read('/api/standing-requests', 'items. id kind description~ conversationId expiresAt', user)
     for (const { id } of await read('/api/chat/sessions', undefined, user)) {
       await read(`/api/chat/sessions/${id}`, 'id lines', user)
     }

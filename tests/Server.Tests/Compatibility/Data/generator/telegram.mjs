@@ -25,8 +25,9 @@ export async function answerAsTelegram(method, parameters) {
       return updates.filter((update) => update.update_id >= (parameters.offset ?? 0))
     case 'sendMessage':
       return createMessage(1000 + sentMessages.push(parameters), parameters.text)
+    case 'editMessageText':
     case 'editMessageReplyMarkup':
-      return createMessage(parameters.message_id, '')
+      return createMessage(parameters.message_id, parameters.text ?? '')
     default:
       return true
   }

@@ -1,0 +1,101 @@
+using System.Text.Json.Nodes;
+using Jarvis.Simulator;
+
+namespace Jarvis.Server.Tests.Compatibility.Data;
+
+/// <summary>Checks that stored schedules, jobs and standing requests still work. A fixture has them from format 4.</summary>
+internal sealed class StoredWorkChecks(JsonNode expected, SimulatorHost proxmox, TestClock time)
+{
+    private static readonly TimeSpan Step = TimeSpan.FromSeconds(5);
+
+    private readonly JsonNode _job = expected["undoableJob"]!;
+
+    /// <summary>Gives the new simulator the state that the job left.</summary>
+    public void PrepareCluster() =>
+        proxmox.Cluster.Read(cluster =>
+        {
+            var guest = cluster.Guests[(int)_job["vmid"]!];
+            guest.Config["memory"] = $"{_job["memoryAfter"]}";
+            guest.Refresh();
+            return guest;
+        });
+
+    /// <summary>Needs the kill switch to be off.</summary>
+    public async Task VerifyAsync(JsonClient admin)
+    {
+        await VerifyUndoAsync(admin);
+        await VerifyStandingRequestAsync(admin);
+        foreach (var id in expected["pausedSchedules"]!.AsArray())
+        {
+            await VerifyScheduleAsync(admin, $"{id}");
+        }
+    }
+
+    private async Task VerifyUndoAsync(JsonClient admin)
+    {
+        var undo = (await admin.GetAsync($"/api/jobs/{_job["id"]}"))["report"]!["undo"];
+        Assert.NotNull(undo);
+        var requested = await admin.CallToolAsync($"{undo["tool"]}", undo["args"]!);
+        var approval = requested["approval"];
+        Assert.True(approval is not null, requested.ToJsonString());
+        await JsonClient.ReadTextAsync(
+            await admin.SendAsync(
+                HttpMethod.Post,
+                $"/api/approvals/{approval["id"]}/decide",
+                new { decision = "approve", seen = approval["seen"] },
+                ("Prefer", "respond-async")
+            )
+        );
+
+        await time.RunUntilAsync(
+            () => proxmox.Cluster.Read(c => c.Guests[(int)_job["vmid"]!].Config["memory"]) == $"{_job["memoryBefore"]}",
+            Step,
+            () => "The undo of the stored job did not restore the guest's memory."
+        );
+    }
+
+    private async Task VerifyStandingRequestAsync(JsonClient admin)
+    {
+        var request = expected["standingRequest"]!;
+        var conversation = $"/api/chat/sessions/{request["conversationId"]}";
+        var storedLines = (await admin.GetAsync(conversation))["lines"]!.AsArray().Count;
+
+        proxmox.Cluster.Read(cluster => cluster.Power.Start(cluster.Guests[(int)request["vmid"]!], "root@pam"));
+        await time.RunUntilAsync(
+            async () => (await admin.GetAsync(conversation))["lines"]!.AsArray().Count > storedLines,
+            Step,
+            () => "The stored standing request did not report in its conversation."
+        );
+
+        var report = (await admin.GetAsync(conversation))["lines"]!.AsArray()[^1]!;
+        Assert.Contains($"({request["vmid"]}) is running", $"{report["text"]}", StringComparison.Ordinal);
+    }
+
+    /// <summary>A schedule runs only with its stored approval.</summary>
+    private async Task VerifyScheduleAsync(JsonClient admin, string id)
+    {
+        var resumedAt = time.GetUtcNow();
+        JsonNode? run = null;
+        await SetPausedAsync(false);
+        await time.RunUntilAsync(
+            async () =>
+            {
+                var runs = (await admin.GetAsync("/api/schedules/runs"))["items"]!.AsArray();
+                run = runs.FirstOrDefault(item =>
+                    $"{item!["scheduleId"]}" == id && (DateTimeOffset?)item["finishedAt"] > resumedAt
+                );
+                return run is not null;
+            },
+            Step,
+            () => $"The stored schedule {id} did not run."
+        );
+        await SetPausedAsync(true);
+
+        Assert.True($"{run!["status"]}" == "succeeded", run.ToJsonString());
+
+        async Task SetPausedAsync(bool paused) =>
+            await JsonClient.ReadTextAsync(
+                await admin.SendAsync(HttpMethod.Patch, $"/api/schedules/{id}", new { paused })
+            );
+    }
+}
