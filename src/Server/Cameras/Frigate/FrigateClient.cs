@@ -249,11 +249,8 @@ internal sealed class FrigateClient : IDisposable
         CancellationToken cancellationToken
     ) => GetAsync(path, range, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
 
-    public void Dispose()
-    {
-        _http.Dispose();
-        _gate.Dispose();
-    }
+    /// <summary>The semaphore stays, because a request that waits for a disposed one never ends, even if it is cancelled.</summary>
+    public void Dispose() => _http.Dispose();
 
     private async Task<JsonElement> GetJsonObjectAsync(string path, CancellationToken cancellationToken) =>
         await GetJsonAsync(path, cancellationToken) is { ValueKind: JsonValueKind.Object } found
