@@ -1280,6 +1280,26 @@ namespace Jarvis.Migrations.History
                     b.ToTable("cluster_snapshots", (string)null);
                 });
 
+            modelBuilder.Entity("Jarvis.Server.Clusters.Identity.VmidRecordEntity", b =>
+                {
+                    b.Property<string>("Cluster")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("cluster");
+
+                    b.Property<int>("Vmid")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("vmid");
+
+                    b.Property<string>("Document")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("document");
+
+                    b.HasKey("Cluster", "Vmid");
+
+                    b.ToTable("vmid_records", (string)null);
+                });
+
             modelBuilder.Entity("Jarvis.Server.Clusters.Registry.ClusterEntity", b =>
                 {
                     b.Property<string>("Key")

@@ -23,7 +23,7 @@ internal static class BackupsSetup
         builder.Services.AddSingleton<DatastoreDamageLinker>();
         builder.Services.AddSingleton<BackupEvaluatorFactory>().AddSingleton<BackupCoverageService>();
         builder.Services.AddSingleton<BackupConfigReader>();
-        builder.Services.AddSingleton<CoverageSourceReader>();
+        builder.Services.AddSingleton<BackupOwnerChecker>().AddSingleton<CoverageSourceReader>();
         builder.Services.AddSingleton<SharedNamespaceDetector>();
         builder.Services.AddSingleton<BackupJobService>();
         builder.Services.AddSingleton<RestoreCandidateFinder>();

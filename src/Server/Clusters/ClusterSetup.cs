@@ -2,6 +2,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.Identity;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.Polling;
@@ -61,6 +62,11 @@ internal static class ClusterSetup
             .AddSingleton<ClusterClients>()
             .AddSingleton<ClusterStateHistory>()
             .AddClusterData<ChangeRecorder>()
+            .AddClusterData<VmidRecordStore>()
+            // Lazy, because some of these services need the safety gate, which is built from the tools.
+            .AddSingleton(services => new Lazy<IEnumerable<IGuestData>>(services.GetServices<IGuestData>))
+            .AddSingleton<GuestDataCleaner>()
+            .AddWorker<GuestTracker>()
             .AddSingleton<PollerSupervisor>();
         builder
             .Services.AddSingleton<ClusterResponseWriter>()

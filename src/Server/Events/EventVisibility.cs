@@ -13,8 +13,8 @@ internal sealed class EventVisibility(IRecordVisibility? records)
     private const int MaxPagesSearched = 20;
 
     /// <summary>Records that belong to no cluster, such as sign-ins, are outside every scope.</summary>
-    public bool CanSee(string? cluster, string? target) =>
-        AmbientScope.Current is null || (cluster is not null && records?.CanSee(cluster, target) is true);
+    public bool CanSee(string? cluster, string? target, DateTimeOffset? at = null) =>
+        AmbientScope.Current is null || (cluster is not null && records?.CanSee(cluster, target, at) is true);
 
     /// <summary>Whether the caller can see the details of an incident, which can name guests of any cluster.</summary>
     public static bool CanSeeDiagnosis => AmbientScope.Current is null;
@@ -22,7 +22,7 @@ internal sealed class EventVisibility(IRecordVisibility? records)
     /// <summary>Returns the event as the caller may see it, or null.</summary>
     public EventRow? Filter(EventRow row)
     {
-        if (!CanSee(row.Event.Cluster, row.Event.Target))
+        if (!CanSee(row.Event.Cluster, row.Event.Target, row.At))
         {
             return null;
         }
@@ -37,9 +37,19 @@ internal sealed class EventVisibility(IRecordVisibility? records)
         return row with { Event = row.Event with { Summary = summary, Data = null }, IsRedacted = isRedacted };
     }
 
+    /// <summary>Limits a query for a guest to the guest that has the VMID now.</summary>
+    public EventQuery LimitToCurrentGuest(EventQuery query) =>
+        records?.GetStart(query.Cluster, query.Target) is { } start && !(query.From > start)
+            ? query with
+            {
+                From = start,
+            }
+            : query;
+
     /// <summary>Reads a page of the events that the caller can see.</summary>
     public EventPage Read(EventQuery query, Func<EventQuery, EventPage> read)
     {
+        query = LimitToCurrentGuest(query);
         if (AmbientScope.Current is null)
         {
             return read(query);

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate.Endpoints;
 using ApiKey = Jarvis.Server.Auth.ApiKeys.ApiKey;
 using Role = Jarvis.Server.Auth.Accounts.Role;
@@ -17,7 +18,7 @@ public sealed record ApiKeyPermissions(Role Role, Tier Ceiling, IReadOnlyList<Gr
 /// <summary>
 /// Maps API keys to kernel callers. A key never exceeds its owner's current role and scope, and is never an admin.
 /// </summary>
-internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory callers)
+internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory callers, LiveClusters clusters)
 {
     /// <summary>Returns the caller for a REST request, or null if the key's owner no longer exists.</summary>
     public async ValueTask<Caller.ApiKey?> CreateRestCallerAsync(ApiKey key, CancellationToken cancellationToken) =>
@@ -83,6 +84,14 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
         var permissions = GetPermissions(key);
         var role = permissions.Role == Role.Operator ? Jarvis.Safety.Role.Operator : Jarvis.Safety.Role.Viewer;
         var scope = AccessScope.Intersect(permissions.Scope, owner.Scope);
-        return (owner.Role < role ? owner.Role : role, permissions with { Scope = scope }, owner.AccountId);
+        var grants = permissions
+            .Grants.Select(grant => grant with { Targets = [.. grant.Targets.Where(target => !IsChangingHands(target))] })
+            .Where(grant => grant.Targets.Count > 0);
+        return (owner.Role < role ? owner.Role : role, permissions with { Scope = scope, Grants = [.. grants] }, owner.AccountId);
     }
+
+    /// <summary>A grant does not apply while its VMID may have passed to another guest.</summary>
+    private bool IsChangingHands(Target target) =>
+        target.Kind is Kind.Guest
+        && clusters.Find(target.Cluster)?.Ledger.IsChangingHands(ResourceRef.Parse($"guest/{target.Id}").Vmid) is true;
 }

@@ -42,6 +42,14 @@ internal sealed class GuestMonitoringCleanup(
         return items;
     }
 
+    public async Task RevokeAsync(GuestKey guest, CancellationToken cancellationToken)
+    {
+        foreach (var window in await FindWindowsAsync(guest, cancellationToken))
+        {
+            await rules.EndWindowAsync(window.Id, Actor, cancellationToken);
+        }
+    }
+
     public async Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken)
     {
         await checks.DeleteAsync(check => BelongsTo(check, guest), cancellationToken);
@@ -53,11 +61,7 @@ internal sealed class GuestMonitoringCleanup(
             await settings.SaveAsync(current with { Targets = remaining }, Actor, cancellationToken);
         }
 
-        foreach (var window in await FindWindowsAsync(guest, cancellationToken))
-        {
-            await rules.EndWindowAsync(window.Id, Actor, cancellationToken);
-        }
-
+        await RevokeAsync(guest, cancellationToken);
         string target = ResourceRef.Guest(guest.Vmid);
         var summary = $"{ResourceRef.FormatGuest(guest.Name, guest.Vmid)} was deleted.";
         await alerts.ClearDeletedTargetAsync(guest.Cluster, target, summary, cancellationToken);

@@ -2,6 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Server.Apps.Commands;
 using Jarvis.Server.Apps.Storage;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Identity;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
@@ -104,7 +105,7 @@ internal sealed class AppRefresher(
                     return current;
                 }
 
-                // As in GuestIdentity, a container is identified by its MAC address.
+                // A container is read without its configuration, so it is known by its MAC address.
                 var identity = guest.Type is GuestType.Container ? inspection.Report?.MacAddress : GetIdentity(config);
                 var isReplaced = identity is not null && current?.Identity is not null && current.Identity != identity;
                 var record = current is null || isReplaced ? new(cluster, guest.Vmid, guest.Name, guest.Type) : current;
@@ -145,7 +146,7 @@ internal sealed class AppRefresher(
     private (long Sequence, DateTimeOffset At) BeginRead() => (Interlocked.Increment(ref _sequence), time.GetUtcNow());
 
     private static string? GetIdentity(GuestConfig? config) =>
-        config is null ? null : GuestIdentity.FromSettings(config.Settings);
+        config is null ? null : GuestMarks.From(config.Settings).Hash;
 
     private static bool IsWindows(GuestConfig? config, GuestAppRecord? record) =>
         config is null ? record?.IsWindows is true : config.OsType is ['w', ..];

@@ -48,7 +48,7 @@ internal sealed class GuestUpdateSteps(
         var target = new Target(job.Cluster.Key, Kind.Guest, PlanText.FormatNumber(guest.Vmid));
         await job.Run.RequireAllowedAsync([target], cancellationToken);
         var config = await handle.Client.GetGuestConfigNowAsync(guest.Node, handle.Type, guest.Vmid, cancellationToken);
-        if (GuestIdentity.FromSettings(config.Settings) != job.Identity)
+        if (handle.GetIdentity(config) != job.Identity)
         {
             throw new WrongStateException("Another guest has replaced the approved one under the same VMID.");
         }

@@ -27,10 +27,9 @@ internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs)
         List<GuestUpdate> updates = [];
         foreach (var cluster in clusters)
         {
-            var visible = cluster.Current;
             foreach (var (update, run) in await ListWithRunsAsync(cluster.Key, cancellationToken))
             {
-                if (cluster.CanSeeAll() || visible.Guest(update.Vmid) is not null)
+                if (cluster.CanSeeGuest(update.Vmid) && !cluster.Ledger.IsEarlierRecord(update.Vmid, update.StartedAt))
                 {
                     updates.Add(update.IsUnfinished() && run is null ? update.MarkInterrupted() : update);
                 }

@@ -21,7 +21,7 @@ internal sealed record PowerSettings(
 /// Stores and caches the <see cref="PowerSettings"/> of each cluster. A method that needs the database throws
 /// <see cref="DbException"/> while it is unavailable.
 /// </summary>
-internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IAccountData
+internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IAccountData, IGuestData
 {
     private ConcurrentDictionary<string, PowerSettings>? _cache;
 
@@ -79,6 +79,16 @@ internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IAccountData
     async Task IClusterData.OnDeletedAsync(string key) =>
         (await LoadAsync(CancellationToken.None)).TryRemove(key, out _);
 
+    async Task<IReadOnlyList<GuestDataItem>> IGuestData.DescribeAsync(GuestKey guest, CancellationToken cancellationToken) =>
+        Names((await GetAsync(guest.Cluster, cancellationToken)).Shutdown, guest.Vmid)
+            ? [new("Its place in the shutdown order")]
+            : [];
+
+    Task IGuestData.DeleteAsync(GuestKey guest, CancellationToken cancellationToken) =>
+        UpdateAsync(guest.Cluster, settings =>
+            Names(settings.Shutdown, guest.Vmid) ? settings with { Shutdown = Without(settings.Shutdown, guest.Vmid) } : settings
+        );
+
     /// <summary>A later account with the same name must not revive the approval.</summary>
     async Task IAccountData.OnDeletedAsync(string userName)
     {
@@ -97,6 +107,15 @@ internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IAccountData
                     : settings
             );
         }
+    }
+
+    private static bool Names(ShutdownSettings shutdown, int vmid) =>
+        shutdown.Stages?.Any(stage => stage.Contains(vmid)) is true;
+
+    private static ShutdownSettings Without(ShutdownSettings shutdown, int vmid)
+    {
+        List<int[]> stages = [.. shutdown.Stages!.Select(stage => stage.Except([vmid]).ToArray()).Where(stage => stage.Length > 0)];
+        return shutdown with { Stages = stages.Count == 0 ? null : stages };
     }
 
     private static PowerSettings Get(ConcurrentDictionary<string, PowerSettings> cache, string cluster) =>

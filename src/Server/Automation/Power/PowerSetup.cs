@@ -15,6 +15,7 @@ internal static class PowerSetup
             .Services.AddClusterData<PowerSequenceStore>()
             .AddClusterData<PowerSettingsStore>()
             .AddAccountData<PowerSettingsStore>()
+            .AddGuestData<PowerSettingsStore>()
             .AddSingleton<PowerSessionServices>()
             .AddSingleton<PowerReporter>()
             .AddSingleton<CephPowerSteps>()

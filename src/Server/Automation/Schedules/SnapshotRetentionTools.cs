@@ -346,7 +346,7 @@ internal sealed class SnapshotRetentionTools(
             handle.Vmid,
             cancellationToken
         );
-        if (GuestIdentity.FromSettings(config.Settings) != state.Identity)
+        if (handle.GetIdentity(config) != state.Identity)
         {
             throw new WrongStateException("The guest was replaced during the run.");
         }

@@ -142,7 +142,7 @@ internal sealed class BackupTools(
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
         var backup = await backups.GetAsync(liveCluster, volume, node.Value, cancellationToken);
-        var vmid = newVmid?.Value ?? await client.GetNextIdAsync(cancellationToken);
+        var vmid = newVmid?.Value ?? await GuestIds.SuggestAsync(liveCluster, client, cancellationToken);
         var settings = CreateRestoreSettings(volume.Value, backup.Type is GuestType.Container);
         var planned = run.Plan?.Binds.FirstOrDefault(b => b.StartsWith(StorageBinding, StringComparison.Ordinal));
         if ((storage?.Value ?? planned?[StorageBinding.Length..]) is { } disks)
@@ -397,7 +397,7 @@ internal sealed class BackupTools(
                 ? ChooseContainerStorage(liveCluster, node, storage, volumes)
                 : ChooseVmStorage(liveCluster, node, storage, volumes);
         var kind = backup.Type is GuestType.Container ? "Container" : "VM";
-        var vmid = await GuestIds.ChooseAsync(client, newVmid?.Value, cancellationToken);
+        var vmid = await GuestIds.ChooseAsync(liveCluster, client, newVmid?.Value, cancellationToken);
         if (config is not null)
         {
             var isContainer = backup.Type is GuestType.Container;

@@ -23,9 +23,11 @@ internal sealed class BackupCoverageService(CoverageSourceReader sourceReader, B
             );
             unavailable.AddRange(GetUnavailable(cluster, sources.Status));
             absent.AddRange(
-                from backups in BackupGroup.List(cluster, sources.Status.Inventory)
-                where backups.Holder is null && !backups.IsOfDeletedGuest
-                where !cluster.Current.View.Guests.Any(guest => !guest.Missing && backups.IsNamedAfter(guest))
+                from backups in BackupGroup
+                    .List(cluster, sources.Status.Inventory)
+                    .Where(backups => backups.Holder is null && !backups.IsOfDeletedGuest)
+                    .DistinctBy(backups => (backups.Vmid, backups.Type))
+                where !cluster.Current.View.Guests.Any(guest => backups.IsNamedAfter(guest) && backups.MayLiveOnAs(cluster, guest))
                 select new AbsentGuest(cluster.Key, backups.Vmid, backups.Type, backups.Files[0].CreatedAt!.Value)
             );
         }

@@ -133,7 +133,7 @@ internal sealed class BackupListTools(
 
             GuestView? FindOwner(BackupFile file) =>
                 guests.TryGetValue(file.Volume.VmId!.Value, out var owner)
-                && BackupOwner.BelongsTo(file.Volume, owner, liveCluster.FormerGuests)
+                && BackupOwner.BelongsTo(file.Volume, owner, liveCluster.Ledger)
                     ? owner
                     : null;
         }

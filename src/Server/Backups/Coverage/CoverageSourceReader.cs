@@ -1,4 +1,3 @@
-using Jarvis.Server.Backups.Deletion;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Backups.Pbs;
 using Jarvis.Server.Clusters.State;
@@ -23,7 +22,7 @@ internal sealed class CoverageSourceReader(
     BackupTaskHistory history,
     SharedNamespaceDetector sharedNamespaces,
     IPbsStateSource backupServers,
-    FormerGuestLoader formerGuests,
+    BackupOwnerChecker owners,
     IEnumerable<IRestoreTestHistory> testHistories
 )
 {
@@ -42,7 +41,7 @@ internal sealed class CoverageSourceReader(
         return await CombineAsync(cluster, status, cancellationToken);
     }
 
-    /// <summary>Returns what was last read, without a call to the cluster. Null before the first listing.</summary>
+    /// <summary>Returns what was last listed. Null before the first listing.</summary>
     public async Task<CoverageSources?> GetLatestAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
         statusReader.GetLatest(cluster) is { } status ? await CombineAsync(cluster, status, cancellationToken) : null;
 
@@ -52,7 +51,7 @@ internal sealed class CoverageSourceReader(
         CancellationToken cancellationToken
     )
     {
-        await formerGuests.EnsureLoadedAsync(cancellationToken);
+        await owners.CheckAsync(cluster, status.Inventory, cancellationToken);
         List<RestoreTestResult> tests = [];
         foreach (var testHistory in testHistories)
         {

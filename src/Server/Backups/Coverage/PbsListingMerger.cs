@@ -113,7 +113,7 @@ internal sealed class PbsListingMerger
             Error = null,
             Inventory = new(distinct, storages.FindAll(s => unreadable.Exists(u => u.Storage == s.Id)))
             {
-                FormerGuests = status.Inventory.FormerGuests,
+                Ledger = status.Inventory.Ledger,
             },
             UnreadableStorages = unreadable,
             SometimesOffStorages = BackupLocation.FindSometimesOff(locations, servers),

@@ -48,8 +48,6 @@ internal sealed class DeletedGuestEntity : IClusterOwned
     public bool IsVisible() =>
         AmbientScope.Current is not { } scope || scope.IncludesGuest(Cluster, Node, Pool, Tags.Split(';'));
 
-    public FormerGuest ToFormerGuest() => new(Vmid, DeletedAt, Volume, RestoredVmid == Vmid ? RestoredAt : null);
-
     public DeletedGuest ToContract() =>
         new(
             Id,

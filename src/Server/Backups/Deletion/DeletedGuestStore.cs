@@ -7,10 +7,7 @@ namespace Jarvis.Server.Backups.Deletion;
 /// <summary>Stores deleted guests. Every method throws <see cref="DbException"/> while the database is unavailable.</summary>
 internal sealed class DeletedGuestStore(AppDb db, TimeProvider time)
 {
-    /// <summary>
-    /// An entry with a final backup is listed until a user deletes that backup. Every row outlives its entry, because it
-    /// tells the guest's backups from those of a later guest with its VMID.
-    /// </summary>
+    /// <summary>An entry with a final backup is listed until a user deletes that backup.</summary>
     private static readonly TimeSpan RetentionWithoutBackup = TimeSpan.FromDays(30);
 
     public Task SaveAsync(DeletedGuestEntity guest) =>

@@ -18,7 +18,6 @@ namespace Jarvis.Server.Backups.Deletion;
 internal sealed class DeletedGuestTools(
     TargetResolver resolver,
     DeletedGuestStore store,
-    FormerGuestLoader formerGuests,
     BackupVolumeReader backups,
     ProxmoxTaskRunner taskRunner,
     TimeProvider time
@@ -84,7 +83,6 @@ internal sealed class DeletedGuestTools(
         var config = await run.RequireNewGuestAsync(client, restore.Node, vmid);
         guest.RestoredAt = time.GetUtcNow();
         await store.SaveAsync(guest);
-        await formerGuests.ReloadAsync(CancellationToken.None);
         return new(vmid, report) { Undo = UndoCall.ForNewGuest(restore.Cluster, vmid, config) };
     }
 
@@ -255,7 +253,7 @@ internal sealed class DeletedGuestTools(
             ? BackupTools.ChooseContainerStorage(cluster, target, storage, GuestVolume.From(config))
             : BackupTools.ChooseVmStorage(cluster, target, storage, GuestVolume.From(config));
         var isFree = await client.FindVmidObstacleAsync(guest.Vmid, cancellationToken) is null;
-        var vmid = isFree ? guest.Vmid : await client.GetNextIdAsync(cancellationToken);
+        var vmid = isFree ? guest.Vmid : await GuestIds.SuggestAsync(cluster, client, cancellationToken);
         RestorePreflight.RequireAllowedForToken(new(volume, isContainer, nodeName, vmid, disks), config, node.Version);
 
         var restore = new PreparedRestore(
@@ -302,7 +300,7 @@ internal sealed class DeletedGuestTools(
             bool mayExist;
             try
             {
-                mayExist = await DeletionRecorder.ExistsAsync(guest, vmid, client, cancellationToken);
+                mayExist = await DeletionRecorder.ExistsAsync(restore.Cluster, guest, vmid, client, cancellationToken);
             }
             catch (ProxmoxException)
             {

@@ -68,7 +68,7 @@ internal sealed class DeletionReconciler(
                 return new(RunState.Unknown, "A task of the guest is still running.");
             }
 
-            if (await DeletionRecorder.ExistsAsync(guest, guest.Vmid, client, cancellationToken))
+            if (await DeletionRecorder.ExistsAsync(cluster, guest, guest.Vmid, client, cancellationToken))
             {
                 var wasAnswered = Upid.TryParse(run.Upid, out var task) && task.Type is "qmdestroy" or "vzdestroy";
                 if (!wasAnswered && time.GetUtcNow() < guest.DeletedAt + RequestLifetime)

@@ -1,20 +1,22 @@
 using Jarvis.Proxmox;
-using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries.Guests;
-using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Clusters.Identity;
+using Jarvis.Server.Clusters.State;
+using GuestType = Jarvis.Proxmox.GuestType;
 
 namespace Jarvis.Server.Backups.Deletion;
 
 /// <summary>Completes the record of a guest that is gone.</summary>
 internal sealed class DeletionRecorder(
     DeletedGuestStore store,
-    FormerGuestLoader formerGuests,
-    Lazy<IEnumerable<IGuestData>> guestData
+    LiveClusters clusters,
+    GuestDataCleaner cleaner,
+    GuestTracker tracker
 )
 {
     /// <summary>Whether the guest with this VMID is the recorded one, on any node, or has been restored from it.</summary>
     /// <exception cref="ProxmoxException">The guest cannot be read.</exception>
     public static async Task<bool> ExistsAsync(
+        LiveCluster cluster,
         DeletedGuestEntity guest,
         int vmid,
         ProxmoxClient client,
@@ -31,20 +33,22 @@ internal sealed class DeletionRecorder(
 
         var type = row.Type == "lxc" ? GuestType.Lxc : GuestType.Qemu;
         var config = await client.GetGuestConfigNowAsync(node, type, vmid, cancellationToken);
-        return GuestIdentity.FromSettings(config.Settings) == guest.Identity;
+        var marks = GuestMarks.From(config.Settings);
+        var known = cluster.Ledger.Find(guest.Vmid)?.Tenures.FindLast(tenure => tenure.Identity == guest.Identity)?.Marks;
+        return marks.Hash == guest.Identity || known?.Compare(marks) is MarkMatch.Same;
     }
 
     /// <summary>Deletes Jarvis's own data first, so that an interruption repeats that step.</summary>
     public async Task CompleteAsync(DeletedGuestEntity guest)
     {
-        using var scope = AmbientScope.Enter(null);
-        foreach (var data in guestData.Value)
+        var cluster = clusters.Find(guest.Cluster);
+        await cleaner.CleanDeletedAsync(cluster, new(guest.Cluster, guest.Vmid, guest.Name), guest.Identity);
+        if (cluster is not null)
         {
-            await data.DeleteAsync(new(guest.Cluster, guest.Vmid, guest.Name), CancellationToken.None);
+            await tracker.SaveAsync(cluster, CancellationToken.None);
         }
 
         guest.IsPending = false;
         await store.SaveAsync(guest);
-        await formerGuests.ReloadAsync(CancellationToken.None);
     }
 }

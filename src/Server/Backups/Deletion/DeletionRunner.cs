@@ -102,7 +102,7 @@ internal sealed class DeletionRunner(
 
         var verification = await run.VerifyAsync(async token =>
         {
-            var exists = await DeletionRecorder.ExistsAsync(record, record.Vmid, handle.Client, token);
+            var exists = await DeletionRecorder.ExistsAsync(handle.Cluster, record, record.Vmid, handle.Client, token);
             return Verification.FromRead(
                 !exists,
                 $"{handle.Guest.DisplayName} {(exists ? "still exists" : "no longer exists")}"
@@ -201,7 +201,7 @@ internal sealed class DeletionRunner(
             Node = handle.Guest.Node,
             Pool = handle.Guest.Pool,
             Tags = string.Join(';', config.Tags),
-            Identity = GuestIdentity.FromSettings(config.Settings),
+            Identity = handle.GetIdentity(config),
             DeletedAt = time.GetUtcNow(),
             DeletedBy = run.Caller.Person!,
             IsPending = true,

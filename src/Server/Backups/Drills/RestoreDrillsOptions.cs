@@ -3,8 +3,7 @@ using System.ComponentModel.DataAnnotations;
 namespace Jarvis.Server.Backups.Drills;
 
 /// <summary>
-/// The VMIDs of the temporary guests of restore tests. Choose a range that no other guest uses, because a later guest
-/// with the same VMID inherits the restore test's tasks.
+/// The VMIDs of the temporary guests of restore tests. Choose a range that no other guest uses.
 /// </summary>
 public sealed class RestoreDrillsOptions : IValidatableObject
 {

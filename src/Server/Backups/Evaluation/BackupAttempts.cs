@@ -105,7 +105,7 @@ internal sealed class BackupAttempts
                 ))
                 .Concat(
                     _attempts[guest.Vmid]
-                        .Where(attempt => !IsOfDeletedGuest(attempt))
+                        .Where(attempt => !IsOfEarlierGuest(attempt))
                         .Select(attempt =>
                             attempt.IsJobFailure && HideJobErrors
                                 ? attempt with
@@ -207,8 +207,8 @@ internal sealed class BackupAttempts
         }
     }
 
-    private bool IsOfDeletedGuest(BackupAttempt attempt) =>
-        _status.Inventory.FormerGuests.OwnsBackup(attempt.Vmid, attempt.StartedAt.ToUnixTimeSeconds(), null);
+    private bool IsOfEarlierGuest(BackupAttempt attempt) =>
+        _status.Inventory.Ledger.IsOfEarlierGuest(attempt.Vmid, attempt.StartedAt);
 
     private IEnumerable<BackupAttempt> GetAttempts(BackupRun run)
     {

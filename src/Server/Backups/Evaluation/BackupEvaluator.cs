@@ -64,9 +64,10 @@ internal sealed class BackupEvaluator(
 
         var overdue = CheckAge(guest, subject.Restorable, jobs, null);
         var missing = overdue is null && (last is null || !subject.IsScheduled) ? DescribeMissing(subject) : null;
+        var openOwner = last is null ? BackupOwnerText.DescribeOpenQuestion(_status.Inventory, guest) : null;
         var unreadable = _status.Error
             ?? DescribeUnreadableStorage(subject, isLate: (overdue?.Summary ?? missing) is not null);
-        var doubt = unreadable ?? DescribeSharedGroup(guest, backups);
+        var doubt = unreadable ?? openOwner ?? DescribeSharedGroup(guest, backups);
 
         // Damage on another storage does not take away a good copy.
         var ownDamage = last is null || last.Storage == (withoutKey ?? damaged)?.Storage ? damage : null;
@@ -271,7 +272,7 @@ internal sealed class BackupEvaluator(
         var remark = jobCause is null ? "" : $" {jobCause.Message}";
         return (subject.Restorable.Count, flaw, overdue ?? missing) switch
         {
-            (0, _, _) => new(BackupProtection.None, flaw ?? $"{missing}{remark}"),
+            (0, _, _) => new(BackupProtection.None, flaw ?? $"{missing}{remark}{BackupOwnerText.DescribeEarlierBackups(_status.Inventory, subject.Guest)}"),
             (_, not null, _) => new(BackupProtection.Damaged, flaw),
             (_, _, { } late) => new(BackupProtection.Overdue, $"{late}{remark}"),
             _ => new(BackupProtection.Ok, null),

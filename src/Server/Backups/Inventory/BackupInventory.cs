@@ -1,4 +1,5 @@
 using Jarvis.Server.Clusters;
+using Jarvis.Server.Clusters.Identity;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Backups.Inventory;
@@ -21,17 +22,21 @@ internal sealed class BackupInventory(IReadOnlyList<BackupFile> files, IReadOnly
             ? this
             : new([.. files, .. previous.Files.Where(f => unreadableIds.Contains(f.StorageId))], unreadableStorages)
             {
-                FormerGuests = FormerGuests,
+                Ledger = Ledger,
             };
     }
 
     public IReadOnlyList<BackupFile> Files => files;
 
-    public FormerGuests FormerGuests { get; init; } = new();
+    public GuestLedger Ledger { get; init; } = new();
 
     /// <summary>Newest first.</summary>
     public IEnumerable<BackupFile> GetBackups(GuestView guest) =>
-        _byVmid[guest.Vmid].Where(f => BackupOwner.BelongsTo(f.Volume, guest, FormerGuests));
+        _byVmid[guest.Vmid].Where(f => BackupOwner.BelongsTo(f.Volume, guest, Ledger));
+
+    /// <summary>The backups with the guest's VMID and type that are not its own, newest first.</summary>
+    public IEnumerable<BackupFile> GetEarlierBackups(GuestView guest) =>
+        _byVmid[guest.Vmid].Where(f => BackupOwner.HasIdAndType(f.Volume, guest) && !BackupOwner.Find(f.Volume, Ledger).IsCurrent);
 
     /// <summary>When the guest's backups were taken, newest first, without those that cannot be restored.</summary>
     public IReadOnlyList<DateTimeOffset> GetRestorableTimes(GuestView guest) =>

@@ -136,7 +136,7 @@ internal sealed class BackupLister(LookupService lookupService)
             [
                 .. listings
                     .SelectMany(a => a.Items)
-                    .Where(b => owner is null || BackupOwner.BelongsTo(b.Volume, owner, cluster.FormerGuests))
+                    .Where(b => owner is null || BackupOwner.BelongsTo(b.Volume, owner, cluster.Ledger))
                     .Where(b => BackupOwner.IsVisible(b.Volume, cluster))
                     .DistinctBy(b => (b.Storage, b.Volume.VolId, b.Volume.CTime))
                     .OrderByDescending(b => b.Volume.CTime ?? 0),

@@ -45,7 +45,7 @@ internal sealed record BackupStatus(
             Error = null,
             Inventory = new(listing.Items, [.. unreadable.Select(u => snapshot.Storage(u.Storage)!)])
             {
-                FormerGuests = Inventory.FormerGuests,
+                Ledger = Inventory.Ledger,
             },
             UnreadableStorages = unreadable,
         };
@@ -226,7 +226,7 @@ internal sealed class BackupStatusReader(
         _latest.TryGetValue(connection, out var earlier);
         var jobs = await backupData.GetBackupJobsAsync(cluster, cancellationToken)
             ?? (earlier is { AreJobsKnown: true } ? earlier.Jobs : null);
-        var empty = new BackupInventory([], []) { FormerGuests = cluster.FormerGuests };
+        var empty = new BackupInventory([], []) { Ledger = cluster.Ledger };
         var status = new BackupStatus(empty, [], jobs ?? []).WithListing(listing, snapshot) with
         {
             Error = result.Error?.Detail,
@@ -241,6 +241,11 @@ internal sealed class BackupStatusReader(
             if (!_latest.TryGetValue(connection, out var latest) || latest.ListedAt <= listedAt)
             {
                 _latest.AddOrUpdate(connection, status);
+                cluster.Ledger.ObserveBackups(
+                    listing.Items.Select(file => file.Volume.VmId).OfType<int>(),
+                    isComplete: result.Error is null && listing.UnreadableStorages.Count == 0,
+                    listedAt
+                );
             }
         }
 

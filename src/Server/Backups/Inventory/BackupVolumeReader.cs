@@ -147,7 +147,7 @@ internal sealed class BackupVolumeReader(LiveStateReader guestReader, LookupServ
                 UnfinishedBackup.Matches(r)
             )
             {
-                IsOfDeletedGuest = cluster.FormerGuests.OwnsBackup(r.VmId, r.CTime, r.VolId),
+                IsOfDeletedGuest = !BackupOwner.Find(r, cluster.Ledger).IsCurrent,
             }),
         ];
     }

@@ -24,8 +24,6 @@ internal sealed class GuestRestorePlanner(
     IEnumerable<int> vmidsWithBackups
 )
 {
-    private const int MaxVmidChecks = 50;
-
     private readonly HashSet<int> _vmidsWithBackups = [.. vmidsWithBackups];
     private readonly List<Placement> _placements = [];
 
@@ -48,7 +46,8 @@ internal sealed class GuestRestorePlanner(
         {
             try
             {
-                var mayKeepVmid = ReferenceEquals(candidate, candidates.First(other => other.Vmid == candidate.Vmid));
+                // A restore under the old ID keeps the MAC addresses.
+                var mayKeepVmid = !candidate.NeedsNewAddresses && ReferenceEquals(candidate, candidates.First(other => other.Vmid == candidate.Vmid));
                 var vmid = await ChooseVmidAsync(candidate, mayKeepVmid, cancellationToken);
                 _placements.Add(await PlaceAsync(candidate, vmid, cancellationToken));
             }
@@ -74,7 +73,11 @@ internal sealed class GuestRestorePlanner(
     {
         var (candidate, vmid, node, _) = placement;
         List<string> warnings = [];
-        if (vmid != candidate.Vmid)
+        if (candidate.NeedsNewAddresses)
+        {
+            warnings.Add($"Another guest has its MAC address, so it gets new addresses and the ID {vmid}.");
+        }
+        else if (vmid != candidate.Vmid)
         {
             warnings.Add(
                 $"The ID {candidate.Vmid} is in use or may not be used again, so the guest gets the ID {vmid}."
@@ -131,7 +134,7 @@ internal sealed class GuestRestorePlanner(
             arguments["storage"] = placement.Storage;
         }
 
-        if (placement.Vmid != placement.Candidate.Vmid)
+        if (placement.Vmid != placement.Candidate.Vmid && !placement.Candidate.NeedsNewAddresses)
         {
             arguments["keep_mac_addresses"] = true;
         }
@@ -185,22 +188,8 @@ internal sealed class GuestRestorePlanner(
             );
         }
 
-        var first = await client.GetNextIdAsync(cancellationToken);
-        var unused = Enumerable
-            .Range(first, int.MaxValue - first)
-            .Where(vmid => !_vmidsWithBackups.Contains(vmid) && cluster.Current.Guest(vmid) is null)
-            .Where(vmid => _placements.TrueForAll(placement => placement.Vmid != vmid));
-        foreach (var vmid in unused.Take(MaxVmidChecks))
-        {
-            if (await client.FindVmidObstacleAsync(vmid, cancellationToken) is null)
-            {
-                return vmid;
-            }
-        }
-
-        throw new WrongStateException(
-            "Its ID cannot be used, and no free one was found. Check the datacenter's next-id option."
-        );
+        HashSet<int> reserved = [.. _vmidsWithBackups, .. _placements.Select(placement => placement.Vmid)];
+        return await GuestIds.FindFreeAsync(cluster, client, reserved, cancellationToken);
     }
 
     /// <summary>Tries the nodes that can read the backup, those with the most free memory first.</summary>

@@ -1,8 +1,8 @@
 using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.Identity;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Provisioning;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
@@ -12,6 +12,9 @@ namespace Jarvis.Server.Backups.Recovery;
 internal sealed record RestoreCandidate(BackupGroup Group, BackupFile Backup, StorageView Storage, GuestConfig Config)
 {
     public int Vmid => Group.Vmid;
+
+    /// <summary>Whether another guest, such as an older copy, uses one of its MAC addresses.</summary>
+    public bool NeedsNewAddresses { get; init; }
 
     public bool IsContainer => Group.Type is GuestType.Container;
 
@@ -24,11 +27,6 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
     /// <summary>Each guest costs a call that opens its backup.</summary>
     public const int MaxGuests = 200;
 
-    /// <summary>The number of existing guests whose backups are opened to see if they belong to an earlier guest.</summary>
-    private const int MaxCheckedHolders = 20;
-
-    /// <summary>A backup does not change, and the dashboard plans again with each change of the selection.</summary>
-    private static readonly TimeSpan BackupConfigAge = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan GuestConfigAge = TimeSpan.FromSeconds(10);
 
     /// <summary>Returns the candidates, with the newest backup first, and the guests that are none.</summary>
@@ -47,16 +45,14 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
             where groups.All(backups => backups.Vmid != vmid)
             select new LeftOutGuest(vmid, null, null, "No readable storage has a backup with this ID."),
         ];
+        // An ID that a lost guest had stands for the last such guest, and not for the one that has the ID now.
+        var lostVmids = groups.Where(group => MayBeLost(cluster, group)).Select(group => group.Vmid).ToHashSet();
         var selected = groups
-            .Where(group => requested?.Contains(group.Vmid) ?? MayBeLost(cluster, group))
-            .OrderByDescending(group => group.Files[0].CreatedAt);
-        // After a reinstallation, new guests get the IDs of lost ones.
-        var doubtful = groups
-            .Where(group => requested is null && !group.IsOfDeletedGuest && !MayBeLost(cluster, group))
-            .Where(group => !group.IsNamedAfter(group.Holder!))
-            .Take(MaxCheckedHolders)
-            .ToList();
-        foreach (var (index, group) in selected.Concat(doubtful).Index())
+            .Where(group => requested?.Contains(group.Vmid) is not false)
+            .Where(group => MayBeLost(cluster, group) || (requested is not null && !lostVmids.Contains(group.Vmid)))
+            .OrderByDescending(group => group.Files[0].CreatedAt)
+            .DistinctBy(group => (group.Vmid, group.Type));
+        foreach (var (index, group) in selected.Index())
         {
             var backup = group.Files.FirstOrDefault(file => IsUsable(file, sources));
             var storage = cluster.Current.Storage(backup?.StorageId ?? "");
@@ -70,19 +66,7 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
                 continue;
             }
 
-            var config = await lookupService.ListStorageAsync(
-                cluster,
-                $"configuration in {storage!.Id} {backup!.VolumeId}",
-                BackupConfigAge,
-                1,
-                client =>
-                    client.GetBackupConfigAsync(
-                        storage.Node ?? storage.QueryNode!,
-                        backup.VolumeId,
-                        CancellationToken.None
-                    ),
-                cancellationToken
-            );
+            var config = await BackupConfigQuery.ReadAsync(lookupService, cluster, storage!, backup!, cancellationToken);
             if (config.Value is null)
             {
                 leftOut.Add(
@@ -96,24 +80,18 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
                 continue;
             }
 
-            var candidate = new RestoreCandidate(group, backup, storage, config.Value);
-            if (
-                (
-                    FindNewerCopy(candidate, candidates)
-                    ?? await FindExistingAsync(cluster, candidate, cancellationToken)
-                ) is
-                { } copy
-            )
+            var candidate = new RestoreCandidate(group, backup!, storage!, config.Value);
+            var (existing, sharesAddress) = await FindExistingAsync(cluster, candidate, cancellationToken);
+            if ((FindNewerCopy(candidate, candidates) ?? existing) is { } copy)
             {
                 leftOut.Add(candidate.LeaveOut(copy));
             }
             else
             {
-                candidates.Add(candidate);
+                candidates.Add(candidate with { NeedsNewAddresses = sharesAddress });
             }
         }
 
-        leftOut.RemoveAll(guest => doubtful.Exists(group => group.Vmid == guest.Vmid && group.Type == guest.Type));
         return (candidates, leftOut);
     }
 
@@ -166,16 +144,13 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
             : null;
 
     private static bool ShareMacAddress(GuestConfig first, GuestConfig second) =>
-        GetMacAddresses(first).Intersect(GetMacAddresses(second), StringComparer.OrdinalIgnoreCase).Any();
-
-    private static IEnumerable<string> GetMacAddresses(GuestConfig config) =>
-        config.Networks.Keys.Select(key => InterfaceRequest.FindMacAddress(config[key]!)).OfType<string>();
+        GuestMarks.From(first.Settings).SharesMacAddress(GuestMarks.From(second.Settings));
 
     /// <summary>
     /// Looks for the guest under another ID or name, and in the other clusters, which can share the backup storage.
     /// An unreachable cluster does not count, because it can be the installation that was lost.
     /// </summary>
-    private async Task<string?> FindExistingAsync(
+    private async Task<(string? Existing, bool SharesAddress)> FindExistingAsync(
         LiveCluster cluster,
         RestoreCandidate candidate,
         CancellationToken cancellationToken
@@ -188,12 +163,14 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
             where !guest.Missing && guest.Type == candidate.Group.Type
             where guest.Vmid == candidate.Vmid || guest.Name == candidate.Config.Name
             select (Owner: owner, Guest: guest);
+        var sharesAddress = false;
         foreach (var (owner, guest) in similar)
         {
             var name = owner.Key == cluster.Key ? guest.DisplayName : $"{guest.DisplayName} in {owner.Entry.Name}";
-            if (owner.Key == cluster.Key && guest.Name == candidate.Config.Name)
+            var mayBeSame = owner.Key != cluster.Key || candidate.Group.MayLiveOnAs(cluster, guest);
+            if (mayBeSame && owner.Key == cluster.Key && guest.Name == candidate.Config.Name)
             {
-                return $"It exists as {name}.";
+                return ($"It exists as {name}.", false);
             }
 
             var config = await lookupService.QueryAsync(
@@ -212,15 +189,20 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
             );
             if (config.Value is null)
             {
-                return $"It may exist as {name}, whose configuration cannot be read: {config.Error!.Detail}";
+                return ($"It may exist as {name}, whose configuration cannot be read: {config.Error!.Detail}", false);
             }
 
             if (ShareMacAddress(config.Value, candidate.Config))
             {
-                return $"It exists as {name}.";
+                if (mayBeSame)
+                {
+                    return ($"It exists as {name}.", true);
+                }
+
+                sharesAddress = true;
             }
         }
 
-        return null;
+        return (null, sharesAddress);
     }
 }

@@ -17,4 +17,7 @@ internal sealed record GuestHandle(LiveCluster Cluster, GuestView Guest, Proxmox
 
     /// <summary>The name used in messages, such as <c>web (101) on pve1</c>.</summary>
     public string DisplayName => $"{Guest.DisplayName} on {Guest.Node}";
+
+    /// <summary>Returns the identity of the guest with this configuration, which differs for a later guest with the VMID.</summary>
+    public string GetIdentity(Jarvis.Proxmox.GuestConfig config) => Cluster.Ledger.GetIdentity(Vmid, config.Settings);
 }

@@ -28,6 +28,7 @@ internal sealed class ActivityFeed(
         CancellationToken cancellationToken
     )
     {
+        query = events.Visibility.LimitToCurrentGuest(query);
         var page = await events.ReadAsync(query with { Audience = audience }, cancellationToken);
         var oldest = page.Items.Count == 0 ? (DateTimeOffset?)null : page.Items[^1].At;
         var newest = page.Items.Count == 0 ? (DateTimeOffset?)null : page.Items[0].At;
@@ -129,7 +130,7 @@ internal sealed class ActivityFeed(
         && (query.Cluster is null || action.Cluster is not null || query.IncludeServerEvents)
         && (query.Target is null || action.Affects(query.Target))
         && (query.Node is null || action.Nodes.Contains(query.Node))
-        && action.StartedAt >= (query.From ?? DateTimeOffset.MinValue)
+        && (action.EndedAt ?? DateTimeOffset.MaxValue) >= (query.From ?? DateTimeOffset.MinValue)
         && action.StartedAt <= (query.To ?? DateTimeOffset.MaxValue);
 
     /// <summary>A reader with a scope sees an action only if everything that its sentence can name is in the scope.</summary>
@@ -155,7 +156,7 @@ internal sealed class ActivityFeed(
         }
 
         var isOwn = action.User == audience.User && action.StartedAt >= audience.UserSince;
-        return action.Guests.All(vmid => cluster.CanSeeGuest(vmid))
+        return action.Guests.All(vmid => cluster.CanSeeGuest(vmid, action.EndedAt))
             && (isOwn || cluster.CanSeeAll() || action.Nodes.Count + action.Storages.Count == 0);
     }
 

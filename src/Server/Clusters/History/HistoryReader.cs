@@ -5,7 +5,7 @@ using Microsoft.Data.Sqlite;
 namespace Jarvis.Server.Clusters.History;
 
 /// <summary>Aggregates the metrics of one target from all resolution levels that cover the requested range.</summary>
-internal sealed class HistoryReader(HistoryLevel level, int stride, long start, int points)
+internal sealed class HistoryReader(HistoryLevel level, int stride, long start, int points, long notBefore)
 {
     private readonly double[] _sums = new double[points * TargetGroup.MetricCount];
     private readonly int[] _seconds = new int[points * TargetGroup.MetricCount];
@@ -127,6 +127,7 @@ internal sealed class HistoryReader(HistoryLevel level, int stride, long start, 
                 var index = second / (level.Step * stride);
                 if (
                     second < 0
+                    || second + start < notBefore
                     || index >= points
                     || MetricEncoding.Decode(values[series + point], metric) is not { } value
                 )

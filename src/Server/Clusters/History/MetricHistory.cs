@@ -1,5 +1,6 @@
 using System.Data.Common;
 using System.Threading.Channels;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
 
@@ -14,7 +15,8 @@ internal sealed partial class MetricHistory(
     TimeProvider time,
     ILogger<MetricHistory> log,
     WorkerSupervisor supervisor,
-    StorageGuard? guard = null
+    StorageGuard? guard = null,
+    LiveClusters? clusters = null
 ) : Worker(supervisor, "metric history")
 {
     private const int MaxPendingMinutes = 4;
@@ -192,7 +194,7 @@ internal sealed partial class MetricHistory(
         var step = level.Step * stride;
         var start = first / step * step;
         var points = (int)Math.Clamp((end - start + step - 1) / step, 0, maxPoints);
-        var reader = new HistoryReader(level, stride, start, points);
+        var reader = new HistoryReader(level, stride, start, points, GetStart(cluster, target));
         bool isDeleted;
         lock (_lock)
         {
@@ -236,6 +238,13 @@ internal sealed partial class MetricHistory(
         }
 
         return reader.ToSeries(metrics);
+    }
+
+    /// <summary>Returns the Unix time before which the series of a guest, or of its file system, is an earlier guest's.</summary>
+    public long GetStart(string cluster, string target)
+    {
+        var vmid = ResourceRef.Parse(string.Join('/', target.Split('/').Take(2))).Vmid;
+        return clusters?.Find(cluster)?.Ledger.Find(vmid)?.RecordsSince?.ToUnixTimeSeconds() ?? 0;
     }
 
     /// <summary>

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Threading.Channels;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Identity;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
@@ -18,6 +19,7 @@ internal sealed partial class ClusterPoller(
     ClusterConnection connection,
     Action? onEndpointsLearned,
     ChangeRecorder recorder,
+    GuestTracker guests,
     TimeProvider clock,
     ILogger logger
 )
@@ -238,6 +240,7 @@ internal sealed partial class ClusterPoller(
     {
         using var activity = Tracing.StartActivity("poll");
         activity?.SetTag("cluster", cluster.Key);
+        await guests.LoadAsync(cluster, cancellationToken);
         var poll = await ReadAllAsync(cancellationToken);
         // Use the response of a node without quorum only if no other node has quorum.
         return
@@ -442,7 +445,8 @@ internal sealed partial class ClusterPoller(
             next = next with { Header = next.Header with { Quorate = GetQuorate(status) } };
         }
 
-        Publish(next, poll);
+        Publish(guests.Observe(cluster, next, poll.Reading), poll);
+        guests.Wake();
     }
 
     private void ApplyDetail(PollerMessage.DetailResult detailResult)

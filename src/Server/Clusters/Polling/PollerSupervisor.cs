@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.Identity;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 
@@ -7,6 +8,7 @@ namespace Jarvis.Server.Clusters.Polling;
 internal sealed partial class PollerSupervisor(
     ClusterClients clients,
     ChangeRecorder recorder,
+    GuestTracker guests,
     TimeProvider clock,
     ILogger<PollerSupervisor> logger
 )
@@ -29,7 +31,7 @@ internal sealed partial class PollerSupervisor(
         var cancellation = new CancellationTokenSource();
         // The poller is reused after a crash. It must keep the time of the last successful poll, or an unreachable
         // cluster would go unnoticed.
-        var poller = new ClusterPoller(cluster, connection, onEndpointsLearned, recorder, clock, logger);
+        var poller = new ClusterPoller(cluster, connection, onEndpointsLearned, recorder, guests, clock, logger);
         _running[cluster] = (cancellation, Task.Run(() => SuperviseAsync(poller, cluster.Key, cancellation.Token)));
     }
 

@@ -78,12 +78,17 @@ internal sealed class MetricsReader(MetricHistory history, LookupService lookupS
             );
         }
 
+        var start = history.GetStart(cluster.Key, target);
         return await lookupService.QueryAsync(
             cluster,
-            $"metrics {range} {target}",
+            $"metrics {range} {target} {start}",
             range is "hour" or "day" ? OneMinute : OneMinute * 10,
             1,
-            async client => ToResponse(cluster, target, range, TrimToRange(await query(client), Ranges[range])),
+            async client =>
+            {
+                var points = TrimToRange(await query(client), Ranges[range]);
+                return ToResponse(cluster, target, range, [.. points.Where(point => point.Time >= start)]);
+            },
             cancellationToken
         );
     }

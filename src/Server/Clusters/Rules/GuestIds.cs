@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Clusters.Rules;
 
@@ -10,15 +11,15 @@ internal static class GuestIds
 {
     private const int DefaultLower = 100;
     private const int DefaultUpper = 1_000_000;
-    private const int MaxSearched = 500;
+    private const int MaxSearched = 50;
 
-    /// <summary>Returns the requested VMID, or else the one that Proxmox suggests.</summary>
+    /// <summary>Returns the requested VMID, or else a free one without backups.</summary>
     /// <exception cref="WrongStateException">The option forbids the requested VMID.</exception>
-    public static async Task<int> ChooseAsync(ProxmoxClient client, int? requested, CancellationToken cancellationToken)
+    public static async Task<int> ChooseAsync(LiveCluster cluster, ProxmoxClient client, int? requested, CancellationToken cancellationToken)
     {
         if (requested is not { } vmid)
         {
-            return await client.GetNextIdAsync(cancellationToken);
+            return await SuggestAsync(cluster, client, cancellationToken);
         }
 
         return
@@ -30,16 +31,28 @@ internal static class GuestIds
             : vmid;
     }
 
-    /// <summary>Returns the first VMID from Proxmox's suggestion on that is free, allowed and not reserved.</summary>
+    /// <inheritdoc cref="FindFreeAsync"/>
+    public static Task<int> SuggestAsync(LiveCluster cluster, ProxmoxClient client, CancellationToken cancellationToken) =>
+        FindFreeAsync(cluster, client, new HashSet<int>(), cancellationToken);
+
+    /// <summary>
+    /// Returns the first VMID from Proxmox's suggestion on that is free, allowed and not reserved. It skips those with
+    /// backups, which the retention of the new guest's backups would prune.
+    /// </summary>
     /// <exception cref="WrongStateException">There is none nearby.</exception>
     public static async Task<int> FindFreeAsync(
+        LiveCluster cluster,
         ProxmoxClient client,
         IReadOnlySet<int> reserved,
         CancellationToken cancellationToken
     )
     {
         var suggested = await client.GetNextIdAsync(cancellationToken);
-        foreach (var vmid in Enumerable.Range(suggested, MaxSearched).Except(reserved))
+        var unused = Enumerable
+            .Range(suggested, int.MaxValue - suggested)
+            .Where(vmid => !reserved.Contains(vmid) && !cluster.Ledger.MayHaveBackups(vmid))
+            .Where(vmid => vmid == suggested || cluster.Unfiltered.Guest(vmid) is null);
+        foreach (var vmid in unused.Take(MaxSearched))
         {
             if (vmid == suggested || await client.FindVmidObstacleAsync(vmid, cancellationToken) is null)
             {
@@ -47,7 +60,7 @@ internal static class GuestIds
             }
         }
 
-        throw new WrongStateException("Cannot find a free VMID for each new guest. Specify their VMIDs.");
+        throw new WrongStateException("Cannot find a free VMID that has no backups. Specify the VMID.");
     }
 
     /// <summary>Returns the first and the last allowed VMID, or null if no range is enforced or the options cannot be read.</summary>

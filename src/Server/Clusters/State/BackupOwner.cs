@@ -1,4 +1,5 @@
 using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Identity;
 
 namespace Jarvis.Server.Clusters.State;
 
@@ -22,10 +23,18 @@ internal static class BackupOwner
         cluster.CanSeeAll()
         || volume.VmId is { } vmid
             && cluster.Current.Guest(vmid) is { } guest
-            && (volume.Content is not "backup" || BelongsTo(volume, guest, cluster.FormerGuests));
+            && (volume.Content is not "backup" || BelongsTo(volume, guest, cluster.Ledger));
 
-    public static bool BelongsTo(StorageVolume backup, GuestView guest, FormerGuests formerGuests) =>
-        HasIdAndType(backup, guest) && !formerGuests.OwnsBackup(backup.VmId, backup.CTime, backup.VolId);
+    public static bool BelongsTo(StorageVolume backup, GuestView guest, GuestLedger ledger) =>
+        HasIdAndType(backup, guest) && Find(backup, ledger).IsCurrent;
+
+    public static Ownership Find(StorageVolume backup, GuestLedger ledger) =>
+        ledger.FindOwner(
+            backup.VmId,
+            backup.CTime is >= 0 and <= TimestampLimits.MaxUnixSeconds
+                ? DateTimeOffset.FromUnixTimeSeconds(backup.CTime.Value)
+                : null
+        );
 
     public static bool HasIdAndType(StorageVolume backup, GuestView guest) =>
         backup.VmId == guest.Vmid && (GetGuestType(backup) ?? guest.Type) == guest.Type;

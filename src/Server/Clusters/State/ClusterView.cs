@@ -206,6 +206,9 @@ public sealed record GuestView
     public string? HaState { get; init; }
     public bool Template { get; init; }
 
+    /// <summary>When the guest got its VMID, if that is known. Earlier tasks with this VMID are not its own.</summary>
+    public DateTimeOffset? VmidSince { get; init; }
+
     /// <summary>How often the uptime has fallen since the server started.</summary>
     internal int Restarts { get; init; }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Jarvis.Server.Clusters.Identity;
 using Jarvis.Server.Clusters.Polling;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
@@ -106,7 +107,7 @@ public sealed class LiveCluster
 
     internal TemporaryGuests TemporaryGuests { get; } = new();
 
-    internal FormerGuests FormerGuests { get; } = new();
+    internal GuestLedger Ledger { get; } = new();
 
     internal PlannedDowntime PlannedDowntime => Volatile.Read(ref _plannedDowntime);
 

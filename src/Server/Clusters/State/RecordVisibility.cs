@@ -5,5 +5,11 @@ namespace Jarvis.Server.Clusters.State;
 /// <summary>Decides the visibility of records by where their target is now.</summary>
 internal sealed class RecordVisibility(LiveClusters clusters) : IRecordVisibility
 {
-    public bool CanSee(string cluster, string? target) => clusters.Find(cluster)?.CanSeeRecordsOf(target) is true;
+    public bool CanSee(string cluster, string? target, DateTimeOffset? at) =>
+        clusters.Find(cluster)?.CanSeeRecordsOf(target, at) is true;
+
+    public DateTimeOffset? GetStart(string? cluster, string? target) =>
+        (cluster is null ? clusters.Only : clusters.Find(cluster))
+            ?.Ledger.Find(ResourceRef.Parse(target).Vmid)
+            ?.RecordsSince;
 }

@@ -48,16 +48,29 @@ internal static class ScopedState
 
     /// <summary>Whether the current caller can see a task. The log of a node's task can name any guest.</summary>
     public static bool CanSeeTask(this LiveCluster cluster, string upid) =>
-        cluster.CanSeeAll() || (Upid.TryParse(upid, out var task) && cluster.CanSeeGuest(GetVmid(task.Type, task.Id)));
+        cluster.CanSeeAll()
+        || (
+            Upid.TryParse(upid, out var task)
+            && cluster.CanSeeGuest(GetVmid(task.Type, task.Id))
+            && !cluster.IsTaskOfEarlierGuest(upid)
+        );
+
+    /// <summary>Whether a task was for another guest than the one that has its VMID now.</summary>
+    public static bool IsTaskOfEarlierGuest(this LiveCluster cluster, string? upid) =>
+        Upid.TryParse(upid, out var task) && task.StartTime < cluster.Ledger.Find(GetVmid(task.Type, task.Id))?.Since;
+
+    /// <summary>Whether the current caller can see a record that Jarvis made about a guest at this time.</summary>
+    public static bool CanSeeGuest(this LiveCluster cluster, int? vmid, DateTimeOffset? at) =>
+        cluster.CanSeeAll() || (cluster.CanSeeGuest(vmid) && !cluster.Ledger.IsEarlierRecord(vmid, at));
 
     /// <summary>
     /// Whether the current caller can see the events and alerts of a target. Those of a node, a storage or the cluster
     /// can name any guest.
     /// </summary>
-    public static bool CanSeeRecordsOf(this LiveCluster cluster, string? target) =>
+    public static bool CanSeeRecordsOf(this LiveCluster cluster, string? target, DateTimeOffset? at = null) =>
         ResourceRef.Parse(target) switch
         {
-            { Kind: ResourceKind.Guest, Id: { } id } => cluster.CanSeeGuest(ParseVmid(id)),
+            { Kind: ResourceKind.Guest, Id: { } id } => cluster.CanSeeGuest(ParseVmid(id), at),
             { Kind: ResourceKind.Task, Id: { } upid } => cluster.CanSeeTask(upid),
             _ => cluster.CanSeeAll(),
         };
@@ -68,7 +81,7 @@ internal static class ScopedState
     private static ClusterView Filter(ClusterView view, AccessScope scope)
     {
         var guests = view.Guests.Where(g => scope.IncludesGuest(view.Key, g.Node, g.Pool, g.Tags)).ToList();
-        var vmids = guests.Select(g => g.Vmid).ToHashSet();
+        var since = guests.ToDictionary(g => g.Vmid, g => g.VmidSince ?? DateTimeOffset.MinValue);
         return view with
         {
             Nodes = [.. view.Nodes.Where(n => scope.IncludesNode(view.Key, n.Name))],
@@ -82,7 +95,7 @@ internal static class ScopedState
                     .Select(s => FilterNodes(s, node => scope.IncludesNode(view.Key, node)))
                     .OfType<StorageView>(),
             ],
-            Tasks = [.. view.Tasks.Where(t => GetVmid(t.Type, t.Target) is { } vmid && vmids.Contains(vmid))],
+            Tasks = [.. view.Tasks.Where(t => GetVmid(t.Type, t.Target) is { } vmid && since.TryGetValue(vmid, out var from) && t.StartedAt >= from)],
         };
     }
 

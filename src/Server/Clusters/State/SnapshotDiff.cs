@@ -81,6 +81,7 @@ internal static class SnapshotDiff
         && a.Lock == b.Lock
         && a.HaState == b.HaState
         && a.Template == b.Template
+        && a.VmidSince == b.VmidSince
         && a.Missing == b.Missing
         && (ReferenceEquals(a.Tags, b.Tags) || a.Tags.SequenceEqual(b.Tags));
 

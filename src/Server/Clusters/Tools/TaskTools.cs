@@ -64,7 +64,10 @@ internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters, Error
             cancellationToken
         );
         var limitReached = rows.Items.GroupBy(t => (t.Cluster, t.Node)).Any(g => g.Count() >= limit);
-        var visible = rows.Items.Where(t => clusters.Find(t.Cluster)?.CanSeeTask(t.Upid) is true).ToList();
+        var visible = rows
+            .Items.Where(t => clusters.Find(t.Cluster)?.CanSeeTask(t.Upid) is true)
+            .Where(t => guest is null || clusters.Find(t.Cluster)?.IsTaskOfEarlierGuest(t.Upid) is false)
+            .ToList();
         var newest = visible.OrderByDescending(t => t.StartedAt).Take(limit).ToList();
         return new(newest, limitReached || visible.Count > newest.Count, rows.Unread);
     }

@@ -69,7 +69,7 @@ internal sealed class ChangeSourceReader(LookupService lookups)
             TimeSpan.Zero,
             1,
             async client =>
-                ConfigNormalizer.Normalize(subject.Kind, await GetConfigAsync(client, snapshot, subject))
+                Normalize(cluster, subject, await GetConfigAsync(client, snapshot, subject))
                 ?? throw new ProxmoxException(ProxmoxFailure.BadAnswer, "The response has an unexpected format."),
             cancellationToken
         );
@@ -92,7 +92,7 @@ internal sealed class ChangeSourceReader(LookupService lookups)
         try
         {
             var config = await GetConfigAsync(client, snapshot, subject).WaitAsync(cancellationToken);
-            return ConfigNormalizer.Normalize(subject.Kind, config);
+            return Normalize(cluster, subject, config);
         }
         catch (ProxmoxException)
         {
@@ -142,6 +142,18 @@ internal sealed class ChangeSourceReader(LookupService lookups)
             client => client.GetNodeTasksAsync(node, filter, CancellationToken.None),
             cancellationToken
         );
+    }
+
+    /// <summary>These reads reach every guest in turn, so the ledger learns from them and needs none of its own.</summary>
+    private static ConfigSettings? Normalize(LiveCluster cluster, ConfigSubject subject, JsonElement config)
+    {
+        if (subject.Vmid is { } vmid && config.ValueKind is JsonValueKind.Object)
+        {
+            var settings = config.EnumerateObject().DistinctBy(setting => setting.Name);
+            cluster.Ledger.Recognize(vmid, settings.ToDictionary(s => s.Name, s => s.Value.ToString()));
+        }
+
+        return ConfigNormalizer.Normalize(subject.Kind, config);
     }
 
     // Raw JSON, because the typed rows of the client have only the options that Jarvis uses.

@@ -47,6 +47,7 @@ internal sealed class ChangeTimeline(
             .Concat(parts[1].Entries.Where(task => !versions.Any(version => IsSameEdit(task, version))))
             .Where(entry => entry.At >= query.Since && (entry.NotBefore ?? entry.At) <= query.Until)
             .Where(entry => cluster.CanSeeGuest(entry.Vmid))
+            .Where(entry => !(entry.At < cluster.Ledger.Find(entry.Vmid)?.Since))
             .OrderByDescending(entry => entry.At)
             .ToList();
         List<ChangeEntry> shown = [.. entries.Take(limit)];

@@ -106,6 +106,8 @@ public sealed record Alert : IProjectedEntry<Alert>, IAcknowledgeable
 
     internal TFacts? GetFacts<TFacts>()
         where TFacts : class, IAlertFacts<TFacts> => AlertFacts.Read<TFacts>(Facts, Evidence);
+
+    DateTimeOffset IProjectedEntry<Alert>.GetOpenedAt() => RaisedAt;
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<AlertSeverity>))]

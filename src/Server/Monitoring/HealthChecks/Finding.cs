@@ -79,6 +79,8 @@ public sealed record Finding : IProjectedEntry<Finding>
                 Proposals = [.. Proposals.Take(Proposals.Count / 2)],
                 Commands = [.. Commands.Take(Commands.Count / 2)],
             };
+
+    DateTimeOffset IProjectedEntry<Finding>.GetOpenedAt() => FoundAt;
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<FindingState>))]

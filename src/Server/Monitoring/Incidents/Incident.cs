@@ -157,6 +157,8 @@ public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
 
         return Attempts.Count > 1 ? this with { Attempts = [.. Attempts.TakeLast(Attempts.Count / 2)] } : null;
     }
+
+    DateTimeOffset IProjectedEntry<Incident>.GetOpenedAt() => OpenedAt;
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<IncidentState>))]

@@ -14,6 +14,8 @@ internal interface IProjectedEntry<T>
     string Summary { get; }
     bool IsOpen { get; }
 
+    DateTimeOffset GetOpenedAt();
+
     /// <summary>Drops the details that can name other targets, for a caller with a scope.</summary>
     T WithoutDiagnosis() => (T)this;
 

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Operations.Provisioning.OperatingSystems;
@@ -35,7 +36,7 @@ internal sealed class ProvisioningChoicesReader(LookupService lookupService, Tim
                 "next vmid",
                 CacheDuration,
                 1,
-                async client => new StrongBox<int>(await client.GetNextIdAsync(CancellationToken.None)),
+                async client => new StrongBox<int>(await GuestIds.SuggestAsync(cluster, client, CancellationToken.None)),
                 cancellationToken
             ),
             cancellationToken

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Provisioning.OperatingSystems;
 using Jarvis.Server.Platform.Tools;
 
@@ -194,7 +195,7 @@ internal sealed class CreateGuestTools(TargetResolver resolver, ProxmoxTaskRunne
                 ? await NodeRelease.GetAsync(client, node, cancellationToken)
                 : null
         );
-        var vmid = spec.NewVmid?.Value ?? await client.GetNextIdAsync(cancellationToken);
+        var vmid = spec.NewVmid?.Value ?? await GuestIds.SuggestAsync(liveCluster, client, cancellationToken);
         var report = await taskRunner.RunAsync(
             liveCluster,
             client,

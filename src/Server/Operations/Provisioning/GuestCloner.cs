@@ -24,7 +24,7 @@ internal static class GuestCloner
         CancellationToken cancellationToken
     )
     {
-        var vmid = options.NewVmid?.Value ?? await handle.Client.GetNextIdAsync(cancellationToken);
+        var vmid = options.NewVmid?.Value ?? await GuestIds.SuggestAsync(handle.Cluster, handle.Client, cancellationToken);
         var request = new CloneRequest
         {
             NewId = vmid,
@@ -97,7 +97,7 @@ internal static class GuestCloner
             { } device
         )
         {
-            var cloneId = await GuestIds.ChooseAsync(handle.Client, newVmid?.Value, cancellationToken);
+            var cloneId = await GuestIds.ChooseAsync(handle.Cluster, handle.Client, newVmid?.Value, cancellationToken);
             string[] command =
             [
                 "qm",
@@ -155,7 +155,7 @@ internal static class GuestCloner
             : await NewDisks.WarnOfNoSnapshotsAsync(handle.Client, handle.Type, targetStorage, cancellationToken);
         var copied = GuestVolume.From(config).Where(volume => isFullClone && volume.IsDisk);
         var space = NodeStorages.DescribeSpace(handle.Cluster, handle.Guest.Node, copied, targetStorage?.Name);
-        var vmid = await GuestIds.ChooseAsync(handle.Client, newVmid?.Value, cancellationToken);
+        var vmid = await GuestIds.ChooseAsync(handle.Cluster, handle.Client, newVmid?.Value, cancellationToken);
         return new()
         {
             Summary =

@@ -69,7 +69,7 @@ internal static class NewGuestPlanner
             );
         }
 
-        var vmid = await GuestIds.ChooseAsync(client, spec.NewVmid?.Value, cancellationToken);
+        var vmid = await GuestIds.ChooseAsync(cluster, client, spec.NewVmid?.Value, cancellationToken);
         var label = ResourceRef.FormatGuest(name, vmid);
         var link = network.ApplyLink("") + NetworkSettings.Firewall;
         return new()

@@ -4,5 +4,9 @@ namespace Jarvis.Server.Platform.Callers;
 public interface IRecordVisibility
 {
     /// <summary>Whether the caller can see the records of a target. Null stands for the whole cluster.</summary>
-    bool CanSee(string cluster, string? target);
+    /// <remarks>A record from before a guest got its VMID is that of another guest.</remarks>
+    bool CanSee(string cluster, string? target, DateTimeOffset? at);
+
+    /// <summary>Returns when the records of a guest begin, if an earlier guest had its VMID.</summary>
+    DateTimeOffset? GetStart(string? cluster, string? target);
 }

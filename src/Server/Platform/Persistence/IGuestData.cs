@@ -15,13 +15,16 @@ internal interface IGuestData
     Task<IReadOnlyList<GuestDataItem>> DescribeAsync(GuestKey guest, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<GuestDataItem>>([]);
 
+    /// <summary>Ends what would harm a guest that may be another one, such as access to it. Deletes nothing else.</summary>
+    Task RevokeAsync(GuestKey guest, CancellationToken cancellationToken) => Task.CompletedTask;
+
     /// <summary>Runs once the guest is gone, without a scope. Can run twice.</summary>
     Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken);
 }
 
 internal static class GuestDataSetup
 {
-    /// <summary>Registers a singleton that deletes its own data when a user deletes a guest.</summary>
+    /// <summary>Registers a singleton that deletes its own data when a guest is deleted or replaced.</summary>
     public static IServiceCollection AddGuestData<TService>(this IServiceCollection services)
         where TService : class, IGuestData
     {

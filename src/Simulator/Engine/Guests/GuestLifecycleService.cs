@@ -294,6 +294,11 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
             copy.Config[guest.Kind == GuestKind.Qemu ? "name" : "hostname"] = name
                 ?? $"Copy-of-{guest.TypeLabel}-{guest.Name}";
             copy.Config["description"] = description ?? copy.Config["description"];
+            if (guest.Kind == GuestKind.Qemu)
+            {
+                copy.SetUuids(Noise.Hash((ulong)cluster.UnixTime ^ ((ulong)newId << 40)));
+            }
+
             copy.Lock = guest.Kind == GuestKind.Qemu ? "clone" : "create";
             copy.Pool = pool;
             copy.Refresh();

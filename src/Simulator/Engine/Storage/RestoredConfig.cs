@@ -39,6 +39,11 @@ internal static class RestoredConfig
             {
                 config[key] = cluster.Configs.WithMac(kind, GuestLifecycleService.WithoutMac(kind, value));
             }
+
+            if (config["smbios1"] is not null)
+            {
+                config["smbios1"] = $"uuid={Guid.ParseExact(cluster.Random.NextHex(16) + cluster.Random.NextHex(16), "N")}";
+            }
         }
 
         return config;

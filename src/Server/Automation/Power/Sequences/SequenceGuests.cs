@@ -69,6 +69,6 @@ internal static class SequenceGuests
             handle.Vmid,
             cancellationToken
         );
-        return guest.Identity is not null && guest.Identity != GuestIdentity.FromSettings(config.Settings);
+        return guest.Identity is not null && guest.Identity != handle.GetIdentity(config);
     }
 }

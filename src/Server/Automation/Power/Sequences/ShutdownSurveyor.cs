@@ -79,7 +79,7 @@ internal sealed class ShutdownSurveyor(
 
         var (ownNode, ownGuest) = FindJarvis(cluster, settings);
         var guests = views.ConvertAll(view =>
-            CreateGuest(view, map, settings, isRunning.GetValueOrDefault(view.Vmid, !view.WasLastSeenOff())) with
+            CreateGuest(cluster, view, map, settings, isRunning.GetValueOrDefault(view.Vmid, !view.WasLastSeenOff())) with
             {
                 RunsJarvis = view.Vmid == ownGuest,
             }
@@ -137,6 +137,7 @@ internal sealed class ShutdownSurveyor(
     }
 
     private static SequenceGuest CreateGuest(
+        LiveCluster cluster,
         GuestView view,
         DependencyMap map,
         ShutdownSettings settings,
@@ -158,7 +159,7 @@ internal sealed class ShutdownSurveyor(
             TimeoutSeconds = GuestStartup.GetOption(config, "down") ?? settings.TimeoutSeconds,
             StartDelaySeconds = GuestStartup.GetOption(config, "up") ?? 0,
             StartAtBoot = config?.OnBoot,
-            Identity = config is null ? null : GuestIdentity.FromSettings(config.Settings),
+            Identity = config is null ? null : cluster.Ledger.GetIdentity(view.Vmid, config.Settings),
         };
     }
 

@@ -54,6 +54,7 @@ internal sealed class GuestOptionCache(LookupService lookupService, TimeProvider
             entries.TryRemove(vmid, out _);
         }
 
+        cluster.Ledger.Recognize(guest.Vmid, config.Settings);
         var options = GuestOptions.From(config);
         entries[guest.Vmid] = new(options, guest.StartedAt, guest.DiskResizes, clock.GetTimestamp());
         return options;

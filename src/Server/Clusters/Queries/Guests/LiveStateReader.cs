@@ -1,21 +1,24 @@
 using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Identity;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using WrongStateException = Jarvis.Safety.WrongStateException;
 
 namespace Jarvis.Server.Clusters.Queries.Guests;
 
 /// <summary>
 /// Reads the current state of guests and tasks directly from their node, for planning and running actions.
 /// </summary>
-internal sealed class LiveStateReader(ClusterClients clients)
+internal sealed class LiveStateReader(ClusterClients clients, GuestTracker guests)
 {
     /// <summary>
     /// Returns a hash of a guest's node, status and configuration, which changes whenever the guest does, and its
-    /// <see cref="GuestIdentity"/>.
+    /// identity.
     /// </summary>
+    /// <exception cref="WrongStateException">Another guest has taken the VMID since the last poll.</exception>
     /// <exception cref="InvalidOperationException">The cluster is paused or reconnecting.</exception>
     /// <exception cref="ProxmoxException">The guest could not be read.</exception>
     public async Task<(string Fingerprint, string Identity)> GetFingerprintAsync(
@@ -25,6 +28,7 @@ internal sealed class LiveStateReader(ClusterClients clients)
     )
     {
         var client = GetClient(cluster);
+        var known = cluster.Ledger.Find(guest.Vmid);
         var type = LookupService.GetApiGuestType(guest);
         var config = client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, cancellationToken);
         var status = await client.GetGuestStatusNowAsync(guest.Node, type, guest.Vmid, cancellationToken);
@@ -37,10 +41,16 @@ internal sealed class LiveStateReader(ClusterClients clients)
             '\n',
             [guest.Node, status.Status, status.QmpStatus, status.Lock, IgnoreTransition(status.Ha?.State), .. settings]
         );
-        return (
-            Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text))),
-            GuestIdentity.FromSettings((await config).Settings)
-        );
+        var identity = await guests.IdentifyAsync(cluster, guest.Vmid, await config, cancellationToken);
+        // The request, its caller's scope and its grants were for the guest that Jarvis knew.
+        if (known is { NeedsReading: false } && cluster.Ledger.Find(guest.Vmid)?.Succeeds(known) is true)
+        {
+            throw new WrongStateException(
+                $"{guest.DisplayName} no longer exists, and another guest has its ID. Check the request and send it again."
+            );
+        }
+
+        return (Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text))), identity);
     }
 
     /// <inheritdoc cref="GuestIds.FindFreeAsync"/>
@@ -48,7 +58,7 @@ internal sealed class LiveStateReader(ClusterClients clients)
         LiveCluster cluster,
         IReadOnlySet<int> reserved,
         CancellationToken cancellationToken
-    ) => GuestIds.FindFreeAsync(GetClient(cluster), reserved, cancellationToken);
+    ) => GuestIds.FindFreeAsync(cluster, GetClient(cluster), reserved, cancellationToken);
 
     /// <summary>Whether a guest is running. False if its status cannot be read.</summary>
     public async Task<bool> IsRunningAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)

@@ -46,7 +46,7 @@ internal sealed class StorageContentQuery(FactReader reader)
         var largest = backups.GroupBy(backup => backup.VmId).MaxBy(group => group.Sum(GetSize))!;
         var guest = reader.Snapshot.Guest(largest.Key ?? 0);
         var ownSize = largest
-            .Where(backup => guest is not null && BackupOwner.BelongsTo(backup, guest, reader.Cluster.FormerGuests))
+            .Where(backup => guest is not null && BackupOwner.BelongsTo(backup, guest, reader.Cluster.Ledger))
             .Sum(GetSize);
         return ownSize > backups.Sum(GetSize) / 2 ? guest : null;
     }

@@ -56,6 +56,7 @@ internal sealed class TaskFactsQuery(FactReader reader, Symptom symptom, string?
             .Where(task =>
                 task.IsReplication ? reader.Cluster.CanSeeGuest(task.Vmid) : reader.Cluster.CanSeeTask(task.Id!)
             )
+            .Where(task => !reader.Cluster.IsTaskOfEarlierGuest(task.Id))
             .OrderByDescending(task => task.StartedAt)
             .ToList();
         var withLogs = await Task.WhenAll(

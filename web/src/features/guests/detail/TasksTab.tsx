@@ -10,8 +10,9 @@ export function TasksTab({ cluster, guest }: GuestProps) {
     () =>
       [...(clusterTasks?.values() ?? [])]
         .filter((task) => task.target === String(guest.vmid))
+        .filter((task) => !guest.vmidSince || Date.parse(task.startedAt) >= Date.parse(guest.vmidSince))
         .sort((left, right) => right.startedAt.localeCompare(left.startedAt)),
-    [clusterTasks, guest.vmid],
+    [clusterTasks, guest.vmid, guest.vmidSince],
   )
   return (
     <Panel title="Tasks" flush>
