@@ -59,6 +59,30 @@ public sealed record HostDelegates
     public Func<string, string, IReadOnlyList<NamedTarget>, string> Describe { get; init; } =
         static (tool, _, _) => $"Run {tool}.";
 
+    /// <summary>
+    /// Reads, for each undo, the state that it would overwrite and the identity of its guests. It must bypass caches,
+    /// and throw if a state cannot be read.
+    /// </summary>
+    public Func<
+        IReadOnlyList<ReverseCall>,
+        CancellationToken,
+        Task<IReadOnlyList<IReadOnlyList<UndoFact>>>
+    > ReadUndoFacts { get; init; } = static (_, _) => throw new NotSupportedException("The state cannot be read.");
+
+    /// <summary>
+    /// Returns the undo of a step from its tool and arguments alone, or null. It is used for a step that was one task and
+    /// ended while the server was down.
+    /// </summary>
+    public Func<string, string, ReverseCall?> FindReverse { get; init; } = static (_, _) => null;
+
+    /// <summary>Encrypts a value for a purpose, which is the first argument. Throws <see cref="IOException"/> if it cannot.</summary>
+    public Func<string, string, string> Protect { get; init; } =
+        static (_, _) => throw new IOException("No encryption key is configured.");
+
+    /// <summary>Decrypts a value of <see cref="Protect"/>.</summary>
+    public Func<string, string, string> Unprotect { get; init; } =
+        static (_, _) => throw new IOException("No encryption key is configured.");
+
     /// <summary>Whether an interrupted call of the named tool has had its effect if its task has completed.</summary>
     public Func<string, bool> EndsWithTask { get; init; } = static _ => false;
 
@@ -96,6 +120,9 @@ public sealed record UnfinishedRun(
 
     /// <summary>Whether this is a whole job. Its current step is a run of its own.</summary>
     public bool IsJob { get; init; }
+
+    /// <summary>The guests that a job still needs. Empty for other runs.</summary>
+    public IReadOnlyList<Target> Reserved { get; init; } = [];
 }
 
 public sealed record Reconciled(RunState State, string Text);

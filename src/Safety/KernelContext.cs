@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace Jarvis.Safety;
 
 /// <summary>Creates and holds the services that the components of the safety kernel share.</summary>
@@ -27,9 +25,10 @@ internal sealed class KernelContext
             AfterOpen = host.AfterStoreOpen,
         };
         KillSwitch = new KillSwitchState(Store);
-        var schedules = new ScheduleRequestPreparer(catalog, Host, ContainsSecret);
-        var jobs = new JobPreparer(catalog, Host, ContainsSecret, options.PlanWithin, time);
-        Preparer = new ToolCallPreparer(catalog, Host, schedules, jobs, options.PlanWithin, time);
+        var schedules = new ScheduleRequestPreparer(catalog, Host, FindSecret);
+        var jobs = new JobPreparer(catalog, Host, FindSecret, options.PlanWithin, time);
+        Preparer = new ToolCallPreparer(catalog, Host, schedules, jobs, new(this), options.PlanWithin, time);
+        Undos = new UndoRecorder(this);
         JobStarter = new JobStarter(this);
         JobSteps = new JobStepRunner(this);
         Executor = new ToolExecutor(this);
@@ -46,14 +45,14 @@ internal sealed class KernelContext
     public SafetyStore Store { get; }
     public KillSwitchState KillSwitch { get; }
     public ToolCallPreparer Preparer { get; }
+    public UndoRecorder Undos { get; }
     public JobStarter JobStarter { get; }
     public JobStepRunner JobSteps { get; }
     public ToolExecutor Executor { get; }
     public RequestLimit RequestLimit { get; }
     public Action<FaultPoint> InjectFault { get; set; } = static _ => { };
 
-    private bool ContainsSecret(string arguments) =>
-        !JsonNode.DeepEquals(JsonNode.Parse(arguments), JsonNode.Parse(Rules.Output.RedactArguments(arguments)));
+    public string? FindSecret(PreparedToolCall call) => SecretArguments.Find(call, Rules.Output);
 
     /// <summary>A failing listener must not interrupt the kernel.</summary>
     private static Action<Notice> IgnoreExceptions(Action<Notice> notify) =>

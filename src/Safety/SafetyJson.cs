@@ -15,5 +15,6 @@ namespace Jarvis.Safety;
 [JsonSerializable(typeof(List<UntrustedSource>))]
 [JsonSerializable(typeof(Policy))]
 [JsonSerializable(typeof(StoredJob))]
+[JsonSerializable(typeof(StoredUndo))]
 [JsonSerializable(typeof(Verification))]
 internal sealed partial class SafetyJson : JsonSerializerContext;

@@ -202,6 +202,7 @@ public sealed class SafetyKernel : IDisposable
     /// </summary>
     public async Task<int> ReconcileAsync(CancellationToken cancellationToken)
     {
+        _context.Executor.RecordPending();
         Jobs.Resume();
         MarkInterruptedRuns();
         var resolvedCount = 0;
@@ -264,7 +265,23 @@ public sealed class SafetyKernel : IDisposable
                     continue;
                 }
 
-                FinishRun(run, RunState.Unknown, AuditPart.Outcome, InterruptedMessage, ApprovalState.Unknown);
+                if (_context.Executor.FindPending(run.AuditId) is not null)
+                {
+                    continue;
+                }
+
+                var isMarked = FinishRun(
+                    run,
+                    RunState.Unknown,
+                    AuditPart.Outcome,
+                    InterruptedMessage,
+                    ApprovalState.Unknown
+                );
+                // No reconciliation follows for a job.
+                if (isMarked && run.Job == run.AuditId)
+                {
+                    _context.Executor.ReportEnd(run.AuditId, run.Tool, RunState.Unknown, null);
+                }
             }
         }
         catch (StoreUnavailableException)
@@ -282,7 +299,7 @@ public sealed class SafetyKernel : IDisposable
             _ => Verification.NotConfirmed("the action was interrupted, so its change was not read back"),
         };
 
-    private void FinishRun(
+    private bool FinishRun(
         StoredRun run,
         RunState state,
         AuditPart part,
@@ -295,7 +312,7 @@ public sealed class SafetyKernel : IDisposable
             // The run may have finished since it was read.
             if (transaction.Runs.Find(run.AuditId)?.State != run.State)
             {
-                return;
+                return false;
             }
 
             transaction.Runs.End(
@@ -335,5 +352,6 @@ public sealed class SafetyKernel : IDisposable
                     Payload = payload.ToJsonString(),
                 }
             );
+            return true;
         });
 }

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Text;
+using System.Text.Json.Nodes;
 
 namespace Jarvis.Safety.Tests;
 
@@ -35,6 +37,8 @@ internal sealed class FakeCluster
     public ConcurrentDictionary<string, AccessScope> Scopes { get; } = new();
 
     public ConcurrentDictionary<string, Guid> AccountIds { get; } = new();
+
+    public ConcurrentDictionary<int, string> GuestNotes { get; } = new();
 
     public ConcurrentQueue<Notice> Notices { get; } = new();
 
@@ -88,6 +92,10 @@ internal sealed class FakeCluster
                 ValueTask.FromResult(Enumerable.Range(106, 100).Except(reserved).Except(Guests.Keys).First()),
             EndsWithTask = tool => tool is "migrate_guest",
             FindFailure = output => output.Text.Contains("exit 1", StringComparison.Ordinal) ? "Exit code 1." : null,
+            ReadUndoFacts = (calls, _) =>
+                Task.FromResult<IReadOnlyList<IReadOnlyList<UndoFact>>>([.. calls.Select(ReadUndoFacts)]),
+            Protect = (_, text) => Convert.ToHexString(Encoding.UTF8.GetBytes(text)),
+            Unprotect = (_, text) => Encoding.UTF8.GetString(Convert.FromHexString(text)),
             Tell = Notices.Enqueue,
         };
 
@@ -114,6 +122,16 @@ internal sealed class FakeCluster
 
     public void SetFingerprint(int vmid, string fingerprint) =>
         Guests[vmid] = Guests[vmid] with { Fingerprint = fingerprint };
+
+    private UndoFact[] ReadUndoFacts(ReverseCall call)
+    {
+        var vmid = (int)JsonNode.Parse(call.Arguments)!["guest"]!;
+        return
+        [
+            new($"{vmid}/identity", $"{Guests[vmid].Identity}", "it was replaced") { IsIdentity = true },
+            new($"{vmid}/notes", GuestNotes[vmid], "its notes were changed"),
+        ];
+    }
 
     private IEnumerable<TargetState> Find(TargetQuery query) =>
         query.Cluster is not (null or "lab")

@@ -229,7 +229,7 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
         }
 
         var verdict = authorizer.EvaluateWithoutLimits(
-            call,
+            CallAuthorizer.CheckConflicts(transaction, call, caller),
             caller,
             turn,
             context.KillSwitch.Read(transaction),

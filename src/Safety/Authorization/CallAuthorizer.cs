@@ -80,6 +80,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                 );
             }
 
+            call = CheckConflicts(transaction, call, caller);
             var (owner, budget) = GetBudget(caller);
             transaction.Approvals.Expire(now);
             var budgetLeft =
@@ -163,6 +164,13 @@ internal sealed class CallAuthorizer(KernelContext context)
             );
             return new AuthorizationResult(verdict, approval);
         });
+
+    /// <summary>Returns the call with a state error if its undo has run before, or if a job has reserved its guest.</summary>
+    public static PreparedToolCall CheckConflicts(
+        SafetyTransaction transaction,
+        PreparedToolCall call,
+        Caller caller
+    ) => UndoValidator.CheckUnused(transaction, JobReservations.Check(transaction, call, caller));
 
     /// <summary>Evaluates a call without applying the write budget, the request rate limit or earlier denials.</summary>
     public Verdict EvaluateWithoutLimits(
@@ -270,6 +278,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             Digest = call.Digest,
             At = at,
             Job = call.Tool.RunsJob ? id : null,
+            Reverses = call.Undo?.Run,
         };
 
     public Approval CreateApproval(

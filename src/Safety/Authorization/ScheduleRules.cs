@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json.Nodes;
 
 namespace Jarvis.Safety;
 
@@ -76,7 +77,7 @@ internal static class ScheduleRules
 
     private static Verdict? CheckCall(PreparedToolCall call, ScheduleApproval approval, ScheduleTerms terms)
     {
-        if (call.Tool.Name != approval.Tool || call.CanonicalArguments != Canonicalize(call.Tool, approval.Arguments))
+        if (call.Tool.Name != approval.Tool || call.CanonicalArguments != Canonicalize(call, approval.Arguments))
         {
             return new(VerdictCode.DenyRole, $"The {terms.Noun}'s approval does not cover this call.");
         }
@@ -87,10 +88,10 @@ internal static class ScheduleRules
     }
 
     // Binding again fills in the defaults of parameters that a later version has added.
-    private static string Canonicalize(Tool tool, string arguments)
+    private static string Canonicalize(PreparedToolCall call, string arguments)
     {
-        var values = ArgumentBinder.Bind(tool.Parameters, Encoding.UTF8.GetBytes(arguments));
-        return Encoding.UTF8.GetString(CanonicalJson.Serialize(tool.Parameters, values));
+        var json = call.Undo?.Unmask(JsonNode.Parse(arguments)!.AsObject()) ?? Encoding.UTF8.GetBytes(arguments);
+        return PreparedToolCall.Canonicalize(call.Tool, ArgumentBinder.Bind(call.Tool.Parameters, json), call.Undo);
     }
 
     private static Verdict? CheckGuests(PreparedToolCall call, ScheduleApproval approval, ScheduleTerms terms)

@@ -43,6 +43,9 @@ internal sealed record PreparedToolCall
             ? Tool.Parameters.Members[index].Name
             : null;
 
+    /// <summary>The stored undo that this call is, or null.</summary>
+    public PreparedUndo? Undo { get; init; }
+
     /// <summary>The call that this call schedules, or null.</summary>
     public PreparedSchedule? Schedule { get; init; }
 
@@ -76,6 +79,24 @@ internal sealed record PreparedToolCall
                     Approval = Schedule.Approval with { ApprovedBy = user, ApprovedBySecondPerson = isSecondPerson },
                 },
             };
+
+    /// <summary>Returns the call with a state error that replaces its own.</summary>
+    public PreparedToolCall Blocked(string reason, CauseCode? cause = null) =>
+        this with
+        {
+            StateError = reason,
+            StateErrorArgument = null,
+            StateErrorCause = cause,
+            StateErrorKind = Safety.StateErrorKind.Permanent,
+            StateErrorObstacle = null,
+            StateErrorCommands = null,
+        };
+
+    public static string Canonicalize(Tool tool, object?[] values, PreparedUndo? undo)
+    {
+        var arguments = Encoding.UTF8.GetString(CanonicalJson.Serialize(tool.Parameters, values));
+        return undo?.Mask(arguments) ?? arguments;
+    }
 
     public static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 

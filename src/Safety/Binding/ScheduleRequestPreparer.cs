@@ -12,7 +12,7 @@ internal sealed record PreparedSchedule(Tool Tool, ScheduleApproval Approval);
 internal sealed class ScheduleRequestPreparer(
     ToolCatalogue catalog,
     HostDelegates host,
-    Func<string, bool> containsSecret
+    Func<PreparedToolCall, string?> findSecret
 )
 {
     /// <exception cref="InvalidArgumentsException">The call cannot be scheduled.</exception>
@@ -114,9 +114,11 @@ internal sealed class ScheduleRequestPreparer(
         try
         {
             var call = await prepare(tool, Encoding.UTF8.GetBytes(arguments), cancellationToken);
-            if (call.SecretArgument is not null || containsSecret(call.CanonicalArguments))
+            if (findSecret(call) is { } argument)
             {
-                throw new InvalidArgumentsException("The arguments contain a secret, which a schedule cannot store.");
+                throw new InvalidArgumentsException(
+                    $"The argument {argument} contains a secret, which a schedule cannot store."
+                );
             }
 
             // The state of a target can change before the first run. An invalid argument stays invalid.
@@ -168,7 +170,7 @@ internal sealed class ScheduleRequestPreparer(
             }
         }
 
-        return Encoding.UTF8.GetString(CanonicalJson.Serialize(call.Tool.Parameters, values));
+        return PreparedToolCall.Canonicalize(call.Tool, values, call.Undo);
     }
 
     /// <summary>

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Text;
 
 namespace Jarvis.Safety;
 
@@ -12,6 +11,7 @@ internal sealed class ToolCallPreparer(
     HostDelegates host,
     ScheduleRequestPreparer schedules,
     JobPreparer jobs,
+    UndoValidator undos,
     TimeSpan timeout,
     TimeProvider time
 )
@@ -25,6 +25,15 @@ internal sealed class ToolCallPreparer(
     /// The arguments are invalid, or name a target that does not exist.
     /// </exception>
     public async Task<PreparedToolCall> PrepareAsync(
+        Tool tool,
+        ReadOnlyMemory<byte> json,
+        CancellationToken cancellationToken
+    ) => await undos.CheckStateAsync(await PrepareStepAsync(tool, json, cancellationToken), cancellationToken);
+
+    /// <summary>
+    /// Leaves out the state that an undo expects, which a job checks for all its steps before the first one changes it.
+    /// </summary>
+    public async Task<PreparedToolCall> PrepareStepAsync(
         Tool tool,
         ReadOnlyMemory<byte> json,
         CancellationToken cancellationToken
@@ -62,7 +71,7 @@ internal sealed class ToolCallPreparer(
     }
 
     /// <summary>Returns a preparer that finds its targets through another host.</summary>
-    public ToolCallPreparer WithHost(HostDelegates other) => new(catalog, other, schedules, jobs, timeout, time);
+    public ToolCallPreparer WithHost(HostDelegates other) => new(catalog, other, schedules, jobs, undos, timeout, time);
 
     private async Task<PreparedToolCall> PrepareWithStepsAsync(
         Tool tool,
@@ -86,7 +95,7 @@ internal sealed class ToolCallPreparer(
             cancellationToken,
             timeoutSource.Token
         );
-        var bound = ArgumentBinder.Bind(tool.Parameters, json.Span);
+        var (bound, undo) = undos.Bind(tool, json.Span);
         var targets = new List<Touched>();
         var values = await ResolveAsync(tool, bound, targets, linkedSource.Token);
         if (targets.Count == 0 && tool.Tier > Tier.Green && !tool.ClusterWide)
@@ -133,7 +142,7 @@ internal sealed class ToolCallPreparer(
             }
         }
 
-        var canonical = Encoding.UTF8.GetString(CanonicalJson.Serialize(tool.Parameters, values));
+        var canonical = PreparedToolCall.Canonicalize(tool, values, undo);
         return new PreparedToolCall
         {
             Tool = tool,
@@ -145,8 +154,9 @@ internal sealed class ToolCallPreparer(
             Targets = targets,
             Consequences = [.. consequences, .. surroundings.Consequences],
             Surroundings = surroundings.Warnings,
-            Plan = plan,
-            StateError = stateError?.Message,
+            Plan = plan is null || undo is null ? plan : undo.Conceal(plan),
+            Undo = undo,
+            StateError = undo?.Conceal(stateError?.Message) ?? stateError?.Message,
             StateErrorArgument = stateError?.Argument,
             StateErrorCause = stateError?.Cause,
             StateErrorKind = GetKind(stateError),

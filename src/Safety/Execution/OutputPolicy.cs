@@ -48,13 +48,14 @@ internal sealed class OutputPolicy(int maxBytes, SecretRedactor redactor, ToolOu
         return JsonSerializer.SerializeToElement(schema, SafetyJson.Default.JsonNode);
     }
 
+    public static JsonNode? Serialize(object? result) => JsonSerializer.SerializeToNode(result, Options);
+
     public ToolOutput CreateOutput(object? result, string actor)
     {
         var isJson = result is not string;
         var text = result is string plainText
             ? Clean(plainText)
-            : redactor.Redact(JsonSerializer.SerializeToNode(result, Options), PlainText.Stripped)?.ToJsonString()
-                ?? "null";
+            : redactor.Redact(result as JsonNode ?? Serialize(result), PlainText.Stripped)?.ToJsonString() ?? "null";
         var bytes = Encoding.UTF8.GetByteCount(text);
         if (bytes <= maxBytes)
         {
@@ -70,6 +71,9 @@ internal sealed class OutputPolicy(int maxBytes, SecretRedactor redactor, ToolOu
     public string RedactWords(string text) => redactor.RedactWords(text);
 
     public string Clean(string text) => redactor.Redact(PlainText.Stripped(text));
+
+    /// <summary>Like <see cref="Clean"/>, for text that can give a secret in a sentence.</summary>
+    public string CleanNotes(string text) => redactor.RedactNotes(PlainText.Stripped(text));
 
     /// <summary>Redacts canonical arguments for the audit log and the web UI.</summary>
     public string RedactArguments(string canonical) =>

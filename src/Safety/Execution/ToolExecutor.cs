@@ -15,6 +15,13 @@ internal sealed class ToolExecutor(KernelContext context)
     /// <summary>The most recent read-only calls that finished after their callers had stopped waiting.</summary>
     private readonly ConcurrentQueue<(ActiveRun Run, ToolOutcome Outcome)> _completedReads = new();
 
+    /// <summary>The outcomes that the store could not take, with the writes that record them.</summary>
+    private readonly ConcurrentDictionary<string, (ToolOutcome Outcome, Action Record)> _pending = new(
+        StringComparer.Ordinal
+    );
+
+    private readonly Lock _pendingLock = new();
+
     public ActiveRun Register(string id, Caller caller, bool writes) =>
         _active[id] = new ActiveRun(id, caller.Actor, writes);
 
@@ -35,6 +42,23 @@ internal sealed class ToolExecutor(KernelContext context)
         return _completedReads.FirstOrDefault(r => r.Outcome.AuditId == id) is { Outcome: not null } read
             ? (read.Run.Actor, read.Outcome)
             : null;
+    }
+
+    /// <summary>Returns the outcome of a run that has ended, but is still stored as running. Otherwise null.</summary>
+    public ToolOutcome? FindPending(string id) => _pending.GetValueOrDefault(id).Outcome;
+
+    /// <summary>Records the outcomes of the runs that ended while the store could not be written.</summary>
+    /// <exception cref="StoreUnavailableException">It still cannot.</exception>
+    public void RecordPending()
+    {
+        lock (_pendingLock)
+        {
+            foreach (var (id, (_, record)) in _pending)
+            {
+                record();
+                _pending.TryRemove(id, out _);
+            }
+        }
     }
 
     public void RenameActor(string actor, string newName)
@@ -163,6 +187,7 @@ internal sealed class ToolExecutor(KernelContext context)
         run.Job = call.Tool.RunsJob ? new(context, activeRun, run) : null;
         ToolOutcome outcome;
         RunStep? failedStep = null;
+        StoredUndo? undo = null;
         using (var timeoutSource = new CancellationTokenSource(call.Tool.Timeout, context.Time))
         using (
             var linkedSource = CancellationTokenSource.CreateLinkedTokenSource(
@@ -185,7 +210,8 @@ internal sealed class ToolExecutor(KernelContext context)
                 linkedSource.Token.ThrowIfCancellationRequested();
                 invoked = true;
                 var result = await call.Tool.InvokeAsync(call.Values, run, linkedSource.Token);
-                outcome = new ToolOutcome.Completed(CreateOutput(result, caller), upid, run.Snapshot)
+                (var output, undo) = await CreateOutputAsync(result, call, caller, activeRun.Id);
+                outcome = new ToolOutcome.Completed(output, upid, run.Snapshot)
                 {
                     AuditId = activeRun.Id,
                     Verdict = verdict,
@@ -255,7 +281,7 @@ internal sealed class ToolExecutor(KernelContext context)
             turn.Mark(UntrustedSource.FromCall(call));
         }
 
-        RecordOutcome(call, caller, turn, outcome, upid, context.Time.GetElapsedTime(startedAt), recorded);
+        RecordOutcome(call, caller, turn, outcome, upid, context.Time.GetElapsedTime(startedAt), recorded, undo);
         if (activeRun is { ReportedAsRunning: true, Writes: false })
         {
             _completedReads.Enqueue((activeRun, outcome));
@@ -289,7 +315,8 @@ internal sealed class ToolExecutor(KernelContext context)
         ToolOutcome outcome,
         string? upid,
         TimeSpan elapsed,
-        bool recorded
+        bool recorded,
+        StoredUndo? undo
     )
     {
         var (state, text) = Summarize(outcome);
@@ -327,6 +354,8 @@ internal sealed class ToolExecutor(KernelContext context)
             payload,
             digest: call.Digest
         );
+        var endedAt = context.Time.GetUtcNow();
+        var isPending = false;
         TryRecord(outcome.AuditId, () =>
         {
             context.InjectFault(FaultPoint.Finish);
@@ -338,26 +367,16 @@ internal sealed class ToolExecutor(KernelContext context)
 
             if (recorded)
             {
-                context.Store.Write(transaction =>
+                try
                 {
-                    transaction.Runs.End(
-                        outcome.AuditId,
-                        state,
-                        outcome.Verdict,
-                        text,
-                        context.Time.GetUtcNow(),
-                        snapshot,
-                        outcome is ToolOutcome.Completed { Output.IsJson: true },
-                        outcome is ToolOutcome.Completed { Output.IsTrusted: true },
-                        outcome.Verification
-                    );
-                    transaction.Approvals.Finish(
-                        outcome.AuditId,
-                        state == RunState.Unknown ? ApprovalState.Unknown : ApprovalState.Consumed,
-                        context.Rules.Output.RedactArguments(call.CanonicalArguments)
-                    );
-                    transaction.Audit.Append(entry);
-                });
+                    context.Store.Write(Record);
+                }
+                catch (StoreUnavailableException)
+                {
+                    isPending = true;
+                    _pending[outcome.AuditId] = (outcome, RecordLater);
+                    throw;
+                }
             }
             else
             {
@@ -376,21 +395,51 @@ internal sealed class ToolExecutor(KernelContext context)
                 );
             }
         });
-        if (call.Tier > Tier.Green)
+        if (call.Tier > Tier.Green && !isPending)
         {
-            context.Host.Tell(
-                new Notice(
-                    NoticeKind.RunEnded,
-                    outcome.AuditId,
-                    DescribeEnd(call.Tool.Name, state, outcome.Verification)
-                )
-                {
-                    Tool = call.Tool.Name,
-                    Run = new(state) { Verification = outcome.Verification },
-                }
+            ReportEnd(outcome.AuditId, call.Tool.Name, state, outcome.Verification);
+        }
+
+        void Record(SafetyTransaction transaction)
+        {
+            transaction.Runs.End(
+                outcome.AuditId,
+                state,
+                outcome.Verdict,
+                text,
+                endedAt,
+                snapshot,
+                outcome is ToolOutcome.Completed { Output.IsJson: true },
+                outcome is ToolOutcome.Completed { Output.IsTrusted: true },
+                outcome.Verification
             );
+            transaction.Approvals.Finish(
+                outcome.AuditId,
+                state == RunState.Unknown ? ApprovalState.Unknown : ApprovalState.Consumed,
+                context.Rules.Output.RedactArguments(call.CanonicalArguments)
+            );
+            transaction.Audit.Append(entry);
+            if (undo is not null && state is RunState.Completed)
+            {
+                UndoRecorder.Save(transaction, outcome.AuditId, undo, call.Undo?.Run);
+            }
+        }
+
+        void RecordLater()
+        {
+            context.Store.Write(Record);
+            ReportEnd(outcome.AuditId, call.Tool.Name, state, outcome.Verification);
         }
     }
+
+    public void ReportEnd(string id, string tool, RunState state, Verification? verification) =>
+        context.Host.Tell(
+            new Notice(NoticeKind.RunEnded, id, DescribeEnd(tool, state, verification))
+            {
+                Tool = tool,
+                Run = new(state) { Verification = verification },
+            }
+        );
 
     public static string DescribeEnd(string tool, RunState state, Verification? verification) =>
         (state, verification?.State) switch
@@ -441,7 +490,12 @@ internal sealed class ToolExecutor(KernelContext context)
         }
     }
 
-    private ToolOutput CreateOutput(object? result, Caller caller)
+    private async Task<(ToolOutput Output, StoredUndo? Undo)> CreateOutputAsync(
+        object? result,
+        PreparedToolCall call,
+        Caller caller,
+        string id
+    )
     {
         try
         {
@@ -452,17 +506,23 @@ internal sealed class ToolExecutor(KernelContext context)
                 trusted = null;
             }
 
-            var output = context.Rules.Output.CreateOutput(trusted ?? result, caller.Actor);
-            return output with { IsTrusted = trusted is not null };
+            var shown = trusted ?? result;
+            StoredUndo? undo = null;
+            // The undo of a job consists of those of its steps.
+            if (call.Tier > Tier.Green && !call.Tool.RunsJob && shown is not string)
+            {
+                var json = OutputPolicy.Serialize(shown);
+                undo = await context.Undos.OfferAsync(id, json);
+                shown = json;
+            }
+
+            var output = context.Rules.Output.CreateOutput(shown, caller.Actor);
+            return (output with { IsTrusted = trusted is not null }, undo);
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            return new ToolOutput(
-                $"The tool ran, but its result cannot be displayed ({e.GetType().Name}).",
-                IsJson: false,
-                0,
-                null
-            );
+            var text = $"The tool ran, but its result cannot be displayed ({e.GetType().Name}).";
+            return (new(text, IsJson: false, 0, null), null);
         }
     }
 

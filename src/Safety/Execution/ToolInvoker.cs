@@ -133,6 +133,7 @@ public sealed class ToolInvoker
         }
 
         turn.ResolveExactCall(definition.Name, argumentsJson.Span, call.Targets);
+        call = PreviewConflicts(call, caller);
         var verdict = _authorizer.EvaluateWithoutLimits(
             call,
             caller,
@@ -255,6 +256,10 @@ public sealed class ToolInvoker
                 )
                 {
                     IsJob = r.Job == r.AuditId,
+                    Reserved =
+                        r.Job == r.AuditId
+                            ? [.. _context.Store.Write(transaction => transaction.Jobs.Find(r.AuditId))?.Reserved ?? []]
+                            : [],
                 }),
         ];
 
@@ -340,6 +345,21 @@ public sealed class ToolInvoker
         catch (Exception e)
         {
             return (null, ToolCallPreparer.TargetsUnreadable(e, _context.Rules.Output));
+        }
+    }
+
+    private PreparedToolCall PreviewConflicts(PreparedToolCall call, Caller caller)
+    {
+        try
+        {
+            return call.Tier is Tier.Green
+                ? call
+                : _context.Store.Write(transaction => CallAuthorizer.CheckConflicts(transaction, call, caller));
+        }
+        catch (StoreUnavailableException)
+        {
+            // No job and no undo can continue either.
+            return call;
         }
     }
 
@@ -504,7 +524,8 @@ public sealed class ToolInvoker
         };
     }
 
-    private ToolOutcome ToOutcome(StoredRun run) => ToOutcome(run, _context.Executor.Find(run.AuditId)?.Progress);
+    private ToolOutcome ToOutcome(StoredRun run) =>
+        _context.Executor.FindPending(run.AuditId) ?? ToOutcome(run, _context.Executor.Find(run.AuditId)?.Progress);
 
     internal static ToolOutcome ToOutcome(StoredRun run, RunProgress? progress) =>
         run.State switch

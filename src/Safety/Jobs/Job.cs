@@ -49,4 +49,10 @@ public sealed record JobStep(
     public string? Detail { get; init; }
 
     public Verification? Verification { get; init; }
+
+    /// <summary>The call that reverses the step, or null. It names the step's run, so the gate checks it as an undo.</summary>
+    public ReverseCall? Undo { get; init; }
+
+    /// <summary>The audit ID of the action or job that has used <see cref="Undo"/>, or null.</summary>
+    public string? UndoneBy { get; init; }
 }

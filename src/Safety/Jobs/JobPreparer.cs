@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Jarvis.Safety;
 
 /// <summary>
@@ -9,7 +7,7 @@ namespace Jarvis.Safety;
 internal sealed class JobPreparer(
     ToolCatalogue catalog,
     HostDelegates host,
-    Func<string, bool> containsSecret,
+    Func<PreparedToolCall, string?> findSecret,
     TimeSpan stepTimeout,
     TimeProvider time
 )
@@ -68,7 +66,7 @@ internal sealed class JobPreparer(
         return request with
         {
             Values = values,
-            CanonicalArguments = Encoding.UTF8.GetString(CanonicalJson.Serialize(request.Tool.Parameters, values)),
+            CanonicalArguments = PreparedToolCall.Canonicalize(request.Tool, values, undo: null),
         };
     }
 
@@ -92,9 +90,11 @@ internal sealed class JobPreparer(
 
     private void RequireStorable(PreparedStep step)
     {
-        if (step.Call.SecretArgument is not null || containsSecret(step.Call.CanonicalArguments))
+        if (findSecret(step.Call) is { } argument)
         {
-            throw new InvalidArgumentsException("The arguments contain a secret, which a job cannot store.");
+            throw new InvalidArgumentsException(
+                $"The argument {argument} contains a secret, which a job cannot store."
+            );
         }
 
         if (!PlanRenderer.CanShowStep(step))
@@ -119,6 +119,7 @@ internal sealed class JobPreparer(
         var strictest = calls.Aggregate((a, b) => ToolCallPreparer.IsStricter(b.Tier, a.Tier) ? b : a);
         var isRaised = ToolCallPreparer.IsStricter(strictest.Tier, request.Tier);
         var blocked = calls.Find(call => call.StateError is not null);
+        var blockedArgument = blocked?.StateErrorArgument is null ? null : stepsArgument;
         var plan = request.Plan ?? new() { Summary = "Run the steps in order." };
         return WithStepArguments(request, calls.Select(call => call.CanonicalArguments)) with
         {
@@ -135,7 +136,7 @@ internal sealed class JobPreparer(
             StateError = blocked is null
                 ? request.StateError
                 : $"Step {calls.IndexOf(blocked) + 1}: {blocked.StateError}",
-            StateErrorArgument = blocked?.StateErrorArgument is null ? null : stepsArgument,
+            StateErrorArgument = blocked is null ? request.StateErrorArgument : blockedArgument,
             StateErrorCause = blocked?.StateErrorCause,
             StateErrorCommands = blocked?.StateErrorCommands,
         };

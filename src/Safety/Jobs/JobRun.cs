@@ -43,7 +43,8 @@ public sealed class JobRun
         catch (Exception e)
         {
             await _context.JobSteps.WaitWhileSuspendedAsync();
-            job = Stop(cancellationToken.IsCancellationRequested ? JobStepRunner.DescribeStop(_activeRun) : e.Message);
+            var reason = cancellationToken.IsCancellationRequested ? JobStepRunner.DescribeStop(_activeRun) : e.Message;
+            job = await StopAsync(reason);
         }
 
         if (job.StopReason is not null && (job.Results.Count < job.Steps.Count || !job.Results[^1].Succeeded))
@@ -59,7 +60,7 @@ public sealed class JobRun
             _run.Report(verification);
         }
 
-        return job.ToJob();
+        return _context.Store.Write(transaction => job.ToJob(transaction.Undos));
     }
 
     private async Task<StoredJob> RunStepsAsync(
@@ -79,35 +80,27 @@ public sealed class JobRun
             var (index, count) = (job.Results.Count, job.Steps.Count);
             await beforeStep(job.ToJob(), index, cancellationToken);
             cancellationToken.ThrowIfCancellationRequested();
-            job = await _context.JobSteps.RunNextAsync(job, _activeRun, (text, share) =>
-                _run.Progress(text, (index + (share ?? 0)) / count)
+            job = await _context.JobSteps.RunNextAsync(
+                job,
+                _activeRun,
+                (text, share) => _run.Progress(text, (index + (share ?? 0)) / count),
+                cancellationToken
             );
         }
 
         return job;
     }
 
-    /// <exception cref="OutcomeUnknownException">The stop cannot be stored.</exception>
-    private StoredJob Stop(string reason)
+    private Task<StoredJob> StopAsync(string reason)
     {
         var text = PlainText.Shown(_context.Rules.Output.Clean(reason), MaxReasonLength);
-        try
-        {
-            return _context.JobSteps.Update(_activeRun.Id, job =>
-                job with
-                {
-                    StopReason = job.StopReason ?? text,
-                    Results = [.. job.Results.Select(Abandon)],
-                }
-            );
-        }
-        catch (StoreUnavailableException e)
-        {
-            throw new OutcomeUnknownException(
-                $"The job has stopped, but that cannot be recorded, so a restart within an hour can continue it. {text}",
-                e
-            );
-        }
+        return _context.JobSteps.UpdateAsync(_activeRun.Id, job =>
+            job with
+            {
+                StopReason = job.StopReason ?? text,
+                Results = [.. job.Results.Select(Abandon)],
+            }
+        );
     }
 
     private static StepResult Abandon(StepResult result) =>

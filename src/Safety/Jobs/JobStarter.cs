@@ -39,7 +39,10 @@ internal sealed class JobStarter(KernelContext context)
             new()
             {
                 Id = id,
-                Arguments = context.Rules.Output.RedactArguments(call.CanonicalArguments),
+                // The job can be repeated with these, so ordinary text must stay as it is. Only the title can hold a secret.
+                Arguments = context.FindSecret(call) is null
+                    ? call.CanonicalArguments
+                    : context.Rules.Output.RedactArguments(call.CanonicalArguments),
                 Caller = caller,
                 Channel = approval!.Channel,
                 Conversation = approval.Conversation,

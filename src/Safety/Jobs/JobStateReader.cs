@@ -61,6 +61,13 @@ internal sealed class JobStateReader(KernelContext context)
         }
     }
 
+    /// <summary>Whether the guests of a step are still those that the job was approved for.</summary>
+    public async Task<bool> HasSameGuestsAsync(StoredJob job, ApprovedStep step, CancellationToken cancellationToken)
+    {
+        var states = await ReadAsync(step.Needs, cancellationToken);
+        return job.Expected.All(e => !states.TryGetValue(e.Target, out var state) || state?.Identity == e.Identity);
+    }
+
     /// <summary>Returns the expected states after a step whose changes are not known.</summary>
     public static IReadOnlyList<ExpectedState> Forget(StoredJob job, ApprovedStep step) =>
         [.. job.Expected.Select(e => step.Changes.Contains(e.Target) ? e with { Fingerprint = null } : e)];

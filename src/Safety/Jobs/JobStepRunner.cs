@@ -7,7 +7,9 @@ namespace Jarvis.Safety;
 internal sealed class JobStepRunner
 {
     private const int MaxDetailLength = 1500;
+    private const string Restarted = "Jarvis restarted during this step.";
     private static readonly TimeSpan ReconcileInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan StoreRetryInterval = TimeSpan.FromSeconds(5);
 
     private readonly KernelContext _context;
     private readonly CallAuthorizer _authorizer;
@@ -32,16 +34,44 @@ internal sealed class JobStepRunner
     /// <param name="job">A job that has a next step.</param>
     /// <param name="jobRun">The job's own run. Stopping it stops the step.</param>
     /// <param name="onProgress">Receives the progress of the step.</param>
-    public async Task<StoredJob> RunNextAsync(StoredJob job, ActiveRun jobRun, Action<string, double?> onProgress)
+    /// <param name="cancellationToken">Ends the wait for a store that cannot be written.</param>
+    public Task<StoredJob> RunNextAsync(
+        StoredJob job,
+        ActiveRun jobRun,
+        Action<string, double?> onProgress,
+        CancellationToken cancellationToken
+    ) =>
+        RetryWhileUnwritableAsync(
+            job.Id,
+            stopReason =>
+                stopReason is null
+                    ? TryRunNextAsync(job, jobRun, onProgress)
+                    : UpdateAsync(job.Id, stored => stored with { StopReason = stored.StopReason ?? stopReason }),
+            cancellationToken
+        );
+
+    /// <exception cref="StoreUnavailableException">The step has not started.</exception>
+    private async Task<StoredJob> TryRunNextAsync(StoredJob job, ActiveRun jobRun, Action<string, double?> onProgress)
     {
         var index = job.Results.Count;
         var caller = ScheduleRules.ForStep(job.Caller, index);
         var turn = new Turn(job.Channel, job.Conversation) { AnswerAtOnce = true, Progress = onProgress };
         var (call, refusal) = await _validator.PrepareAsync(job, caller, jobRun.Token);
         await WaitWhileSuspendedAsync();
+        if (refusal is not null && _context.Store.Error is not null)
+        {
+            // An unreadable kill switch counts as on, so the step is checked again once the store works.
+            return Update(job.Id, stored => stored with { AliveAt = _context.Clock.Now });
+        }
+
         if (call is { StateErrorKind: StateErrorKind.AlreadyDone } && refusal is null)
         {
-            return Finish(
+            if (call.Undo is { } undo)
+            {
+                _context.Store.Write(transaction => transaction.Undos.MarkUsed(undo.Run, job.Id));
+            }
+
+            return await FinishAsync(
                 job.Id,
                 index,
                 new(JobStepState.Skipped, null, Sanitize(call.StateError!), null),
@@ -66,7 +96,7 @@ internal sealed class JobStepRunner
 
         if (!verdict.Allows)
         {
-            return Refuse(job, call, caller, turn, id, verdict);
+            return await RefuseAsync(job, call, caller, turn, id, verdict);
         }
 
         foreach (var source in job.Sources)
@@ -79,8 +109,9 @@ internal sealed class JobStepRunner
         var result = ToResult(await stepRun.Completion.Task);
         await WaitWhileSuspendedAsync();
         var expected = result.Succeeded ? await _states.ReadAfterAsync(job, index) : job.Expected;
+        await _context.Undos.RefreshAsync(job, index);
         await WaitWhileSuspendedAsync();
-        return Finish(job.Id, index, result, expected);
+        return await FinishAsync(job.Id, index, result, expected);
     }
 
     /// <summary>Determines the result of the step that was running when the server stopped. It is never sent again.</summary>
@@ -91,11 +122,12 @@ internal sealed class JobStepRunner
         if (step.Waits is not WaitKind.None)
         {
             // A wait changes nothing, so it starts again.
-            return Update(job.Id, stored => stored with { Results = [.. stored.Results.Take(index)] });
+            return await UpdateAsync(job.Id, stored => stored with { Results = [.. stored.Results.Take(index)] });
         }
 
         var run = FindRun(id);
-        var endsWithTask = _context.Host.EndsWithTask(step.Tool);
+        var reverse = _context.Host.FindReverse(step.Tool, step.Arguments);
+        var endsWithTask = reverse is not null || _context.Host.EndsWithTask(step.Tool);
         var deadline = _context.Clock.Now + (_context.Catalogue.Find(step.Tool)?.Timeout ?? TimeSpan.Zero);
         while (endsWithTask && run is { State: RunState.Unknown, Upid: not null } && _context.Clock.Now < deadline)
         {
@@ -107,10 +139,25 @@ internal sealed class JobStepRunner
             run.State is RunState.Failed || (run.State is RunState.Completed && (endsWithTask || !run.IsReconciled));
         var result = isKnown
             ? ToResult(ToolInvoker.ToOutcome(run, progress: null))
-            : new(JobStepState.Unknown, id, "The server stopped during this step. It is not repeated.", null);
+            : new(JobStepState.Unknown, id, "It is not repeated.", null);
+        if (result.State is not JobStepState.Completed)
+        {
+            result = result with { Detail = $"{Restarted} {result.Detail}" };
+        }
+        else if (reverse is not null && await _states.HasSameGuestsAsync(job, step, cancellationToken))
+        {
+            await _context.Undos.RecoverAsync(id, reverse);
+        }
+
         // No read-back follows a task whose end was seen only later.
         var canContinue = result.Succeeded || (result.State is JobStepState.Completed && run.IsReconciled);
-        return Finish(job.Id, index, result, JobStateReader.Forget(job, step), canContinue);
+        var finished = await FinishAsync(job.Id, index, result, JobStateReader.Forget(job, step), canContinue);
+        var isNeededLater = job.Steps.Skip(index + 1).Any(later => later.Needs.Intersect(step.Changes).Any());
+        var reason =
+            $"Jarvis restarted during step {index + 1}, and cannot tell whether anyone else changed its target meanwhile.";
+        return finished.HasNextStep && isNeededLater
+            ? await UpdateAsync(job.Id, stored => stored with { StopReason = stored.StopReason ?? reason })
+            : finished;
     }
 
     /// <summary>Stores that a job was cancelled, so that it stays so after a crash. Does nothing for another run.</summary>
@@ -130,6 +177,47 @@ internal sealed class JobStepRunner
 
     public StoredJob Update(string id, Func<StoredJob, StoredJob> change) =>
         _context.Store.Write(transaction => transaction.Jobs.Update(id, change));
+
+    /// <summary>Stores what has already happened, and waits for as long as the store cannot be written.</summary>
+    public Task<StoredJob> UpdateAsync(string id, Func<StoredJob, StoredJob> change) =>
+        RetryWhileUnwritableAsync(
+            id,
+            stopReason =>
+                Task.FromResult(
+                    Update(id, stored => change(stored with { StopReason = stored.StopReason ?? stopReason }))
+                ),
+            CancellationToken.None
+        );
+
+    /// <summary>Holds a job while its disk is full. An attempt gets a reason to stop the job once that has lasted too long.</summary>
+    private async Task<StoredJob> RetryWhileUnwritableAsync(
+        string id,
+        Func<string?, Task<StoredJob>> attempt,
+        CancellationToken cancellationToken
+    )
+    {
+        string? stopReason = null;
+        long? failingSince = null;
+        while (true)
+        {
+            try
+            {
+                _context.Executor.RecordPending();
+                return await attempt(stopReason);
+            }
+            catch (StoreUnavailableException e)
+            {
+                failingSince ??= _context.Time.GetTimestamp();
+                _context.Executor.Find(id)?.Progress = new(Sanitize($"Waiting to continue. {e.Message}"), null);
+                await Task.Delay(StoreRetryInterval, _context.Time, cancellationToken);
+                await WaitWhileSuspendedAsync();
+                if (_context.Time.GetElapsedTime(failingSince.Value) > JobLimits.MaxDowntime)
+                {
+                    stopReason = Sanitize($"Jarvis could not record the job for more than an hour. {e.Message}");
+                }
+            }
+        }
+    }
 
     private StoredRun FindRun(string id) => _context.Store.Write(transaction => transaction.Runs.Find(id))!;
 
@@ -168,7 +256,7 @@ internal sealed class JobStepRunner
         return allowed;
     }
 
-    private StoredJob Refuse(
+    private Task<StoredJob> RefuseAsync(
         StoredJob job,
         PreparedToolCall? call,
         Caller caller,
@@ -179,7 +267,7 @@ internal sealed class JobStepRunner
     {
         _context.Store.Enqueue(CreateAuditEntry(job, call, caller, turn, id, verdict));
         var result = new StepResult(JobStepState.Refused, null, Sanitize(verdict.Why), null);
-        return Finish(job.Id, job.Results.Count, result, job.Expected);
+        return FinishAsync(job.Id, job.Results.Count, result, job.Expected);
     }
 
     private AuditEntry CreateAuditEntry(
@@ -229,13 +317,13 @@ internal sealed class JobStepRunner
         return new(failed, outcome.AuditId, Sanitize(text), outcome.Verification);
     }
 
-    private StoredJob Finish(
+    private Task<StoredJob> FinishAsync(
         string id,
         int index,
         StepResult result,
         IReadOnlyList<ExpectedState> expected,
         bool? canContinue = null
-    ) => Update(id, job =>
+    ) => UpdateAsync(id, job =>
         {
             var hasEnded = result.State is JobStepState.Completed && index == job.Steps.Count - 1;
             var stops = !(canContinue ?? result.Succeeded) && !hasEnded;

@@ -30,7 +30,7 @@ internal sealed class JobStepValidator(KernelContext context, CallAuthorizer aut
             }
 
             var arguments = Encoding.UTF8.GetBytes(step.Arguments);
-            var call = await context.Preparer.PrepareAsync(tool, arguments, cancellationToken);
+            var call = await context.Preparer.PrepareStepAsync(tool, arguments, cancellationToken);
             call = await ScheduleRules.VerifyAsync(call, caller, context.Host, cancellationToken);
             var refusal = CheckCall(call, step)
                 ?? await CheckRequesterAsync(call, caller, cancellationToken)
@@ -57,6 +57,7 @@ internal sealed class JobStepValidator(KernelContext context, CallAuthorizer aut
         Turn turn
     )
     {
+        call = UndoValidator.CheckUnused(transaction, call);
         var kill = context.KillSwitch.Read(transaction);
         var verdict = authorizer.EvaluateWithoutLimits(call, caller, turn, kill, transaction.Settings.IsKeywordSet);
         if (verdict is { Allows: false, Waits: false })

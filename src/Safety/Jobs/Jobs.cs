@@ -34,9 +34,13 @@ public sealed class Jobs
     public Job? Find(string id, Caller by) =>
         _context.Store.Write(transaction =>
             transaction.Runs.Find(id) is { } run && ToolInvoker.CanAccess(by, run.Actor)
-                ? transaction.Jobs.Find(id)?.ToJob()
+                ? transaction.Jobs.Find(id)?.ToJob(transaction.Undos)
                 : null
         );
+
+    /// <summary>Whether an audit ID is that of a job.</summary>
+    /// <exception cref="StoreUnavailableException">The store cannot be read.</exception>
+    public bool Exists(string id) => _context.Store.Write(transaction => transaction.Jobs.Find(id)) is not null;
 
     /// <summary>Returns the newest job that the caller may see, or null.</summary>
     /// <exception cref="StoreUnavailableException">The store cannot be read.</exception>
@@ -45,7 +49,7 @@ public sealed class Jobs
             transaction
                 .Jobs.ListNewest(MaxSearched)
                 .Where(job => ToolInvoker.CanAccess(by, job.Actor))
-                .Select(job => transaction.Jobs.Find(job.Id)!.ToJob())
+                .Select(job => transaction.Jobs.Find(job.Id)!.ToJob(transaction.Undos))
                 .FirstOrDefault()
         );
 

@@ -78,7 +78,7 @@ internal sealed class StepPlanner(
         }
 
         var stepPreparer = preparer.WithHost(host with { Find = FindAsync });
-        var call = await stepPreparer.PrepareAsync(
+        var call = await stepPreparer.PrepareStepAsync(
             tool,
             Encoding.UTF8.GetBytes(arguments.ToJsonString()),
             cancellationToken
@@ -92,7 +92,7 @@ internal sealed class StepPlanner(
         var vmid = await host.FindFreeVmid(call.Cluster, _reservedVmids, cancellationToken);
         _reservedVmids.Add(vmid);
         arguments[NewVmidArgument] = vmid;
-        return await stepPreparer.PrepareAsync(
+        return await stepPreparer.PrepareStepAsync(
             tool,
             Encoding.UTF8.GetBytes(arguments.ToJsonString()),
             cancellationToken

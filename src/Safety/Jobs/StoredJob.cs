@@ -41,6 +41,30 @@ internal sealed record StoredJob
     [JsonIgnore]
     public bool HasNextStep => StopReason is null && !IsInStep && Results.Count < Steps.Count;
 
+    /// <summary>The guests of the current step and of the later ones.</summary>
+    [JsonIgnore]
+    public IEnumerable<Target> Reserved =>
+        Steps
+            .Skip(Results.Count - (IsInStep ? 1 : 0))
+            .SelectMany(step => step.Targets.Select(target => target.Target).Concat(step.NamedGuests))
+            .Where(target => target.Kind is Kind.Guest);
+
+    /// <summary>Returns the job with the undo of each step.</summary>
+    public Job ToJob(UndoTable undos)
+    {
+        var job = ToJob();
+        return job with { Steps = [.. job.Steps.Select(AddUndo)] };
+
+        JobStep AddUndo(JobStep step) =>
+            step.AuditId is { } id
+                ? step with
+                {
+                    Undo = undos.Find(id)?.Call,
+                    UndoneBy = undos.FindUndoneBy(id),
+                }
+                : step;
+    }
+
     public Job ToJob() =>
         new(Id, StartedAt, [.. Steps.Select((step, index) => ToStep(step, Results.ElementAtOrDefault(index)))])
         {

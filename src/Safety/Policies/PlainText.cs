@@ -52,7 +52,22 @@ public static partial class PlainText
     /// <summary>
     /// Removes terminal escape sequences, invisible characters, and control characters other than line feeds and tabs.
     /// </summary>
-    public static string Stripped(string text)
+    public static string Stripped(string text) => Strip(text, keepsJoiners: false);
+
+    /// <summary>
+    /// Like <see cref="Stripped"/>, but keeps U+200C, U+200D and U+FE0F, which words and emoji need, and redacts the
+    /// text. Only for text that users read, because a model would also read what these characters can hide.
+    /// </summary>
+    public static string ForUsers(string text, Func<string, string> redact)
+    {
+        var redacted = redact(Strip(text, keepsJoiners: true));
+
+        // A joiner must not hide a secret from the redaction.
+        var bare = Stripped(text);
+        return bare.Length == text.Length || Stripped(redacted) == redact(bare) ? redacted : redact(bare);
+    }
+
+    private static string Strip(string text, bool keepsJoiners)
     {
         if (!text.AsSpan().ContainsAnyExceptInRange(' ', '~'))
         {
@@ -63,7 +78,7 @@ public static partial class PlainText
         var clean = new StringBuilder(withoutSequences.Length);
         foreach (var rune in withoutSequences.EnumerateRunes())
         {
-            if (rune.Value is '\n' or '\t' || !IsUnsafe(rune))
+            if (rune.Value is '\n' or '\t' || !IsUnsafe(rune) || (keepsJoiners && IsJoiner(rune)))
             {
                 clean.Append(rune.ToString());
             }
@@ -71,6 +86,8 @@ public static partial class PlainText
 
         return clean.ToString();
     }
+
+    private static bool IsJoiner(Rune rune) => rune.Value is 0x200C or 0x200D or 0xFE0F;
 
     private static bool IsUnsafe(Rune rune) =>
         Rune.GetUnicodeCategory(rune)

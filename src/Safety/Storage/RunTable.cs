@@ -42,6 +42,9 @@ internal sealed record StoredRun
 
     /// <summary>The ID of the job that the run is, or is a step of. Null for other runs.</summary>
     public string? Job { get; init; }
+
+    /// <summary>The audit ID of the run that a new run reverses, or null. It is stored with that run.</summary>
+    public string? Reverses { get; init; }
 }
 
 internal sealed class RunTable(StatementCache sql)
@@ -61,7 +64,8 @@ internal sealed class RunTable(StatementCache sql)
         """
     );
 
-    public void Insert(StoredRun run) =>
+    public void Insert(StoredRun run)
+    {
         sql.Execute(
             $"INSERT INTO runs({Columns}) VALUES ($0, $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, NULL, NULL, NULL, 0, 0, NULL, $14)",
             run.AuditId,
@@ -80,6 +84,11 @@ internal sealed class RunTable(StatementCache sql)
             ApprovalTable.ToUnixMilliseconds(run.At),
             run.Job
         );
+        if (run.Reverses is { } reversed)
+        {
+            new UndoTable(sql).MarkUsed(reversed, run.AuditId);
+        }
+    }
 
     public void SetUpid(string auditId, string upid) =>
         sql.Execute("UPDATE runs SET upid = $1 WHERE audit = $0", auditId, upid);

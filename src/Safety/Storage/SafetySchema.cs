@@ -2,7 +2,7 @@ namespace Jarvis.Safety;
 
 internal static class SafetySchema
 {
-    public const int Version = 7;
+    public const int Version = 8;
 
     /// <summary>
     /// Migration n upgrades the database from version n to n + 1. Never edit a migration that has been released.
@@ -18,6 +18,10 @@ internal static class SafetySchema
             + "ALTER TABLE runs ADD COLUMN trusted INTEGER NOT NULL DEFAULT 0",
         "ALTER TABLE runs ADD COLUMN verification TEXT",
         "CREATE TABLE jobs(id TEXT PRIMARY KEY, document TEXT NOT NULL); ALTER TABLE runs ADD COLUMN job TEXT",
+        // An undo in an older result has no recorded state. Naming its run makes the gate refuse it.
+        "ALTER TABLE runs ADD COLUMN undo TEXT; ALTER TABLE runs ADD COLUMN undone_by TEXT; "
+            + "UPDATE runs SET text = json_set(text, '$.undo.args.undo_of', audit) "
+            + "WHERE CASE WHEN json = 1 AND json_valid(text) THEN json_type(text, '$.undo.args') = 'object' END",
     ];
 
     private const string Tables = """

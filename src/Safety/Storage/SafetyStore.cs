@@ -9,6 +9,7 @@ internal sealed record SafetyTransaction(StatementCache Sql, AuditTable Audit)
     public ApprovalTable Approvals { get; } = new(Sql);
     public RunTable Runs { get; } = new(Sql);
     public JobTable Jobs { get; } = new(Sql);
+    public UndoTable Undos { get; } = new(Sql);
     public LimitTables Limits { get; } = new(Sql);
     public TaintTable Taints { get; } = new(Sql);
     public SafetySettingsTable Settings { get; } = new(Sql);

@@ -6,6 +6,7 @@ using Jarvis.Server.Gate.OAuth;
 using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
@@ -83,6 +84,12 @@ internal static class GateSetup
                             : services.GetRequiredService<TaskRunReconciler>().ReconcileAsync(run, cancellationToken),
                     FindFreeVmid = services.GetRequiredService<JobHost>().FindFreeVmidAsync,
                     Describe = JobHost.Describe,
+                    ReadUndoFacts = (calls, token) =>
+                        services.GetRequiredService<IUndoStateSource>().ReadFactsAsync(calls, token),
+                    FindReverse = (tool, args) =>
+                        services.GetRequiredService<IUndoStateSource>().FindReverse(tool, args),
+                    Protect = services.GetRequiredService<SecretProtector>().Protect,
+                    Unprotect = services.GetRequiredService<SecretProtector>().Unprotect,
                     EndsWithTask = tool => ToolFacts.Get(tool).Has(ToolTraits.EndsWithTask),
                     FindFailure = JobHost.FindFailure,
                     Tell = services.GetRequiredService<SafetyEventPublisher>().Publish,

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Activities;
@@ -37,7 +38,7 @@ internal sealed partial class SafetyEventPublisher(
             return;
         }
 
-        if (notice is { Kind: NoticeKind.RunEnded, Id: { } auditId } && TryPublishAction(type, auditId))
+        if (notice is { Kind: NoticeKind.RunEnded, Id: { } auditId } && TryPublishAction(type, auditId, notice.Run))
         {
             return;
         }
@@ -63,7 +64,7 @@ internal sealed partial class SafetyEventPublisher(
     }
 
     /// <summary>The event has no cluster or target of its own, which would show it to every user who can see those.</summary>
-    private bool TryPublishAction(string type, string auditId)
+    private bool TryPublishAction(string type, string auditId, NoticeRun? run)
     {
         var action = actions.Read(auditId);
         if (action is { EndedAt: not null })
@@ -82,8 +83,34 @@ internal sealed partial class SafetyEventPublisher(
             );
         }
 
+        // A schedule reports its own runs.
+        var hasStopped = run?.State is not RunState.Completed && action?.Status is not ActivityStatus.Cancelled;
+        if (action is { IsJob: true } && hasStopped && !action.Actor.StartsWith("schedule:", StringComparison.Ordinal))
+        {
+            PublishStoppedJob(action);
+        }
+
         runTasks.Remove(auditId);
         return action?.EndedAt is not null;
+    }
+
+    private void PublishStoppedJob(ActionRecord job)
+    {
+        var intent = actions.Kernel.Audit.Of(job.AuditId).First(row => row.Part is AuditPart.Intent);
+        var title = $"{JsonNode.Parse(intent.Text!)!["arguments"]?["title"]}".ReplaceLineEndings(" ");
+        var summary = $"The job “{title}” stopped.\n{actions.ReadError(job.AuditId)}";
+        events.TryPost(
+            new()
+            {
+                Type = "job.stopped",
+                Severity = Severity.Warning,
+                Source = Source.System,
+                Actor = job.User,
+                Summary = "A job stopped before its end.",
+                Data = new NoticeEventData(PlainText.ForUsers(summary, actions.Kernel.Redacted)).ToData(),
+                Correlation = job.AuditId,
+            }
+        );
     }
 
     private static (string Summary, JsonElement? Data) Describe(Notice notice)

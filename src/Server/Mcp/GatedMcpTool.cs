@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Tools;
@@ -16,7 +17,7 @@ internal sealed class GatedMcpTool(Safety.Tool tool, McpToolCallHandler handler)
             Name = tool.Name,
             Title = ToolTitles.Format(tool.Name),
             Description = tool.Description,
-            InputSchema = PublishedSchema.Create(tool.Schema),
+            InputSchema = CreateInputSchema(tool),
             OutputSchema = McpResults.CreateSchema(tool),
             Annotations = CreateAnnotations(tool),
             Meta = new JsonObject { ["dev.jarvis/tier"] = tool.Tier.ToString().ToUpperInvariant() },
@@ -41,6 +42,23 @@ internal sealed class GatedMcpTool(Safety.Tool tool, McpToolCallHandler handler)
             request.Services!.GetRequiredService<McpRequestContext>().Arguments,
             cancellationToken
         );
+
+    /// <summary>A client that keeps to the schema must be able to send an undo as it was offered.</summary>
+    internal static JsonElement CreateInputSchema(Safety.Tool tool)
+    {
+        if (tool.OnlyReads || tool.RunsJob)
+        {
+            return PublishedSchema.Create(tool.Schema);
+        }
+
+        var schema = JsonNode.Parse(tool.Schema.GetRawText())!;
+        schema["properties"]![ReverseCall.RunArgument] = new JsonObject
+        {
+            ["type"] = "string",
+            ["description"] = "only from a result's undo",
+        };
+        return PublishedSchema.Create(JsonElement.Parse(schema.ToJsonString()));
+    }
 
     /// <summary>
     /// Annotations are based on the tool's base tier. A tool that changes something and whose arguments can raise its

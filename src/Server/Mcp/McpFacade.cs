@@ -124,7 +124,7 @@ internal sealed class McpFacade(McpToolCallHandler handler, DelegateMcpTool wait
         }
 
         return handler.Catalog.Find(name) is { } tool && IsVisible(tool, client)
-            ? CreateDescription(Summarize(tool), PublishedSchema.Create(tool.Schema))
+            ? CreateDescription(Summarize(tool), GatedMcpTool.CreateInputSchema(tool))
             : McpResults.CreateError(
                 $"There is no tool named {PlainText.Shown(name, 60)}. Use search_tools to find one."
             );

@@ -17,7 +17,7 @@ internal static partial class MessengerText
     {
         List<string> lines = [];
         var isCode = false;
-        foreach (var line in PlainText.Stripped(markdown).Split('\n'))
+        foreach (var line in PlainText.ForUsers(markdown, static text => text).Split('\n'))
         {
             if (line.TrimStart().StartsWith("```", StringComparison.Ordinal))
             {

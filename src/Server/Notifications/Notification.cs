@@ -176,5 +176,5 @@ internal sealed record Notification
     public static string MarkSimulated(string text, bool isSimulated) => isSimulated ? $"[Simulated] {text}" : text;
 
     private static string Sanitize(string text, int maxLength) =>
-        ShortText.Truncate(new SecretRedactor([]).Redact(PlainText.Stripped(text)).Trim(), maxLength);
+        ShortText.Truncate(PlainText.ForUsers(text, SecretRedactor.Default.Redact).Trim(), maxLength);
 }

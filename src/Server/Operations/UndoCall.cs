@@ -6,7 +6,10 @@ using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Operations;
 
-/// <summary>The tool call that reverses a change. It passes the safety gate like any other call.</summary>
+/// <summary>
+/// The tool call that reverses a change. In a result's <c>Undo</c>, the gate stores its exact values, hides those that
+/// cannot be shown, and adds the argument <c>undo_of</c>, by which it runs the call only once and over the same state.
+/// </summary>
 public sealed record UndoCall(string Tool, JsonElement Args)
 {
     internal static UndoCall Create(string tool, GuestHandle handle, JsonObject? arguments = null)
@@ -22,10 +25,7 @@ public sealed record UndoCall(string Tool, JsonElement Args)
         return new(tool, JsonElement.Parse(arguments.ToJsonString()));
     }
 
-    /// <summary>
-    /// Deletes a guest that was created, cloned or restored. The name keeps the call from deleting another guest that
-    /// has the VMID later, so there is no call if the configuration could not be read.
-    /// </summary>
+    /// <summary>Deletes a guest that was created, cloned or restored. Null if its name could not be read.</summary>
     internal static UndoCall? ForNewGuest(LiveCluster cluster, int vmid, GuestConfig? config)
     {
         if (config is null)

@@ -341,6 +341,7 @@ public sealed class AuditTests : IDisposable
         _rig.Tamper(
             "ALTER TABLE runs DROP COLUMN snapshot; ALTER TABLE runs DROP COLUMN json; "
                 + "ALTER TABLE runs DROP COLUMN trusted; ALTER TABLE runs DROP COLUMN verification; DROP TABLE taints; "
+                + "ALTER TABLE runs DROP COLUMN undo; ALTER TABLE runs DROP COLUMN undone_by; "
                 + "DROP TABLE jobs; ALTER TABLE runs DROP COLUMN job; "
                 + "ALTER TABLE budget DROP COLUMN approval; DROP TABLE policy; PRAGMA user_version = 1"
         );

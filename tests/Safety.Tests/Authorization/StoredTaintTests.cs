@@ -52,6 +52,7 @@ public sealed class StoredTaintTests : IDisposable
         var run = await _rig.Invoke("start_vm", """{"guest":101}""", Rig.Key);
         _rig.Tamper(
             "DROP TABLE taints; ALTER TABLE runs DROP COLUMN trusted; ALTER TABLE runs DROP COLUMN verification; "
+                + "ALTER TABLE runs DROP COLUMN undo; ALTER TABLE runs DROP COLUMN undone_by; "
                 + "DROP TABLE jobs; ALTER TABLE runs DROP COLUMN job; PRAGMA user_version = 4"
         );
         _rig.Reopen();

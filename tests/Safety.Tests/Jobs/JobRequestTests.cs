@@ -8,6 +8,19 @@ public sealed class JobRequestTests
 {
     private const string Command = """execute_command {"node":"pve2","command":"uptime"}""";
 
+    [Theory]
+    [InlineData("Before changing the password: see wiki")]
+    [InlineData("New API token: done.")]
+    public async Task Ordinary_text_is_not_a_secret_and_stays_as_it_is(string text)
+    {
+        using var rig = new JobRig();
+
+        var outcome = await rig.Run($$"""set_notes {"guest":101,"text":"{{text}}"}""");
+
+        Assert.Equal(text, rig.Cluster.GuestNotes[101]);
+        Assert.Contains(text, rig.Find(outcome).Arguments, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task One_approval_runs_the_steps_in_order_with_an_audit_entry_each()
     {
@@ -63,12 +76,21 @@ public sealed class JobRequestTests
     [InlineData("erase 102", "DENY_STATE", "Step 2: 102 must be off")]
     [InlineData("get_notes 102", "DENY_ARGS", "Step 2: get_notes only reads")]
     [InlineData("nothing {}", "DENY_ARGS", "Step 2: There is no tool named nothing")]
-    [InlineData("""notify {"text":"password=hunter2hunter2"}""", "DENY_ARGS", "Step 2: The arguments contain a secret")]
+    [InlineData(
+        """notify {"text":"password=hunter2hunter2"}""",
+        "DENY_ARGS",
+        "Step 2: The argument text contains a secret"
+    )]
     [InlineData("""run_job {"title":"x","steps":[]}""", "DENY_ARGS", "Step 2: A step cannot be a job")]
     [InlineData(
         """create_schedule {"tool":"tune","args":{"guest":101}}""",
         "DENY_ARGS",
         "Step 2: A step cannot be a job"
+    )]
+    [InlineData(
+        """notify {"text":"password: swordfish for root"}""",
+        "DENY_ARGS",
+        "The argument text contains a secret"
     )]
     public async Task One_step_that_is_not_allowed_refuses_the_job(string step, string code, string reason)
     {
@@ -305,7 +327,9 @@ public sealed class JobRequestTests
         for (var count = 0; count < JobLimits.MaxUnfinishedPerUser; count++)
         {
             var turn = new Turn("test", "c1") { AnswerAtOnce = true };
-            var arguments = JobRig.Arguments("start_vm 101");
+            var vmid = 200 + count;
+            rig.Cluster.Guests[vmid] = FakeCluster.Guest(vmid, "pve1", $"guest{vmid}", []);
+            var arguments = JobRig.Arguments($"start_vm {vmid}");
             Assert.IsType<ToolOutcome.Running>(
                 await rig.Rig.Invoke(JobRig.Tool, arguments, Rig.Otto with { Confirmed = true }, turn)
             );

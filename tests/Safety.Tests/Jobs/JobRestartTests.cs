@@ -92,7 +92,7 @@ public sealed class JobRestartTests
 
     [Theory]
     [InlineData(RunState.Completed, 102, null)]
-    [InlineData(RunState.Completed, 101, "could not be read after an earlier step changed it")]
+    [InlineData(RunState.Completed, 101, "Jarvis restarted during step 1")]
     [InlineData(RunState.Failed, 102, "the task's result")]
     public async Task After_an_interrupted_task_a_job_continues_only_on_other_guests(
         RunState task,

@@ -101,6 +101,26 @@ internal sealed class JobTools
         return Cluster.RecordRead($"task {guest.Id}");
     }
 
+    [Tool(Tier.Red, Outside = false, Plan = nameof(PlanSetNotes)), Description("Replaces the notes, and has an undo.")]
+    public object SetNotes([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest, string text)
+    {
+        var before = Cluster.GuestNotes.GetValueOrDefault(guest.Id.Value, "");
+        Cluster.GuestNotes[guest.Id.Value] = text;
+        Change(guest, $"notes {guest.Id}");
+        return new { undo = new { tool = "set_notes", args = new { guest = guest.Id.Value, text = before } } };
+    }
+
+    [Tool(Tier.Red, Outside = false), Description("Publishes a text.")]
+    public string PostNotes([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest, string text) =>
+        Change(guest, $"post {text}");
+
+    [Tool(Tier.Orange, Outside = false, CanIncludeProtected = true), Description("Shuts down in an emergency.")]
+    public string CutPower([Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest) =>
+        Change(guest, $"cut {guest.Id}");
+
+    private static Plan PlanSetNotes(string text) =>
+        new() { Summary = $"Set the notes to {text}", Changes = [new("Notes", null, text)] };
+
     private static StepOutline OutlineErase() => new() { Warnings = [Erases] };
 
     private Plan PlanTune(GuestRef guest, int level) =>

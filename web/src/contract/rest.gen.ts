@@ -14415,6 +14415,8 @@ export interface components {
             readonly steps: readonly components["schemas"]["JobStepReport"][];
             readonly stopReason?: null | string;
             readonly undo?: null | components["schemas"]["UndoCall"];
+            readonly noUndoReason?: null | string;
+            readonly undoneBy?: null | string;
             /** @description The numbers of the steps that changed something, or may have, and that the undo leaves out. */
             readonly stepsWithoutUndo: readonly number[];
         };

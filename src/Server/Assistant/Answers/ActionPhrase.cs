@@ -28,7 +28,7 @@ internal static class ActionPhrase
     private static string? DescribeChanges(JsonObject arguments, string guest, GuestView? current)
     {
         var changes = arguments
-            .Where(a => a.Key is not ("guest" or "cluster") && a.Value is not null)
+            .Where(a => a.Key is not ("guest" or "cluster" or Safety.ReverseCall.RunArgument) && a.Value is not null)
             .Select((a, i) => $"{(i == 0 ? $"{guest}'s" : "its")} {DescribeSetting(a.Key, a.Value!, current)}")
             .ToList();
         return changes.Count == 0 ? null : DisplayFormat.List(changes);

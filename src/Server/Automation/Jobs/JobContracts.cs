@@ -35,6 +35,14 @@ public sealed record JobReport(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public UndoCall? Undo { get; init; }
 
+    /// <summary>Why the job offers no undo although its steps had one, such as that it was already undone.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? NoUndoReason { get; init; }
+
+    /// <summary>The ID of the job that has undone this one, or some of its steps.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? UndoneBy { get; init; }
+
     /// <summary>The numbers of the steps that changed something, or may have, and that the undo leaves out.</summary>
     [Unit(UnitKind.Identifier)]
     public IReadOnlyList<int> StepsWithoutUndo { get; init; } = [];

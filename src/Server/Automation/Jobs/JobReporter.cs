@@ -49,18 +49,34 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
                 (step.AuditId is null ? null : invoker.Find(step.AuditId) as ToolOutcome.Completed)?.Output
             )
             .ToList();
-        var undo = undoPlanner.Plan(title, outputs.ConvertAll(ReadUndoCall));
+        var undo = undoPlanner.Plan(title, [.. job.Steps.Select(ToUndoStep)]);
+        var undoRuns = job.Steps.Select(step => step.UndoneBy).OfType<string>().Distinct().ToList();
+        var isBeingUndone = undoRuns.Exists(id => invoker.Find(id) is ToolOutcome.Running);
+        var isUnrecorded = job.Steps.Zip(outputs).Any(step => step.First.Undo is null && HasUndoCall(step.Second));
+        var noUndoReason = undo.Call switch
+        {
+            _ when isBeingUndone => "This job is being undone.",
+            null when undoRuns.Count > 0 => "This job was undone.",
+            null when isUnrecorded =>
+                "This job cannot be undone, because the version of Jarvis that ran it did not record the state that it left.",
+            _ => null,
+        };
         var withoutUndo =
             from entry in job.Steps.Index()
-            where entry.Item.AuditId is not null && !undo.ReversedSteps.Contains(entry.Index)
+            where entry.Item is { AuditId: not null, UndoneBy: null } && !undo.ReversedSteps.Contains(entry.Index)
             where invoker.Catalogue.Find(entry.Item.Tool) is not { OnlyReads: true }
             select entry.Index + 1;
         var steps = job.Steps.Select((step, index) => CreateStep(step, index + 1, outputs[index], status));
         var hasEnded = status is not JobStatus.Running;
         return new(job.Id, PlainText.Shown(title, JobTools.MaxTitleLength * 2), status, job.StartedAt, [.. steps])
         {
-            StopReason = status is JobStatus.Stopped ? job.StopReason ?? "The job was interrupted." : null,
-            Undo = hasEnded ? undo.Call : null,
+            StopReason =
+                status is JobStatus.Stopped
+                    ? job.StopReason ?? "Jarvis restarted, and could not continue the job."
+                    : null,
+            Undo = hasEnded && noUndoReason is null ? undo.Call : null,
+            NoUndoReason = hasEnded ? noUndoReason : null,
+            UndoneBy = undoRuns.FindLast(id => getKernel().Jobs.Exists(id)),
             StepsWithoutUndo = hasEnded ? [.. withoutUndo] : [],
         };
     }
@@ -99,7 +115,12 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
     private static JsonObject? ReadObject(ToolOutput? output) =>
         output is { IsJson: true } ? JsonNode.Parse(output.Text) as JsonObject : null;
 
-    private static JsonNode? ReadUndoCall(ToolOutput? output) => ReadObject(output)?[UndoField] as JsonObject;
+    private static bool HasUndoCall(ToolOutput? output) => ReadObject(output)?[UndoField] is JsonObject;
+
+    private static JsonNode? ToUndoStep(JobStep step) =>
+        step is { Undo: { } undo, UndoneBy: null }
+            ? new JsonObject { ["tool"] = undo.Tool, ["args"] = JsonNode.Parse(undo.Arguments) }
+            : null;
 
     private static string RemoveUndoCall(ToolOutput output) =>
         ReadObject(output) is { } result && result.Remove(UndoField) ? result.ToJsonString() : output.Text;

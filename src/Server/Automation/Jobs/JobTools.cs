@@ -84,7 +84,9 @@ internal sealed class JobTools(JobReporter reporter, LongRunTracker runs, LiveCl
     ) => reporter.Find(id, run.Caller)?.Report ?? throw new WrongStateException("The job was not found.", "id");
 
     private static Plan PlanJob(string title, IReadOnlyList<JobStepCall> steps) =>
-        new() { Summary = $"Run the job “{title}”, which has {Plural.Format(steps.Count, "step")}." };
+        string.IsNullOrWhiteSpace(PlainText.Stripped(title))
+            ? throw new WrongStateException("The title is blank. Give the job a name.", "title")
+            : new() { Summary = $"Run the job “{title}”, which has {Plural.Format(steps.Count, "step")}." };
 
     private async Task WaitForClustersAsync(Job job, CancellationToken cancellationToken)
     {

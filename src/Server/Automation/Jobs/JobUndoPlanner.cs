@@ -10,7 +10,7 @@ namespace Jarvis.Server.Automation.Jobs;
 /// <summary>The job that reverses another one, and the indexes of the steps that it reverses.</summary>
 internal sealed record JobUndo(UndoCall? Call, IReadOnlySet<int> ReversedSteps);
 
-/// <summary>Builds a job from the undo calls in the results of another one's steps.</summary>
+/// <summary>Builds a job from the undo calls of another one's steps.</summary>
 internal sealed class JobUndoPlanner(LiveClusters clusters)
 {
     /// <param name="title">The title of the original job.</param>

@@ -1,3 +1,5 @@
+using Jarvis.Server.Gate;
+
 namespace Jarvis.Server.Automation.Jobs;
 
 /// <summary>Registers the server's part of jobs. The safety gate stores them and runs their steps.</summary>
@@ -5,7 +7,11 @@ internal static class JobsSetup
 {
     public static IHostApplicationBuilder AddJobs(this IHostApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<JobReporter>().AddSingleton<JobUndoPlanner>().AddHostedService<JobLifetime>();
+        builder
+            .Services.AddSingleton<JobReporter>()
+            .AddSingleton<JobUndoPlanner>()
+            .AddSingleton<IUndoStateSource, UndoStateReader>()
+            .AddHostedService<JobLifetime>();
         return builder;
     }
 }

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.LongRuns;
@@ -24,7 +25,7 @@ internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks che
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = ToolTimeoutSeconds,
         Waits = WaitKind.Task,
-        Plan = nameof(PlanWaitForTasks)
+        Plan = nameof(PlanWaitForTasksAsync)
     )]
     [Description(
         "A step for run_job: waits until a guest's running Proxmox tasks, such as a backup, have ended. Fails if one "
@@ -46,19 +47,26 @@ internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks che
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        HashSet<string> awaited = [];
-        await WaitAsync(() => Task.FromResult(FindRunningWork(handle, awaited)), timeoutS, run, cancellationToken);
-        var ended = handle.Cluster.Current.View.Tasks.Where(task => awaited.Contains(task.Upid)).ToList();
-        if (ended.Find(task => task.State is TaskState.Failed) is { } failed)
+        HashSet<Upid> awaited = [];
+        await WaitAsync(
+            () => FindRunningWorkAsync(handle, awaited, cancellationToken),
+            timeoutS,
+            run,
+            cancellationToken
+        );
+        foreach (var task in awaited)
         {
-            throw new WrongStateException(
-                $"The task “{TaskNames.Describe(failed.Type, "")}” failed: {failed.ExitStatus}"
-            );
+            var status = (await handle.Client.GetTaskStateAsync(task, cancellationToken)).ExitStatus;
+            switch (TaskResult.OutcomeOf(status))
+            {
+                case TaskOutcome.Error:
+                    throw new WrongStateException($"The task “{TaskNames.Describe(task.Type, "")}” failed: {status}");
+                case TaskOutcome.Unknown:
+                    throw new WrongStateException($"The result of a task of {handle.Guest.DisplayName} is unknown.");
+            }
         }
 
-        return ended.Count(task => task.State is TaskState.Ok or TaskState.Warning) == awaited.Count
-            ? $"{handle.Guest.DisplayName} has no running task."
-            : throw new WrongStateException($"The result of a task of {handle.Guest.DisplayName} is unknown.");
+        return $"{handle.Guest.DisplayName} has no running task.";
     }
 
     [Tool(
@@ -119,30 +127,51 @@ internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks che
     private static Plan PlanWaitSeconds(int seconds) =>
         new() { Summary = $"Wait {Durations.FormatSeconds(TimeSpan.FromSeconds(seconds))}." };
 
-    /// <summary>Returns what the guest is busy with, or null, and adds its running tasks to the set.</summary>
-    private static string? FindRunningWork(GuestHandle handle, HashSet<string> awaited)
+    /// <summary>
+    /// Returns what the guest is busy with, or null, and adds its running tasks to the set. It asks the node, because the
+    /// polled state lacks a task that has just started.
+    /// </summary>
+    private async Task<string?> FindRunningWorkAsync(
+        GuestHandle original,
+        HashSet<Upid> awaited,
+        CancellationToken cancellationToken
+    )
     {
-        var current = handle.Cluster.Current;
-        if (
-            current.View.Header.UnreachableSince is not null
-            || current.Guest(handle.Vmid) is not { Missing: false } guest
-        )
+        var name = original.Guest.DisplayName;
+        var unknown = $"The state of {name} is unknown.";
+        if (original.Cluster.Current.Guest(original.Vmid) is not { Missing: false } guest)
         {
-            return $"The state of {handle.Guest.DisplayName} is unknown.";
+            return unknown;
         }
 
-        awaited.UnionWith(RunningWork.ListTasks(current.View, guest).Select(task => task.Upid));
-        if (
-            current.View.Tasks.FirstOrDefault(t => t.State is TaskState.Running && awaited.Contains(t.Upid)) is
-            { } running
-        )
+        // The awaited task can be a migration.
+        var handle = resolver.CreateHandle(original.Cluster, guest);
+        try
         {
-            return $"The task “{TaskNames.Describe(running.Type, "")}” is still running.";
-        }
+            var guestLock = (await handle.ReadStatusAsync(cancellationToken)).Lock;
+            var tasks = await handle.Client.GetNodeTasksNowAsync(guest.Node, new(), cancellationToken);
+            var running = tasks
+                .Where(task => task.IsRunning)
+                .Where(task => RunningWork.IsOfGuest(task.Type ?? "", task.Id, guest.Vmid, guestLock))
+                .Select(task => Upid.TryParse(task.Upid, out var upid) ? upid : null)
+                .OfType<Upid>();
+            awaited.UnionWith(running);
+            foreach (var task in awaited)
+            {
+                if ((await handle.Client.GetTaskStateAsync(task, cancellationToken)).Status != "stopped")
+                {
+                    return $"The task “{TaskNames.Describe(task.Type, "")}” is still running.";
+                }
+            }
 
-        return guest.Lock is null or PowerTransition.HibernationLock
-            ? null
-            : $"{handle.Guest.DisplayName} is still locked ({guest.Lock}).";
+            return guestLock is null or PowerTransition.HibernationLock
+                ? null
+                : $"{name} is still locked ({guestLock}).";
+        }
+        catch (ProxmoxException)
+        {
+            return unknown;
+        }
     }
 
     private static WrongStateException NoChecks(GuestHandle handle) =>
@@ -183,10 +212,15 @@ internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks che
     }
 
     // A job accepts the guest's state after this step, so the step must not run unless there is a task.
-    private Plan PlanWaitForTasks(GuestRef guest, int timeoutS, ClusterKey? cluster)
+    private async Task<Plan> PlanWaitForTasksAsync(
+        GuestRef guest,
+        int timeoutS,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        return FindRunningWork(handle, []) is null
+        return await FindRunningWorkAsync(handle, [], cancellationToken) is null
             ? throw StateErrors.AlreadyDone($"{handle.Guest.DisplayName} has no running task.")
             : CreatePlan($"the running tasks of {handle.Guest.DisplayName} have ended", timeoutS);
     }

@@ -180,7 +180,9 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
     private List<string> ListSettings() =>
         [
             .. Arguments
-                .Where(argument => argument.Value is not null && argument.Key is not ("guest" or "cluster"))
+                .Where(argument =>
+                    argument.Value is not null && argument.Key is not ("guest" or "cluster" or ReverseCall.RunArgument)
+                )
                 .SelectMany(argument =>
                     argument is { Key: "unset", Value: JsonArray names }
                         ? names.Select(name => $"{name}")

@@ -13,9 +13,17 @@ internal sealed class RunningWorkReader(Func<SafetyKernel> getKernel, LongRunTra
     {
         var actions = getKernel()
             .Invoker.ListRunning()
-            // A job works on a target only through its current step, which is listed too.
-            .Where(call => !call.IsJob)
-            .Select(call => new RunningAction(call.AuditId, call.Tool, call.Targets, FindStage(call.AuditId)));
+            // A job's current step says more than the job.
+            .OrderBy(call => call.IsJob)
+            .Select(call => new RunningAction(
+                call.AuditId,
+                call.Tool,
+                call.IsJob ? call.Reserved : call.Targets,
+                FindStage(call.AuditId)
+            )
+            {
+                IsJob = call.IsJob,
+            });
         return new(cluster.Unfiltered.View, [.. actions]);
     }
 

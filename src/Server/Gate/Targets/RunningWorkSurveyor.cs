@@ -59,8 +59,10 @@ internal sealed class RunningWorkSurveyor(RunningWorkReader reader)
             var onGuest = work.OnGuest(guest);
             var name = cluster.CanSeeGuest(guest.Vmid) ? guest.DisplayName : "a guest outside your scope";
             named.UnionWith(onGuest.Tasks);
+            // The gate names a job itself, because it knows who may read the title.
+            var actions = onGuest.Actions.Where(action => !action.IsJob).ToList();
             // The tasks of a guest with a running action belong to that action.
-            var titles = onGuest.Actions.Count > 0 ? onGuest.Actions.Select(Quote) : onGuest.Tasks.Select(Describe);
+            var titles = actions.Count > 0 ? actions.Select(Quote) : onGuest.Tasks.Select(Describe);
             foreach (var title in titles)
             {
                 yield return $"{title} on {name}";

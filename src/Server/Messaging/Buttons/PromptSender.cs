@@ -55,7 +55,7 @@ internal sealed class PromptSender(
                 : null
         );
         var prompt = prompts.Create(user, PromptKind.Problem, problem.Id);
-        return SendAsync(bot, user, prompt, kernel.Redacted(PlainText.Stripped(text)), cancellationToken);
+        return SendAsync(bot, user, prompt, PlainText.ForUsers(text, kernel.Redacted), cancellationToken);
     }
 
     private async Task SendAsync(

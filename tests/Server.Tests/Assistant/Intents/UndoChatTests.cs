@@ -84,6 +84,22 @@ public sealed class UndoChatTests
     }
 
     [Fact]
+    public async Task Undo_leaves_a_setting_alone_that_was_changed_since()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var changed = await rig.AskAsync("set cache to 4 cores");
+        await rig.DecideAsync(changed, "approve");
+        await rig.Tools.PutToProxmoxAsync("/nodes/pve2/lxc/103/config", ("cores", "3"));
+
+        var answer = await rig.AskAsync("undo that", changed);
+
+        Assert.Empty(answer.GetProperty("approvals").EnumerateArray());
+        var text = answer.GetProperty("text").GetString();
+        Assert.Contains("the setting “cores” of cache (103) was changed", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("undo of", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Undo_reverses_both_calls_of_an_action_that_were_approved_separately()
     {
         await using var rig = await LlmRig.StartAsync();

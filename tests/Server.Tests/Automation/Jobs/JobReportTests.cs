@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Tests.Automation.GuestUpdates;
 using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Operations;
@@ -141,6 +143,50 @@ public sealed class JobReportTests
             "timed out after 10 seconds",
             "“Web” does not pass"
         );
+    }
+
+    [Fact]
+    public async Task A_wait_sees_a_task_that_no_poll_has_seen()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.PostToProxmoxAsync("/nodes/pve3/vzdump", ("vmid", "104"), ("storage", "nfs"));
+        Assert.Null(rig.Cluster.Clusters.Only!.Current.Guest(104)!.Lock);
+
+        var outcome = await rig.CompleteJobAsync(
+            Job(("wait_for_tasks", new { guest = 104 }), ("create_snapshot", new { guest = 104, name = "after" }))
+        );
+
+        Assert.Equal(["completed", "completed"], outcome.GetProperty("result").ListSteps("state"));
+    }
+
+    [Fact]
+    public async Task A_blank_title_is_refused()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var steps = new[] { new { tool = "start_vm", args = new { guest = 105 } } };
+
+        await rig.AssertRefusedAsync(Tool, new { title = " \u200B ", steps }, "The title is blank");
+    }
+
+    [Theory]
+    [InlineData("می\u200Cخواهم 👨\u200D💻 ⚠\uFE0F\u202E", "می\u200Cخواهم 👨\u200D💻 ⚠\uFE0F")]
+    [InlineData("pass\u200Cword=hunter2hunter2", "password=[redacted]")]
+    public void A_notification_keeps_joiners_unless_they_hide_a_secret(string summary, string title)
+    {
+        var row = new EventRow(
+            1,
+            DateTimeOffset.UnixEpoch,
+            new()
+            {
+                Type = "job.stopped",
+                Severity = Severity.Warning,
+                Source = Source.System,
+                Summary = summary,
+                Correlation = "j1",
+            }
+        );
+
+        Assert.Equal(title, NotificationFactory.FromEvent(row)!.Title);
     }
 
     [Fact]

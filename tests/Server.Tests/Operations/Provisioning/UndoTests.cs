@@ -104,7 +104,7 @@ public sealed class UndoTests
     }
 
     [Fact]
-    public async Task No_undo_is_offered_that_would_lose_an_option_or_a_secret()
+    public async Task No_undo_loses_an_option_or_a_secret()
     {
         await using var rig = await ToolRig.StartAsync();
         const string Interface = "e1000=BC:24:11:00:00:07,bridge=vmbr0,mtu=1400";
@@ -122,7 +122,13 @@ public sealed class UndoTests
         Assert.Equal(JsonValueKind.Null, removed.GetProperty("result").GetProperty("undo").ValueKind);
         Assert.DoesNotContain("hunter2", changed.ToString(), StringComparison.Ordinal);
         var undo = changed.GetProperty("result").GetProperty("undo").GetProperty("args");
-        await rig.AssertRefusedAsync("update_guest", undo, "in place of a secret");
+        await rig.AssertRefusedAsync(
+            "update_guest",
+            new { guest = 104, description = undo.GetProperty("description") },
+            "in place of a secret"
+        );
+        await rig.RunAsync("update_guest", undo, confirmed: true);
+        Assert.Equal("password=hunter2hunter2", (await ReadAsync(rig, Vm))["description"].TrimEnd('\n'));
     }
 
     [Fact]

@@ -1,6 +1,8 @@
 import { useMutation } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import type { JobReport, JobView, UndoCall } from '../../contract/rest.gen.ts'
+import { jobPath } from '../../lib/routing/paths.ts'
 import { ActionError } from '../actions/ActionError.tsx'
 import { cancelRun } from '../actions/api.ts'
 import { JOB_TOOL } from '../actions/jobs/jobCall.ts'
@@ -44,10 +46,13 @@ export function FinishedJobActions({ job: { report, args } }: { readonly job: Jo
   const [isScheduling, setScheduling] = useState(false)
   const planUndo = useMutation({ mutationFn: planConfirmation })
   const draftRunbook = useMutation({ mutationFn: () => getRunbookDraft(report.id) })
-  const { undo } = report
+  const { undo, undoneBy, stepsWithoutUndo } = report
+  const noUndoReason =
+    report.noUndoReason ?? (!undo && stepsWithoutUndo.length > 0 && 'No step can be undone from here.')
+  const undoNote = noUndoReason || (undoneBy && 'This job was partly undone.')
   return (
     <>
-      {!undo && report.stepsWithoutUndo.length > 0 && <p className="dim">No step can be undone from here.</p>}
+      {undoNote && <p className="dim">{undoNote}</p>}
       <ActionError error={planUndo.error} />
       <ActionError error={draftRunbook.error} />
       <div className="inline">
@@ -60,6 +65,11 @@ export function FinishedJobActions({ job: { report, args } }: { readonly job: Jo
           >
             {planUndo.isPending ? 'Planning…' : 'Undo job…'}
           </button>
+        )}
+        {undoneBy && (
+          <Link className="btn" to={jobPath(undoneBy)}>
+            View undo
+          </Link>
         )}
         <button type="button" className="btn" onClick={() => setScheduling(true)}>
           Save as schedule…

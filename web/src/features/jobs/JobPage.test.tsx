@@ -112,6 +112,13 @@ it('plans the undo, and names the steps that it leaves out', async () => {
   )
 })
 
+it('says that a job was undone, and links to its undo instead of offering it', async () => {
+  await show(buildReport({ noUndoReason: 'This job was undone.', undoneBy: 'j2' }, {}))
+  expect(screen.getByText('This job was undone.')).toBeTruthy()
+  expect(screen.getByRole('link', { name: 'View undo' }).getAttribute('href')).toBe('/jobs/j2')
+  expect(getButtons()).toEqual(['Save as schedule…'])
+})
+
 it.each([
   ['operator', ['Save as schedule…']],
   ['admin', ['Save as schedule…', 'Save as runbook…']],

@@ -13,8 +13,9 @@ interface SavedRun {
 
 /** Other arguments and the undo call can hold free text, such as a file's content or a guest's notes. */
 function withoutFreeText({ undo, retry: _, ...run }: ToolRun): ToolRun {
-  const { cluster, guest, node } = run.args
-  return { ...run, hasUndo: undo !== undefined || run.hasUndo === true, args: { cluster, guest, node } }
+  const { cluster, guest, node, undo_of } = run.args
+  const hasUndo = undo !== undefined || run.hasUndo === true
+  return { ...run, hasUndo, args: { cluster, guest, node, undo_of } }
 }
 
 function saveChanges(runs: ReadonlyMap<string, ToolRun>, previous: ReadonlyMap<string, ToolRun>): void {

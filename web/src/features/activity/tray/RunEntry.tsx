@@ -83,7 +83,7 @@ function SnapshotOffer({ run }: { readonly run: ToolRun }) {
         onClick={() => start(`Delete snapshot ${run.snapshot}`, 'delete_snapshot', 'Delete snapshot')}
       />
       <EntryButton
-        label="Undo change"
+        label="Roll back"
         onClick={() => start(`Roll back to snapshot ${run.snapshot}`, 'rollback_snapshot', 'Roll back')}
       />
     </div>
@@ -141,6 +141,9 @@ export function RunEntry({ run, hidden, isOpen, onShowLog }: Props) {
   const approval = useGateStore(({ pendingApprovals }) =>
     pendingApprovals?.find(({ id }) => outcome === 'waiting' && id === run.approvalId),
   )
+  const isUndone = useToolRunStore(({ runs }) =>
+    [...runs.values()].some((later) => later.args.undo_of === run.auditId && later.outcome === 'completed'),
+  )
   const headline = formatHeadline(run)
   const hasSnapshot = isRunFinished(run) && run.snapshot !== null && Boolean(run.args.guest)
   return (
@@ -169,7 +172,7 @@ export function RunEntry({ run, hidden, isOpen, onShowLog }: Props) {
               }}
             />
           )}
-          {undo && (
+          {undo && !isUndone && (
             <span className="tray-secondary">
               <EntryButton
                 label="Undo change"

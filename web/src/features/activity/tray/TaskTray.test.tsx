@@ -86,7 +86,7 @@ it('shows the commands for a missing privilege as a block to copy', async () => 
 
 it.each([
   ['Delete snapshot', 'delete_snapshot'],
-  ['Undo change', 'rollback_snapshot'],
+  ['Roll back', 'rollback_snapshot'],
 ])('offers "%s" for a safety snapshot, and asks for confirmation', async (label, tool) => {
   const requests = mockFetch({
     'POST /api/tools/execute': {
@@ -100,6 +100,14 @@ it.each([
   expect(requests.map(({ body }) => body)).toEqual([
     { tool, args: { guest: 101, cluster: 'lab', name: 'jarvis-1a2b' }, dryRun: true },
   ])
+})
+
+it('no longer offers an undo that has run', async () => {
+  const undo = { tool: 'update_guest', args: { guest: 101, cores: 2, undo_of: 'run' } }
+  showRun({ undo })
+  await screen.findByText('Undo change')
+  act(() => setToolRun(buildRun({ ...undo, id: 'two', auditId: 'later' })))
+  expect(screen.queryByText('Undo change')).toBeNull()
 })
 
 it('offers to restore the previous settings, and asks for confirmation', async () => {

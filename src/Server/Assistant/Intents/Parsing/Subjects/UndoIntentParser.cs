@@ -92,6 +92,7 @@ internal static class UndoIntentParser
     private static string DescribeUndoObstacle(PastAction action) =>
         action.Status switch
         {
+            _ when action.Job?.NoUndoReason is { } reason => reason,
             _ when action.Job?.Undo is not null =>
                 "Undoing that job has a step that only a user can request. Click “Undo job…” in the job's report.",
             ToolStatus.Completed => $"I cannot undo “{action.Description}” automatically. Tell me what to do instead.",

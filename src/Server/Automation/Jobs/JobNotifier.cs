@@ -1,0 +1,20 @@
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Http;
+
+namespace Jarvis.Server.Automation.Jobs;
+
+/// <summary>Reports a job that has stopped. The first line of the event's full summary names it, and the rest says why.</summary>
+internal sealed class JobNotifier() : EventNotifier("job")
+{
+    public override Notification? Create(EventRow row)
+    {
+        var lines = NoticeEventData.GetSummary(row.Event).Split('\n', 2);
+        return CreateSingle(row, NotificationKind.Problem, DashboardLinks.Job(row.Event.Correlation!)) with
+        {
+            Title = lines[0],
+            Text = lines.ElementAtOrDefault(1) ?? "",
+        };
+    }
+}

@@ -1,0 +1,240 @@
+using System.Collections.Frozen;
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+using Jarvis.Server.Backups.Jobs;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Gate;
+using Jarvis.Server.Gate.Targets;
+using Jarvis.Server.Operations;
+
+namespace Jarvis.Server.Automation.Jobs;
+
+/// <summary>Reads what an undo would overwrite, so that only a later change of that part refuses it.</summary>
+internal sealed class UndoStateReader(LiveClusters clusters, TargetResolver resolver, TargetStateProvider targets)
+    : IUndoStateSource
+{
+    /// <summary>The undo of each tool that is one task, and whose arguments tell how to reverse it.</summary>
+    private static readonly FrozenDictionary<string, string> ReverseTools = new Dictionary<string, string>
+    {
+        ["start_vm"] = "shutdown_vm",
+        ["start_container"] = "shutdown_container",
+        ["shutdown_vm"] = "start_vm",
+        ["shutdown_container"] = "start_container",
+        ["stop_vm"] = "start_vm",
+        ["stop_container"] = "start_container",
+        ["suspend_vm"] = "resume_vm",
+        ["resume_vm"] = "suspend_vm",
+        ["create_snapshot"] = "delete_snapshot",
+    }.ToFrozenDictionary(StringComparer.Ordinal);
+
+    /// <summary>The arguments of <c>update_guest</c> that are not named like their configuration key.</summary>
+    private static readonly FrozenDictionary<string, string> SettingKeys = new Dictionary<string, string>
+    {
+        ["memory_mib"] = "memory",
+        ["balloon_mib"] = "balloon",
+        ["swap_mib"] = "swap",
+        ["cpu_type"] = "cpu",
+        ["os_type"] = "ostype",
+        ["scsi_controller"] = "scsihw",
+        ["boot_order"] = "boot",
+        ["start_order"] = "startup",
+        ["startup_delay_s"] = "startup",
+        ["shutdown_timeout_s"] = "startup",
+    }.ToFrozenDictionary(StringComparer.Ordinal);
+
+    public ReverseCall? FindReverse(string tool, string arguments)
+    {
+        var kept = JsonNode
+            .Parse(arguments)!
+            .AsObject()
+            .Where(argument => argument.Key is "guest" or "cluster" or "name")
+            .Select(argument => KeyValuePair.Create(argument.Key, argument.Value?.DeepClone()));
+        return ReverseTools.TryGetValue(tool, out var reverse)
+            ? new(reverse, new JsonObject(kept).ToJsonString())
+            : null;
+    }
+
+    public async Task<IReadOnlyList<IReadOnlyList<UndoFact>>> ReadFactsAsync(
+        IReadOnlyList<ReverseCall> calls,
+        CancellationToken cancellationToken
+    )
+    {
+        Dictionary<(string, int), GuestState> guests = [];
+        List<IReadOnlyList<UndoFact>> facts = [];
+        foreach (var call in calls)
+        {
+            var arguments = JsonNode.Parse(call.Arguments)!.AsObject();
+            var key = $"{arguments["cluster"]}";
+            var cluster = clusters.Find(key) ?? throw new WrongStateException($"There is no cluster {key}.");
+            if ((int?)arguments["guest"] is not { } vmid)
+            {
+                // The other calls only set a flag of a backup or a repository, and their plans refuse one that is set.
+                facts.Add(
+                    arguments["job"] is null ? [] : await ReadBackupJobAsync(cluster, arguments, cancellationToken)
+                );
+                continue;
+            }
+
+            if (!guests.TryGetValue((key, vmid), out var guest))
+            {
+                guest = guests[(key, vmid)] = await ReadGuestAsync(cluster, vmid, cancellationToken);
+            }
+
+            facts.Add([guest.Identity, .. await ReadFactsAsync(call.Tool, arguments, guest, cancellationToken)]);
+        }
+
+        return facts;
+    }
+
+    private static async Task<IEnumerable<UndoFact>> ReadFactsAsync(
+        string tool,
+        JsonObject arguments,
+        GuestState guest,
+        CancellationToken cancellationToken
+    ) =>
+        tool switch
+        {
+            "delete_snapshot" => [await ReadSnapshotAsync(guest, $"{arguments["name"]}", cancellationToken)],
+            _ when ReverseTools.ContainsKey(tool) => [await ReadPowerAsync(guest, cancellationToken)],
+            "add_to_ha" or "remove_from_ha" => [await ReadHaAsync(guest, cancellationToken)],
+            "migrate_guest" =>
+            [
+                guest.CreateFact("node", guest.Handle.Guest.Node, $"{guest.Name} was migrated"),
+                .. guest.ListSettings(arguments["target_storage"] is null ? [] : guest.Config.Disks.Keys),
+            ],
+            "update_guest" => guest.ListSettings(ListSettingKeys(arguments, guest)),
+            "set_container_features" => guest.ListSettings(["features"]),
+            _ when (arguments["device"] ?? arguments["disk"]) is { } device => guest.ListSettings(
+                ListDeviceKeys($"{device}", arguments)
+            ),
+            _ => await ReadWholeGuestAsync(guest, cancellationToken),
+        };
+
+    private static IEnumerable<string> ListSettingKeys(JsonObject arguments, GuestState guest) =>
+        arguments
+            .Select(argument => argument.Key)
+            .Except(["guest", "cluster", "unset", ReverseCall.RunArgument])
+            .Concat((arguments["unset"] as JsonArray ?? []).Select(setting => $"{setting}"))
+            .Select(name => name is "name" && guest.Handle.Guest.Type is GuestType.Container ? "hostname" : name)
+            .Select(name => SettingKeys.GetValueOrDefault(name, name));
+
+    private static IEnumerable<string> ListDeviceKeys(string device, JsonObject arguments)
+    {
+        yield return device;
+        if (device.StartsWith("net", StringComparison.Ordinal))
+        {
+            yield return device.Replace("net", "ipconfig", StringComparison.Ordinal);
+        }
+
+        if (arguments["boot_position"] is not null)
+        {
+            yield return "boot";
+        }
+    }
+
+    private static async Task<UndoFact> ReadPowerAsync(GuestState guest, CancellationToken cancellationToken)
+    {
+        var status = await guest.Handle.ReadStatusAsync(cancellationToken);
+        var power = status.QmpStatus is "paused" or "suspended" ? "paused" : status.Status;
+        return guest.CreateFact("power", $"{power}", $"{guest.Name} was started, stopped or paused");
+    }
+
+    private static async Task<UndoFact> ReadSnapshotAsync(
+        GuestState guest,
+        string name,
+        CancellationToken cancellationToken
+    )
+    {
+        var snapshot = (await guest.Handle.ReadSnapshotsAsync(cancellationToken)).FirstOrDefault(s => s.Name == name);
+        var change = $"the snapshot {name} of {guest.Name} was deleted or replaced";
+        return guest.CreateFact($"snapshot/{name}", $"{snapshot?.SnapTime}", change);
+    }
+
+    // The requested state is left out, because it follows the guest's starts and stops.
+    private static async Task<UndoFact> ReadHaAsync(GuestState guest, CancellationToken cancellationToken)
+    {
+        var resources = await guest.Handle.Client.GetHaResourcesAsync(TimeSpan.Zero, cancellationToken);
+        var resource = resources.FirstOrDefault(candidate => candidate.Sid == guest.Handle.Sid);
+        var value = resource is null
+            ? ""
+            : $"{resource.Group}|{resource.MaxRestart}|{resource.MaxRelocate}|{resource.Failback}|{resource.Comment}";
+        return guest.CreateFact("ha", value, $"the HA settings of {guest.Name} were changed");
+    }
+
+    // A new guest that was left running must be shut down before its deletion.
+    private static async Task<UndoFact[]> ReadWholeGuestAsync(GuestState guest, CancellationToken cancellationToken)
+    {
+        var power = await ReadPowerAsync(guest, cancellationToken);
+        var settings = guest
+            .Config.Settings.Where(setting => setting.Key is not ("digest" or "lock"))
+            .Select(setting => $"{setting.Key}={setting.Value}")
+            .Order(StringComparer.Ordinal);
+        return
+        [
+            guest.CreateFact("settings", string.Join('\n', settings), $"the settings of {guest.Name} were changed"),
+            power with
+            {
+                AllowsUndo = power.Value is "stopped",
+            },
+        ];
+    }
+
+    private async Task<List<UndoFact>> ReadBackupJobAsync(
+        LiveCluster cluster,
+        JsonObject arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        var id = $"{arguments["job"]}";
+        var jobs = await resolver.GetClient(cluster).GetBackupJobsNowAsync(cancellationToken);
+        var job = jobs.Where(row => row.Id == id).Select(BackupJobSettings.FromJob).FirstOrDefault()
+            ?? BackupJobSettings.Empty;
+        var value = string.Join('\n', job.Values.Select(setting => $"{setting.Key}={setting.Value}"));
+        List<UndoFact> facts = [new($"{cluster.Key}/backup-job/{id}", value, "the backup job was changed")];
+        var returning = ((arguments["guests"] ?? arguments["all_except"]) as JsonArray ?? [])
+            .Select(vmid => (int)vmid!)
+            .Except([.. job.Guests, .. job.Exclude])
+            .Where(vmid => cluster.Current.Guest(vmid) is { Missing: false });
+        foreach (var vmid in returning)
+        {
+            facts.Add(await ReadIdentityAsync(cluster, vmid, cancellationToken));
+        }
+
+        return facts;
+    }
+
+    private async Task<GuestState> ReadGuestAsync(LiveCluster cluster, int vmid, CancellationToken cancellationToken)
+    {
+        var identity = await ReadIdentityAsync(cluster, vmid, cancellationToken);
+        var handle = resolver.CreateHandle(cluster, cluster.Current.Guest(vmid)!);
+        return new(handle, await handle.ReadConfigAsync(cancellationToken), identity);
+    }
+
+    private async Task<UndoFact> ReadIdentityAsync(LiveCluster cluster, int vmid, CancellationToken cancellationToken)
+    {
+        var id = PlanText.FormatNumber(vmid);
+        var query = new TargetQuery(Kind.Guest, id, cluster.Key) { Effect = Effect.Changes };
+        if (await targets.FindAsync(query, cancellationToken) is not [{ Identity: { } identity } guest])
+        {
+            throw new WrongStateException($"Cannot identify guest {id} in {cluster.Key}.");
+        }
+
+        var change = $"{ResourceRef.FormatGuest(guest.Name, id)} was replaced by another guest with its VMID";
+        return new($"{cluster.Key}/{id}/identity", identity, change) { IsIdentity = true };
+    }
+
+    private sealed record GuestState(GuestHandle Handle, Proxmox.GuestConfig Config, UndoFact Identity)
+    {
+        public string Name => Handle.Guest.DisplayName;
+
+        public UndoFact CreateFact(string part, string value, string change) =>
+            new($"{Handle.Cluster.Key}/{Handle.Vmid}/{part}", value, change);
+
+        public IEnumerable<UndoFact> ListSettings(IEnumerable<string> keys) =>
+            keys.Distinct(StringComparer.Ordinal)
+                .Select(key =>
+                    CreateFact($"setting/{key}", Config[key] ?? "", $"the setting “{key}” of {Name} was changed")
+                );
+    }
+}

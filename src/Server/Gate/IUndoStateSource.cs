@@ -1,0 +1,16 @@
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Gate;
+
+/// <summary>Answers the gate's questions about an undo, which need the tools of all features.</summary>
+internal interface IUndoStateSource
+{
+    /// <inheritdoc cref="HostDelegates.ReadUndoFacts"/>
+    Task<IReadOnlyList<IReadOnlyList<UndoFact>>> ReadFactsAsync(
+        IReadOnlyList<ReverseCall> calls,
+        CancellationToken cancellationToken
+    );
+
+    /// <inheritdoc cref="HostDelegates.FindReverse"/>
+    ReverseCall? FindReverse(string tool, string arguments);
+}
